@@ -13,19 +13,21 @@ import org.springframework.stereotype.Component;
 @Component
 class DiskPendingActions implements PendingActions {
 
-    private final DiskSpace room;
+    private final DiskSpace diskSpace;
     private final People people;
 
-    DiskPendingActions(DiskSpace room, People people) {
-        this.room = room;
+    DiskPendingActions(DiskSpace diskSpace, People people) {
+        this.diskSpace = diskSpace;
         this.people = people;
     }
 
     @Override
     public List<PendingAction> mine() {
-        return room.isLittle() && people.current().has(Role.ADMINISTRATOR)
+        return diskSpace.isLittle() && people.current().has(Role.ADMINISTRATOR)
                 ? List.of(new PendingAction(
-                        "upkeep.disk.awaited", Map.of("megabytes", String.valueOf(room.freeMegabytes())), "/incidents"))
+                        "upkeep.disk.awaited",
+                        Map.of("megabytes", String.valueOf(diskSpace.freeMegabytes())),
+                        "/incidents"))
                 : List.of();
     }
 }

@@ -14,11 +14,11 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 public class AuditedValueReader {
 
-    private final Comparison.Source declared;
+    private final Comparison.Source comparisonSources;
     private final LoggedRecordReader loggedRecords;
 
-    AuditedValueReader(Comparison.Source declared, JdbcTemplate jdbc, JsonMapper json) {
-        this.declared = declared;
+    AuditedValueReader(Comparison.Source comparisonSources, JdbcTemplate jdbc, JsonMapper json) {
+        this.comparisonSources = comparisonSources;
         this.loggedRecords = new LoggedRecordReader(jdbc, json);
     }
 
@@ -29,7 +29,7 @@ public class AuditedValueReader {
      */
     public void each(Collection<AuditStream> streams, Predicate<Comparison> kinds, Consumer<AuditedValue> each) {
         Collection<String> names = streams.stream().map(AuditStream::name).toList();
-        declared.create(kinds).forEach(it -> of(it, names).forEachValue(each));
+        comparisonSources.create(kinds).forEach(it -> of(it, names).forEachValue(each));
     }
 
     private RecordPairs of(Comparison kind, Collection<String> streams) {

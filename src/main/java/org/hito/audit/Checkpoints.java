@@ -35,7 +35,7 @@ public class Checkpoints {
     private final CheckpointFiles files;
     private final StreamHeadLog log;
     private final ContinuityCheck continuityCheck;
-    private final CheckpointTable remembered;
+    private final CheckpointTable checkpointTable;
     private final JdbcTemplate jdbc;
     private final TransactionTemplate transaction;
     private final TransactionTemplate aside;
@@ -58,7 +58,7 @@ public class Checkpoints {
         this.log = log;
         this.continuityCheck = new ContinuityCheck(jdbc, json);
         this.jdbc = jdbc;
-        this.remembered = new CheckpointTable(jdbc);
+        this.checkpointTable = new CheckpointTable(jdbc);
         this.transaction = transaction;
         this.aside = new TransactionTemplate(Objects.requireNonNull(transaction.getTransactionManager()));
         aside.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
@@ -182,7 +182,9 @@ public class Checkpoints {
 
     /** The latest checkpoints of other instances. */
     public List<ExportedCheckpoint> ofOthers() {
-        return remembered.ofOthers(files.publicKey()).stream().map(files::seen).toList();
+        return checkpointTable.ofOthers(files.publicKey()).stream()
+                .map(files::seen)
+                .toList();
     }
 
     /** Finds a checkpoint by the number and hash that signed minutes print. Empty if another instance made it. */
@@ -227,7 +229,7 @@ public class Checkpoints {
     private synchronized Checkpoint next(List<AuditLogAlarm> found, Set<String> whole, @Nullable String named) {
         List<Path> covered = log.rotate();
         Reading reading = files.read();
-        Set<Flaw> flaws = remembered.flaws(reading, taken);
+        Set<Flaw> flaws = checkpointTable.flaws(reading, taken);
         LastCheckpoints run = reading.run();
         // after a flaw nothing is trusted: every stream is verified from its first entry and listed again
         LastCheckpoints known = run != null && run.last().checked() && flaws.isEmpty() ? run : null;
@@ -307,12 +309,12 @@ public class Checkpoints {
 
     private Checkpoint write(Reading reading, State now, @Nullable Long whole, Map<String, StreamHead> listed) {
         LastCheckpoints run = reading.run();
-        long next = Math.max(taken, Math.max(reading.last(), remembered.last())) + 1;
+        long next = Math.max(taken, Math.max(reading.last(), checkpointTable.last())) + 1;
         String previous = run == null ? "" : run.last().hash();
         SignedCheckpoint signed = files.write(
                 next,
                 SignedCheckpoint.statement(next, now.at, previous, whole, listed, now.alarms, now.signers, running));
-        remembered.add(signed, files.content(next));
+        checkpointTable.add(signed, files.content(next));
         return signed.told();
     }
 

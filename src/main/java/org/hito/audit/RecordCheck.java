@@ -51,7 +51,7 @@ public class RecordCheck {
     /** @param at when the comparison of all records began */
     public record FullCheck(Instant at, boolean foundDifferences) {}
 
-    private final Comparison.Source declared;
+    private final Comparison.Source comparisonSources;
     private final LoggedRecordReader logged;
     private final RecordAlarms alarms;
     private final Clock clock;
@@ -62,17 +62,17 @@ public class RecordCheck {
 
     @Autowired
     RecordCheck(
-            Comparison.Source declared,
+            Comparison.Source comparisonSources,
             RecordAlarms alarms,
             JdbcTemplate jdbc,
             JsonMapper json,
             PlatformTransactionManager transactions,
             Clock clock) {
-        this(declared, alarms, jdbc, json, transactions, clock, READ_WHOLE);
+        this(comparisonSources, alarms, jdbc, json, transactions, clock, READ_WHOLE);
     }
 
     RecordCheck(
-            Comparison.Source declared,
+            Comparison.Source comparisonSources,
             RecordAlarms alarms,
             JdbcTemplate jdbc,
             JsonMapper json,
@@ -81,7 +81,7 @@ public class RecordCheck {
             int readWhole) {
         this.clock = clock;
         this.readWhole = readWhole;
-        this.declared = declared;
+        this.comparisonSources = comparisonSources;
         this.alarms = alarms;
         this.logged = new LoggedRecordReader(jdbc, json);
         this.moment = new TransactionTemplate(transactions);
@@ -112,8 +112,8 @@ public class RecordCheck {
 
     /** Compares all records and writes nothing, for a database on which Hito is not running. */
     public List<Difference> findAll() {
-        return Objects.requireNonNull(
-                moment.execute(status -> Stream.concat(differences(it -> true).stream(), declared.check(null).stream())
+        return Objects.requireNonNull(moment.execute(
+                status -> Stream.concat(differences(it -> true).stream(), comparisonSources.check(null).stream())
                         .toList()));
     }
 
@@ -142,11 +142,12 @@ public class RecordCheck {
             return kinds.isEmpty() ? List.of() : differences(kinds, page);
         }
         if (kinds.isEmpty()) {
-            List<Difference> found = declared.check(page);
+            List<Difference> found = comparisonSources.check(page);
             if (!found.isEmpty() || !last.isEmpty()) {
-                Set<String> records = declared.names();
+                Set<String> records = comparisonSources.names();
                 remember(
-                        it -> page.equals(it.path()) && !records.contains(it.kind()) || declared.rechecks(page, it),
+                        it -> page.equals(it.path()) && !records.contains(it.kind())
+                                || comparisonSources.rechecks(page, it),
                         found);
             }
             return found;
@@ -336,6 +337,6 @@ public class RecordCheck {
     }
 
     List<Comparison> kinds(Predicate<Comparison> selected) {
-        return declared.create(it -> !it.repeated() && selected.test(it));
+        return comparisonSources.create(it -> !it.repeated() && selected.test(it));
     }
 }

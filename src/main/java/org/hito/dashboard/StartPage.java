@@ -115,7 +115,7 @@ public class StartPage {
     private final ProjectAccess projectAccess;
     private final Projects projects;
     private final History history;
-    private final InitiativeHistory sentences;
+    private final InitiativeHistory initiativeHistory;
     private final JdbcClient jdbc;
     private final Clock clock;
     private final Team team;
@@ -131,7 +131,7 @@ public class StartPage {
             ProjectAccess projectAccess,
             Projects projects,
             History history,
-            InitiativeHistory sentences,
+            InitiativeHistory initiativeHistory,
             JdbcClient jdbc,
             Clock clock,
             Team team) {
@@ -145,7 +145,7 @@ public class StartPage {
         this.projectAccess = projectAccess;
         this.projects = projects;
         this.history = history;
-        this.sentences = sentences;
+        this.initiativeHistory = initiativeHistory;
         this.jdbc = jdbc;
         this.clock = clock;
         this.team = team;
@@ -215,7 +215,7 @@ public class StartPage {
         return new AuditorSection(
                 rounds.page(new RoundList.Filter(null, null, RoundStatus.CLOSED), null, TASKS)
                         .items(),
-                sentences.describe(history.newest(ENTRIES)));
+                initiativeHistory.describe(history.newest(ENTRIES)));
     }
 
     private boolean auditLogWritable() {

@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
  */
 class DatedActions implements Storyline {
 
-    private final DemoActionRunner acts;
+    private final DemoActionRunner runner;
     private final List<Action> actions;
 
-    DatedActions(DemoActionRunner acts, List<Action> actions) {
-        this.acts = acts;
+    DatedActions(DemoActionRunner runner, List<Action> actions) {
+        this.runner = runner;
         this.actions =
                 actions.stream().sorted(Comparator.comparing(Action::day)).toList();
     }
@@ -41,7 +41,7 @@ class DatedActions implements Storyline {
     @Override
     public @Nullable NextStep advance(NextStep nextStep) {
         Action action = actions.get(nextStep.step());
-        acts.run(action.by(), action.what());
+        runner.run(action.by(), action.what());
         return due(nextStep.step() + 1);
     }
 
@@ -55,6 +55,6 @@ class DatedActions implements Storyline {
             return null;
         }
         Action action = actions.get(step);
-        return new NextStep(acts.timeOn(action.day(), action.by()), step, 0);
+        return new NextStep(runner.timeOn(action.day(), action.by()), step, 0);
     }
 }

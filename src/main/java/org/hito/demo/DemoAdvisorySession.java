@@ -45,7 +45,7 @@ class DemoAdvisorySession {
     private static final int NOTICE_DAYS = 18;
     private static final Duration PER_POINT = Duration.ofMinutes(30);
 
-    private final DemoActionRunner acts;
+    private final DemoActionRunner runner;
     private final DemoMinutes minutes;
     private final Bodies bodies;
     private final SessionList sessions;
@@ -56,7 +56,7 @@ class DemoAdvisorySession {
     private final CommunityCalendar calendar;
 
     DemoAdvisorySession(
-            DemoActionRunner acts,
+            DemoActionRunner runner,
             DemoMinutes minutes,
             Bodies bodies,
             SessionList sessions,
@@ -65,7 +65,7 @@ class DemoAdvisorySession {
             Commands commands,
             ConveneSession convene,
             CommunityCalendar calendar) {
-        this.acts = acts;
+        this.runner = runner;
         this.minutes = minutes;
         this.bodies = bodies;
         this.sessions = sessions;
@@ -80,7 +80,7 @@ class DemoAdvisorySession {
         LocalDate held = weekday(advice.held());
         LocalDate next = weekday(advice.next());
         return new DatedActions(
-                acts,
+                runner,
                 List.of(
                         new Action(DIRECTOR, held.minusDays(NOTICE_DAYS), () -> convene(advice, held)),
                         new Action(SECRETARY, held, () -> hold(advice)),
@@ -108,7 +108,7 @@ class DemoAdvisorySession {
                 .toList();
         convene.execute(new ConveneSession.Plan(
                 council(advice),
-                acts.id(SECRETARY),
+                runner.id(SECRETARY),
                 calendar.at(day, LocalTime.of(17, 0)),
                 90,
                 SessionMode.IN_PERSON,
@@ -122,17 +122,17 @@ class DemoAdvisorySession {
         Session session = sessions.page(new SessionList.Filter(council(advice), null), null, 1)
                 .items()
                 .get(0);
-        List<UUID> absent = advice.absent().stream().map(acts::id).toList();
+        List<UUID> absent = advice.absent().stream().map(runner::id).toList();
         Map<UUID, AttendanceMode> present = attendance.seats(session).stream()
                 .filter(seat -> !absent.contains(seat.holder()))
                 .collect(Collectors.toMap(SessionSeat::seat, seat -> AttendanceMode.IN_PERSON));
-        acts.run(SECRETARY, session.planned(), () -> attendance.execute(session.id(), present));
+        runner.run(SECRETARY, session.planned(), () -> attendance.execute(session.id(), present));
         for (AgendaPoint point : session.agenda()) {
             Target target = Target.of(session.id()).with("number", point.number());
-            acts.run(SECRETARY, acts.last(), () -> commands.run(OpenPoint.class, target, SessionTextRequest.NONE));
-            acts.run(SECRETARY, acts.last().plus(PER_POINT), () -> commands.run(CountPoint.class, target));
+            runner.run(SECRETARY, runner.last(), () -> commands.run(OpenPoint.class, target, SessionTextRequest.NONE));
+            runner.run(SECRETARY, runner.last().plus(PER_POINT), () -> commands.run(CountPoint.class, target));
         }
-        acts.run(SECRETARY, () -> commands.run(CloseSession.class, Target.of(session.id()), SessionTextRequest.NONE));
+        runner.run(SECRETARY, () -> commands.run(CloseSession.class, Target.of(session.id()), SessionTextRequest.NONE));
     }
 
     private void writeMinutes(Advice advice) {

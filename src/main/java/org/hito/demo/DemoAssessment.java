@@ -19,14 +19,14 @@ class DemoAssessment implements DemoFeature {
     private final Questionnaires questionnaires;
     private final Commands commands;
     private final DemoInitiatives initiatives;
-    private final DemoActionRunner acts;
+    private final DemoActionRunner runner;
 
     DemoAssessment(
-            Questionnaires questionnaires, Commands commands, DemoInitiatives initiatives, DemoActionRunner acts) {
+            Questionnaires questionnaires, Commands commands, DemoInitiatives initiatives, DemoActionRunner runner) {
         this.questionnaires = questionnaires;
         this.commands = commands;
         this.initiatives = initiatives;
-        this.acts = acts;
+        this.runner = runner;
     }
 
     @Override
@@ -46,6 +46,6 @@ class DemoAssessment implements DemoFeature {
         commands.run(
                 AddGapTodo.class,
                 item,
-                new AddGapTodo.GapTodoInput(acts.id("professional").toString(), null));
+                new AddGapTodo.GapTodoInput(runner.id("professional").toString(), null));
     }
 }

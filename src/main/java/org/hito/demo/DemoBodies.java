@@ -40,18 +40,22 @@ class DemoBodies {
 
     private static final String ADMIN = "admin";
 
-    private final DemoActionRunner acts;
+    private final DemoActionRunner demoActionRunner;
     private final Bodies bodies;
     private final AddBody addBody;
-    private final Commands runner;
+    private final Commands commands;
     private final CommunitySettingEditor settings;
 
     DemoBodies(
-            DemoActionRunner acts, Bodies bodies, AddBody addBody, Commands runner, CommunitySettingEditor settings) {
-        this.acts = acts;
+            DemoActionRunner demoActionRunner,
+            Bodies bodies,
+            AddBody addBody,
+            Commands commands,
+            CommunitySettingEditor settings) {
+        this.demoActionRunner = demoActionRunner;
         this.bodies = bodies;
         this.addBody = addBody;
-        this.runner = runner;
+        this.commands = commands;
         this.settings = settings;
     }
 
@@ -73,7 +77,7 @@ class DemoBodies {
                 all.add(new Action(ADMIN, substitute.since(), () -> addSubstitute(it.institution(), substitute)));
             }
         });
-        return new DatedActions(acts, all);
+        return new DatedActions(demoActionRunner, all);
     }
 
     private void setRegion() {
@@ -87,7 +91,7 @@ class DemoBodies {
     }
 
     void found(BodyKind kind, Council councilStory, UUID initiative) {
-        acts.run(ADMIN, () -> add(kind, councilStory, initiative));
+        demoActionRunner.run(ADMIN, () -> add(kind, councilStory, initiative));
     }
 
     private void add(BodyKind kind, Council councilStory, @Nullable UUID initiative) {
@@ -99,14 +103,14 @@ class DemoBodies {
 
     private void seat(UUID body, SeatStory seat, LocalDate since) {
         Position position = Position.valueOf(seat.position());
-        runner.run(
+        commands.run(
                 AddSeat.class,
                 Target.of(body),
                 new AddSeat.NewSeat(position, seat.institution(), Sector.valueOf(seat.sector())));
         List<Seat> seats = bodies.seats(body);
         UUID id = seats.get(seats.size() - 1).id();
         FirmPost post = seat.post() == null ? null : FirmPost.valueOf(seat.post());
-        runner.run(
+        commands.run(
                 GiveSeat.class,
                 Target.of(body).with("seat", id),
                 new GiveSeat.Holder(seat.holder(), since, post, null));
@@ -119,7 +123,7 @@ class DemoBodies {
                 .findFirst()
                 .orElseThrow()
                 .id();
-        runner.run(
+        commands.run(
                 GiveSubstitute.class,
                 Target.of(body).with("seat", seat),
                 new GiveSubstitute.Substitute(substitute.person(), substitute.since(), null));

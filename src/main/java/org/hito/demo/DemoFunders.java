@@ -45,7 +45,7 @@ class DemoFunders implements DemoFeature {
     private static final int REFUND_DAYS_AGO = 12;
 
     private final DemoTexts texts;
-    private final DemoActionRunner acts;
+    private final DemoActionRunner runner;
     private final DemoInitiatives initiatives;
     private final DemoProjects projects;
     private final Contributions contributions;
@@ -54,14 +54,14 @@ class DemoFunders implements DemoFeature {
 
     DemoFunders(
             DemoTexts texts,
-            DemoActionRunner acts,
+            DemoActionRunner runner,
             DemoInitiatives initiatives,
             DemoProjects projects,
             Contributions contributions,
             FormCommands commands,
             ContributionBalances balances) {
         this.texts = texts;
-        this.acts = acts;
+        this.runner = runner;
         this.initiatives = initiatives;
         this.projects = projects;
         this.contributions = contributions;
@@ -92,7 +92,7 @@ class DemoFunders implements DemoFeature {
                         it.id(),
                         JsonNodeFactory.instance
                                 .objectNode()
-                                .put("day", acts.today().toString())
+                                .put("day", runner.today().toString())
                                 .put("amount", left)
                                 .put("grounds", "Saldo sin ejecutar al terminar el proyecto"));
             }
@@ -103,7 +103,7 @@ class DemoFunders implements DemoFeature {
         UUID initiative = initiatives.named(sample.initiative());
         UUID project = projects.named(initiative, sample.project());
         ObjectNode data = step.data();
-        String day = acts.today().toString();
+        String day = runner.today().toString();
         switch (step.kind()) {
             case PLEDGE ->
                 submit(
@@ -120,7 +120,7 @@ class DemoFunders implements DemoFeature {
 
     private <S, R> void submit(
             Class<? extends FormCommand<S, R>> command, UUID subject, UUID initiative, ObjectNode data) {
-        commands.submit(command, subject, (ObjectNode) acts.withEvidence(
+        commands.submit(command, subject, (ObjectNode) runner.withEvidence(
                 data, initiative, commands.form(command, subject).reference()));
     }
 

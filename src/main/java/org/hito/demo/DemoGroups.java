@@ -18,19 +18,19 @@ import tools.jackson.databind.node.ObjectNode;
 @Profile("demo")
 class DemoGroups {
 
-    private final DemoActionRunner acts;
+    private final DemoActionRunner runner;
     private final DemoInitiatives initiatives;
     private final FormCommands commands;
     private final WorkingGroups groups;
     private final JsonMapper json;
 
     DemoGroups(
-            DemoActionRunner acts,
+            DemoActionRunner runner,
             DemoInitiatives initiatives,
             FormCommands commands,
             WorkingGroups groups,
             JsonMapper json) {
-        this.acts = acts;
+        this.runner = runner;
         this.initiatives = initiatives;
         this.commands = commands;
         this.groups = groups;
@@ -39,7 +39,7 @@ class DemoGroups {
 
     Storyline of(List<WorkingGroupStory> gatherings) {
         return new DatedActions(
-                acts,
+                runner,
                 gatherings.stream()
                         .map(it -> new Action(
                                 it.by(),
@@ -54,7 +54,7 @@ class DemoGroups {
                 json.createObjectNode().put("theme", groupStory.theme()).put("purpose", groupStory.purpose());
         data.set(
                 "members",
-                json.valueToTree(groupStory.members().stream().map(acts::id).toList()));
+                json.valueToTree(groupStory.members().stream().map(runner::id).toList()));
         return data;
     }
 

@@ -17,13 +17,13 @@ class DemoInitiatives {
 
     private static final String DIRECTOR = "director";
 
-    private final DemoActionRunner acts;
+    private final DemoActionRunner runner;
     private final CurrentUser currentUser;
     private final InitiativeList list;
     private final Map<String, UUID> ids = new HashMap<>();
 
-    DemoInitiatives(DemoActionRunner acts, CurrentUser currentUser, InitiativeList list) {
-        this.acts = acts;
+    DemoInitiatives(DemoActionRunner runner, CurrentUser currentUser, InitiativeList list) {
+        this.runner = runner;
         this.currentUser = currentUser;
         this.list = list;
     }
@@ -32,7 +32,7 @@ class DemoInitiatives {
         if (!ids.containsKey(name)) {
             currentUser
                     .as(
-                            ActingUser.person(acts.id(DIRECTOR)),
+                            ActingUser.person(runner.id(DIRECTOR)),
                             () -> list.page(InitiativeList.Filter.ALL, null, PageLimit.DEFAULT))
                     .items()
                     .forEach(it -> ids.put(it.name(), it.id()));

@@ -19,13 +19,13 @@ class DemoLetters implements DemoFeature {
     record Sample(String initiative, List<ObjectNode> letters) {}
 
     private final DemoTexts texts;
-    private final DemoActionRunner acts;
+    private final DemoActionRunner runner;
     private final DemoInitiatives initiatives;
     private final FormCommands commands;
 
-    DemoLetters(DemoTexts texts, DemoActionRunner acts, DemoInitiatives initiatives, FormCommands commands) {
+    DemoLetters(DemoTexts texts, DemoActionRunner runner, DemoInitiatives initiatives, FormCommands commands) {
         this.texts = texts;
-        this.acts = acts;
+        this.runner = runner;
         this.initiatives = initiatives;
         this.commands = commands;
     }
@@ -43,6 +43,6 @@ class DemoLetters implements DemoFeature {
 
     private void file(UUID initiative, ObjectNode letter) {
         String form = commands.form(FORM, initiative, false).reference();
-        commands.submit(FORM, initiative, (ObjectNode) acts.withEvidence(letter, initiative, form));
+        commands.submit(FORM, initiative, (ObjectNode) runner.withEvidence(letter, initiative, form));
     }
 }

@@ -60,7 +60,7 @@ class DemoLifecycle {
     private static final Set<String> OF_CONDITIONS = Set.of("meet-condition", "verify-condition");
     private static final String OPINION = "give-opinion";
 
-    private final DemoActionRunner acts;
+    private final DemoActionRunner demoActionRunner;
     private final DemoTexts texts;
     private final DemoInitiatives initiatives;
     private final FormCommands commands;
@@ -76,7 +76,7 @@ class DemoLifecycle {
     private final JsonMapper json;
 
     DemoLifecycle(
-            DemoActionRunner acts,
+            DemoActionRunner demoActionRunner,
             DemoTexts texts,
             DemoInitiatives initiatives,
             FormCommands commands,
@@ -90,7 +90,7 @@ class DemoLifecycle {
             ResumeInitiative resume,
             Recuse recuse,
             JsonMapper json) {
-        this.acts = acts;
+        this.demoActionRunner = demoActionRunner;
         this.texts = texts;
         this.initiatives = initiatives;
         this.commands = commands;
@@ -142,11 +142,11 @@ class DemoLifecycle {
         public @Nullable NextStep advance(NextStep nextStep) {
             Step step = steps.get(nextStep.step());
             boolean over = play(initiativeStory, step, nextStep.done());
-            LocalDate day = acts.today();
+            LocalDate day = demoActionRunner.today();
             return over
                     ? begin(nextStep.step() + 1, day.plusDays(1))
                     : new NextStep(
-                            acts.timeOn(day.plusDays(Math.max(1, step.every())), initiativeStory.key()),
+                            demoActionRunner.timeOn(day.plusDays(Math.max(1, step.every())), initiativeStory.key()),
                             nextStep.step(),
                             nextStep.done() + 1);
         }
@@ -157,16 +157,16 @@ class DemoLifecycle {
                 return null;
             }
             LocalDate from = steps.get(step).from();
-            return new NextStep(acts.timeOn(from == null ? day : from, initiativeStory.key()), step, 0);
+            return new NextStep(demoActionRunner.timeOn(from == null ? day : from, initiativeStory.key()), step, 0);
         }
     }
 
     /** Runs one action of a step and returns whether it was the last. */
     private boolean play(InitiativeStory initiativeStory, Step step, int done) {
         if (step.what().equals(REGISTER)) {
-            ObjectNode registration = (ObjectNode)
-                    texts.resolvePlaceholders(initiativeStory.registration(), initiativeStory.words(), acts.today());
-            acts.as(
+            ObjectNode registration = (ObjectNode) texts.resolvePlaceholders(
+                    initiativeStory.registration(), initiativeStory.words(), demoActionRunner.today());
+            demoActionRunner.as(
                     DIRECTOR,
                     () -> commands.submit(
                             RegisterInitiativeCommand.class, RegisterInitiativeCommand.demonstration(), registration));
@@ -184,7 +184,7 @@ class DemoLifecycle {
                 yield true;
             }
             default -> {
-                acts.run(step.by() == null ? DIRECTOR : step.by(), () -> act(initiative, step));
+                demoActionRunner.run(step.by() == null ? DIRECTOR : step.by(), () -> act(initiative, step));
                 yield true;
             }
         };
@@ -227,7 +227,8 @@ class DemoLifecycle {
         }
         TaskRow task = next.get().task();
         Map<String, ObjectNode> own = step.data() == null ? Map.of() : step.data();
-        acts.complete(worker(next.get(), initiative), initiative, task.id(), task.form(), own, initiativeStory.words());
+        demoActionRunner.complete(
+                worker(next.get(), initiative), initiative, task.id(), task.form(), own, initiativeStory.words());
         if (task.kebab().equals("identify-actors")) {
             demoOrganisations.complete(PROFESSIONAL);
         }
@@ -275,9 +276,9 @@ class DemoLifecycle {
         ObjectNode opinion = json.createObjectNode()
                 .put("opinion", storyBallot.vote())
                 .put("grounds", Objects.requireNonNull(storyBallot.grounds()));
-        acts.open(storyBallot.by(), initiative).stream()
+        demoActionRunner.open(storyBallot.by(), initiative).stream()
                 .filter(it -> it.definition().equals(OPINION) && it.project() == null)
-                .forEach(it -> acts.complete(
+                .forEach(it -> demoActionRunner.complete(
                         storyBallot.by(),
                         initiative,
                         it.id(),
@@ -290,12 +291,13 @@ class DemoLifecycle {
     /** Lets one user complete an open task about a condition. */
     private boolean condition(UUID initiative, InitiativeStory initiativeStory, Step step) {
         String by = String.valueOf(step.by());
-        List<TaskView> open = acts.open(by, initiative).stream()
+        List<TaskView> open = demoActionRunner.open(by, initiative).stream()
                 .filter(it -> OF_CONDITIONS.contains(it.definition()))
                 .toList();
         open.stream()
                 .findFirst()
-                .ifPresent(it -> acts.complete(by, initiative, it.id(), it.form(), Map.of(), initiativeStory.words()));
+                .ifPresent(it -> demoActionRunner.complete(
+                        by, initiative, it.id(), it.form(), Map.of(), initiativeStory.words()));
         return open.size() < 2;
     }
 }

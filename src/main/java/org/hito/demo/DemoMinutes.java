@@ -18,37 +18,37 @@ class DemoMinutes {
     private static final String PASSWORD = "hito-demo";
     private static final String SECRETARY = "secretary";
 
-    private final DemoActionRunner acts;
+    private final DemoActionRunner demoActionRunner;
     private final MinutesList list;
-    private final Commands runner;
+    private final Commands commands;
 
-    DemoMinutes(DemoActionRunner acts, MinutesList list, Commands runner) {
-        this.acts = acts;
+    DemoMinutes(DemoActionRunner demoActionRunner, MinutesList list, Commands commands) {
+        this.demoActionRunner = demoActionRunner;
         this.list = list;
-        this.runner = runner;
+        this.commands = commands;
     }
 
     /** The chair approves and signs the draft. */
     void approve(UUID body, String chair, String statement) {
         UUID drafted = last(body);
-        acts.run(chair, () -> runner.run(ApproveMinutes.class, Target.of(drafted)));
-        acts.run(
+        demoActionRunner.run(chair, () -> commands.run(ApproveMinutes.class, Target.of(drafted)));
+        demoActionRunner.run(
                 chair,
-                () -> runner.run(
+                () -> commands.run(
                         SignMinutes.class, Target.of(drafted), new MinutesSignatureRequest(PASSWORD, statement, null)));
     }
 
     /** The secretary adds the second signature, which closes the minutes. */
     void close(UUID body, String statement) {
         UUID drafted = last(body);
-        acts.run(
+        demoActionRunner.run(
                 SECRETARY,
-                () -> runner.run(
+                () -> commands.run(
                         SignMinutes.class, Target.of(drafted), new MinutesSignatureRequest(PASSWORD, statement, null)));
     }
 
     UUID last(UUID body) {
-        return acts.as(SECRETARY, () -> list.page(new MinutesList.Filter(body, null, null), null, 1)
+        return demoActionRunner.as(SECRETARY, () -> list.page(new MinutesList.Filter(body, null, null), null, 1)
                 .items()
                 .get(0)
                 .id());

@@ -28,12 +28,12 @@ class DemoNetworks {
     private static final String FIRMS = "firms";
     private static final String DAY = "day";
 
-    private final DemoActionRunner acts;
+    private final DemoActionRunner runner;
     private final FirmNetworks networks;
     private final FormCommands commands;
 
-    DemoNetworks(DemoActionRunner acts, FirmNetworks networks, FormCommands commands) {
-        this.acts = acts;
+    DemoNetworks(DemoActionRunner runner, FirmNetworks networks, FormCommands commands) {
+        this.runner = runner;
         this.networks = networks;
         this.commands = commands;
     }
@@ -68,7 +68,7 @@ class DemoNetworks {
                         resolveLabels(commands.form(LeaveNetwork.class, network), data, FIRM));
             default -> {
                 ObjectNode storyAnswers = resolveLabels(commands.form(RecordNetworkEvent.class, network), data, FIRMS);
-                commands.submit(RecordNetworkEvent.class, network, (ObjectNode) acts.withEvidence(
+                commands.submit(RecordNetworkEvent.class, network, (ObjectNode) runner.withEvidence(
                         storyAnswers,
                         initiative,
                         commands.form(RecordNetworkEvent.class, network).reference()));

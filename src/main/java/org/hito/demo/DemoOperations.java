@@ -46,7 +46,7 @@ class DemoOperations {
     /** An IP address reserved for documentation (RFC 5737). */
     private static final String ORIGIN = "192.0.2.10";
 
-    private final DemoActionRunner acts;
+    private final DemoActionRunner runner;
     private final ChargeReader charges;
     private final Contributions contributions;
     private final Organisations organisations;
@@ -64,7 +64,7 @@ class DemoOperations {
     private final FormCommands commands;
 
     DemoOperations(
-            DemoActionRunner acts,
+            DemoActionRunner runner,
             ChargeReader charges,
             Contributions contributions,
             Organisations organisations,
@@ -79,7 +79,7 @@ class DemoOperations {
             Services services,
             PlatformTransactionManager transactions,
             FormCommands commands) {
-        this.acts = acts;
+        this.runner = runner;
         this.charges = charges;
         this.contributions = contributions;
         this.organisations = organisations;
@@ -100,7 +100,7 @@ class DemoOperations {
     /** A rejection is logged even though the attempt is rolled back, so it needs its own transaction. */
     Storyline of(List<OperationStep> stock) {
         return new DatedActions(
-                acts,
+                runner,
                 stock.stream()
                         .map(it -> new Action(
                                 it.by(),
@@ -132,7 +132,8 @@ class DemoOperations {
                         RecordDirectDeal.class, initiative, dated(it).put("seller", firm(String.valueOf(it.firm()))));
             case "account" ->
                 people.change(
-                        acts.id(String.valueOf(it.of())), new PeopleRegister.Change(null, null, null, null, it.firm()));
+                        runner.id(String.valueOf(it.of())),
+                        new PeopleRegister.Change(null, null, null, null, it.firm()));
             case "outcome" -> needs.outcome(initiative, String.valueOf(it.of()), data);
             case "network", "network-event", "network-leave", "network-join" -> networks.act(initiative, it);
             case "anchor" -> anchors.name(initiative, data);
@@ -185,7 +186,7 @@ class DemoOperations {
     /** Uploads the receipt and records the payment. */
     private void recordPayment(UUID initiative, OperationStep it) {
         UUID charge = openCharge(initiative, it);
-        commands.submit(RecordPayment.class, charge, (ObjectNode) acts.withEvidence(
+        commands.submit(RecordPayment.class, charge, (ObjectNode) runner.withEvidence(
                 dated(it),
                 initiative,
                 commands.form(RecordPayment.class, charge).reference()));

@@ -27,7 +27,7 @@ class DemoOrganisations {
 
     private static final String FILE = "actores.csv";
 
-    private final DemoActionRunner acts;
+    private final DemoActionRunner demoActionRunner;
     private final OrganisationImporter importer;
     private final Organisations organisations;
     private final ChangeOrganisation change;
@@ -35,13 +35,13 @@ class DemoOrganisations {
     private final Commands runner;
 
     DemoOrganisations(
-            DemoActionRunner acts,
+            DemoActionRunner demoActionRunner,
             OrganisationImporter importer,
             Organisations organisations,
             ChangeOrganisation change,
             FormCommands commands,
             Commands runner) {
-        this.acts = acts;
+        this.demoActionRunner = demoActionRunner;
         this.importer = importer;
         this.organisations = organisations;
         this.change = change;
@@ -63,7 +63,7 @@ class DemoOrganisations {
 
     /** Records whether each firm is legally constituted, which phase I does not ask. */
     void complete(String by) {
-        acts.run(by, () -> organisations.firms().stream()
+        demoActionRunner.run(by, () -> organisations.firms().stream()
                 .map(it -> organisations.get(UUID.fromString(it.value())))
                 .filter(it -> it.constituted() == null)
                 .forEach(it -> commands.submit(

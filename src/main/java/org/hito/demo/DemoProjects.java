@@ -43,7 +43,7 @@ class DemoProjects {
     private static final Set<String> GATES = Set.of("decide-gate", "decide-unmet");
     private static final Set<String> ONLY_BEFORE_A_GATE = Set.of("resume-project", "decide-gate", "decide-unmet");
 
-    private final DemoActionRunner acts;
+    private final DemoActionRunner demoActionRunner;
     private final DemoTexts texts;
     private final FormCommands commands;
     private final TaskOperations tasks;
@@ -57,7 +57,7 @@ class DemoProjects {
     private final JsonMapper json;
 
     DemoProjects(
-            DemoActionRunner acts,
+            DemoActionRunner demoActionRunner,
             DemoTexts texts,
             FormCommands commands,
             TaskOperations tasks,
@@ -69,7 +69,7 @@ class DemoProjects {
             Projects projects,
             People people,
             JsonMapper json) {
-        this.acts = acts;
+        this.demoActionRunner = demoActionRunner;
         this.texts = texts;
         this.commands = commands;
         this.tasks = tasks;
@@ -103,7 +103,7 @@ class DemoProjects {
 
         @Override
         public NextStep first() {
-            return new NextStep(acts.timeOn(projectStory.day(), projectStory.by()), 0, 0);
+            return new NextStep(demoActionRunner.timeOn(projectStory.day(), projectStory.by()), 0, 0);
         }
 
         @Override
@@ -131,19 +131,21 @@ class DemoProjects {
         }
 
         private NextStep in(int days, int step) {
-            return new NextStep(acts.timeOn(acts.today().plusDays(days), projectStory.by()), step, 0);
+            return new NextStep(
+                    demoActionRunner.timeOn(demoActionRunner.today().plusDays(days), projectStory.by()), step, 0);
         }
     }
 
     private void propose(ProjectStory projectStory, UUID initiative) {
-        ObjectNode storyAnswers =
-                texts.answers(PROPOSE, Map.of(PROPOSE, projectStory.proposal()), projectStory.words(), acts.today());
+        ObjectNode storyAnswers = texts.answers(
+                PROPOSE, Map.of(PROPOSE, projectStory.proposal()), projectStory.words(), demoActionRunner.today());
         if (storyAnswers.has(GROUP)) {
             storyAnswers.put(
                     GROUP,
                     groups.id(initiative, storyAnswers.path(GROUP).asString()).toString());
         }
-        acts.run(projectStory.by(), () -> commands.submit(ProposeProjectStart.class, initiative, storyAnswers));
+        demoActionRunner.run(
+                projectStory.by(), () -> commands.submit(ProposeProjectStart.class, initiative, storyAnswers));
     }
 
     /** @param gateChoice the gate decision, or null if the task is not a gate review */
@@ -151,7 +153,7 @@ class DemoProjects {
         UUID initiative = initiatives.named(projectStory.initiative());
         switch (task.kebab()) {
             case OPINION ->
-                acts.run(
+                demoActionRunner.run(
                         DIRECTOR,
                         () -> runner.run(
                                 CloseConsultation.class,
@@ -163,7 +165,7 @@ class DemoProjects {
                 }
             }
             default ->
-                acts.complete(
+                demoActionRunner.complete(
                         gateChoice == null ? DIRECTOR : decider(project),
                         initiative,
                         task.id(),

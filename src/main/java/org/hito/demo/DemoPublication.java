@@ -26,13 +26,14 @@ class DemoPublication {
     private static final String APPROVE = "approve-publication";
     private static final String FIGURES = "figures";
 
-    private final DemoActionRunner acts;
+    private final DemoActionRunner demoActionRunner;
     private final DemoInitiatives initiatives;
     private final FormCommands commands;
     private final Commands runner;
 
-    DemoPublication(DemoActionRunner acts, DemoInitiatives initiatives, FormCommands commands, Commands runner) {
-        this.acts = acts;
+    DemoPublication(
+            DemoActionRunner demoActionRunner, DemoInitiatives initiatives, FormCommands commands, Commands runner) {
+        this.demoActionRunner = demoActionRunner;
         this.initiatives = initiatives;
         this.commands = commands;
         this.runner = runner;
@@ -47,7 +48,7 @@ class DemoPublication {
         all.add(new Action(publicationStory.by(), publicationStory.day(), () -> submit(publicationStory)));
         all.add(new Action(
                 publicationStory.approvedBy(), publicationStory.day().plusDays(1), () -> approve(publicationStory)));
-        return new DatedActions(acts, all);
+        return new DatedActions(demoActionRunner, all);
     }
 
     private void recordCommunication(String initiative, CommunicationStory it) {
@@ -69,10 +70,10 @@ class DemoPublication {
 
     private void approve(PublicationStory publicationStory) {
         UUID initiative = initiatives.named(publicationStory.initiative());
-        acts.open(publicationStory.approvedBy(), initiative).stream()
+        demoActionRunner.open(publicationStory.approvedBy(), initiative).stream()
                 .filter(it -> it.definition().equals(APPROVE))
                 .findFirst()
-                .ifPresent(it -> acts.complete(
+                .ifPresent(it -> demoActionRunner.complete(
                         publicationStory.approvedBy(), initiative, it.id(), it.definition(), Map.of(), Map.of()));
     }
 }

@@ -30,7 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
 @Profile("demo")
 class DemoResults {
 
-    private final DemoActionRunner acts;
+    private final DemoActionRunner demoActionRunner;
     private final DemoOrganisations demoOrganisations;
     private final DemoInitiatives initiatives;
     private final Indicators indicators;
@@ -39,14 +39,14 @@ class DemoResults {
     private final DemoVotes votes;
 
     DemoResults(
-            DemoActionRunner acts,
+            DemoActionRunner demoActionRunner,
             DemoOrganisations demoOrganisations,
             DemoInitiatives initiatives,
             Indicators indicators,
             FormCommands commands,
             Commands runner,
             DemoVotes votes) {
-        this.acts = acts;
+        this.demoActionRunner = demoActionRunner;
         this.demoOrganisations = demoOrganisations;
         this.initiatives = initiatives;
         this.indicators = indicators;
@@ -64,7 +64,7 @@ class DemoResults {
                 all.add(new Action(it.by(), it.day().plusDays(1), () -> decide(casts, it.initiative())));
             }
         });
-        return new DatedActions(acts, all);
+        return new DatedActions(demoActionRunner, all);
     }
 
     private void act(ResultStep it, UUID initiative) {
@@ -98,7 +98,7 @@ class DemoResults {
 
     private void recordMeasurement(UUID initiative, ResultStep it) {
         UUID indicator = named(initiative, it);
-        ObjectNode data = (ObjectNode) acts.withEvidence(
+        ObjectNode data = (ObjectNode) demoActionRunner.withEvidence(
                 it.data(),
                 initiative,
                 commands.form(RecordMeasurement.class, indicator).reference());

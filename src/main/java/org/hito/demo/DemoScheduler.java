@@ -29,20 +29,20 @@ class DemoScheduler {
 
     private static final Logger LOG = LoggerFactory.getLogger(DemoScheduler.class);
 
-    private final DemoActionRunner acts;
-    private final DemoStateTable parts;
+    private final DemoActionRunner runner;
+    private final DemoStateTable demoStateTable;
     private final DemoProgress progress;
     private final TransactionTemplate transaction;
     private final ZoneId zone;
 
     DemoScheduler(
-            DemoActionRunner acts,
-            DemoStateTable parts,
+            DemoActionRunner runner,
+            DemoStateTable demoStateTable,
             DemoProgress progress,
             TransactionTemplate transaction,
             @Value("${hito.zone}") ZoneId zone) {
-        this.acts = acts;
-        this.parts = parts;
+        this.runner = runner;
+        this.demoStateTable = demoStateTable;
         this.progress = progress;
         this.transaction = transaction;
         this.zone = zone;
@@ -70,7 +70,7 @@ class DemoScheduler {
         progress.begin(
                 ways.values().stream().mapToInt(Storyline::length).sum(),
                 waiting.stream().mapToInt(QueuedStep::remainingSteps).sum());
-        acts.continueAfter(parts.last());
+        runner.continueAfter(demoStateTable.last());
         while (!waiting.isEmpty()) {
             LocalDate month = month(waiting.element());
             transaction.executeWithoutResult(status -> playMonth(waiting, month, now));
@@ -81,15 +81,15 @@ class DemoScheduler {
     }
 
     private PriorityQueue<QueuedStep> waiting(Map<String, Storyline> ways) {
-        Map<String, @Nullable NextStep> positions = parts.positions();
+        Map<String, @Nullable NextStep> positions = demoStateTable.positions();
         if (positions.isEmpty()) {
-            Set<String> early = parts.legacyParts();
+            Set<String> early = demoStateTable.legacyParts();
             ways.forEach((name, way) -> {
                 if (!early.contains(name.split(":")[0])) {
                     positions.put(name, way.first());
                 }
             });
-            transaction.executeWithoutResult(status -> parts.save(positions, Instant.EPOCH));
+            transaction.executeWithoutResult(status -> demoStateTable.save(positions, Instant.EPOCH));
         }
         PriorityQueue<QueuedStep> waiting = new PriorityQueue<>(
                 Comparator.comparing((QueuedStep it) -> it.due().at()).thenComparing(QueuedStep::order));
@@ -120,11 +120,11 @@ class DemoScheduler {
                 && !waiting.isEmpty()
                 && !waiting.element().alone()
                 && !month(waiting.element()).isAfter(month));
-        parts.save(moved, acts.last());
+        demoStateTable.save(moved, runner.last());
     }
 
     private @Nullable NextStep advance(QueuedStep it) {
-        acts.advanceTo(it.due().at());
+        runner.advanceTo(it.due().at());
         return it.way().advance(it.due());
     }
 

@@ -22,71 +22,71 @@ import org.springframework.stereotype.Component;
 class DemoSeeding implements ApplicationRunner {
 
     private final DemoTexts texts;
-    private final DemoScheduler calendar;
-    private final DemoStateTable parts;
+    private final DemoScheduler demoScheduler;
+    private final DemoStateTable demoStateTable;
     private final DemoProgress progress;
     private final DemoBodies bodies;
-    private final DemoLifecycle life;
+    private final DemoLifecycle demoLifecycle;
     private final DemoResults results;
     private final DemoSession session;
-    private final DemoAdvisorySession advice;
-    private final DemoOperations stock;
+    private final DemoAdvisorySession demoAdvisorySession;
+    private final DemoOperations demoOperations;
     private final DemoGroups groups;
     private final DemoProjects projects;
     private final DemoPublication publication;
     private final Map<String, DemoFeature> features;
-    private final DemoActionRunner acts;
+    private final DemoActionRunner runner;
     private final MovableClock clock;
     private final ZoneId zone;
 
     DemoSeeding(
             DemoTexts texts,
-            DemoScheduler calendar,
-            DemoStateTable parts,
+            DemoScheduler demoScheduler,
+            DemoStateTable demoStateTable,
             DemoProgress progress,
             DemoBodies bodies,
-            DemoLifecycle life,
+            DemoLifecycle demoLifecycle,
             DemoResults results,
             DemoSession session,
-            DemoAdvisorySession advice,
-            DemoOperations stock,
+            DemoAdvisorySession demoAdvisorySession,
+            DemoOperations demoOperations,
             DemoGroups groups,
             DemoProjects projects,
             DemoPublication publication,
             Map<String, DemoFeature> features,
-            DemoActionRunner acts,
+            DemoActionRunner runner,
             MovableClock clock,
             @Value("${hito.zone}") ZoneId zone) {
         this.texts = texts;
-        this.calendar = calendar;
-        this.parts = parts;
+        this.demoScheduler = demoScheduler;
+        this.demoStateTable = demoStateTable;
         this.progress = progress;
         this.bodies = bodies;
-        this.life = life;
+        this.demoLifecycle = demoLifecycle;
         this.results = results;
         this.session = session;
-        this.advice = advice;
-        this.stock = stock;
+        this.demoAdvisorySession = demoAdvisorySession;
+        this.demoOperations = demoOperations;
         this.groups = groups;
         this.projects = projects;
         this.publication = publication;
         this.features = new TreeMap<>(features);
-        this.acts = acts;
+        this.runner = runner;
         this.clock = clock;
         this.zone = zone;
     }
 
     @Override
     public void run(ApplicationArguments arguments) {
-        if (!parts.isComplete()) {
+        if (!demoStateTable.isComplete()) {
             Instant now = clock.instant();
             LocalDate today = LocalDate.ofInstant(now, zone);
             try {
-                calendar.play(storylines(texts.story(today), today), now);
+                demoScheduler.play(storylines(texts.story(today), today), now);
             } finally {
                 clock.release();
             }
-            parts.close();
+            demoStateTable.close();
         }
         progress.complete();
     }
@@ -99,21 +99,22 @@ class DemoSeeding implements ApplicationRunner {
         Map<String, Storyline> ways = new LinkedHashMap<>();
         ways.put("council:", bodies.council(demoStory.body()));
         demoStory.initiatives().forEach(it -> {
-            ways.put(it.key() + ":", life.until(today, it));
+            ways.put(it.key() + ":", demoLifecycle.until(today, it));
             if (it.after() != null) {
-                ways.put("session:" + it.key(), life.after(it, it.after()));
+                ways.put("session:" + it.key(), demoLifecycle.after(it, it.after()));
             }
         });
         ways.put("energia:results", results.of(demoStory.results()));
         ways.put("session:", session.of(demoStory));
-        ways.put("stock:", stock.of(demoStory.stock()));
+        ways.put("stock:", demoOperations.of(demoStory.stock()));
         ways.put("projects:groups", groups.of(demoStory.groups()));
         demoStory
                 .projects()
                 .forEach(it -> ways.put("projects:" + it.proposal().path("name").asString(), projects.of(it)));
         ways.put("projects:publication", publication.of(demoStory.telling()));
-        ways.put("session:advice", advice.of(demoStory.advice()));
-        features.forEach((name, feature) -> ways.put("projects:" + name, new DatedActions(acts, feature.acts(today))));
+        ways.put("session:advice", demoAdvisorySession.of(demoStory.advice()));
+        features.forEach(
+                (name, feature) -> ways.put("projects:" + name, new DatedActions(runner, feature.acts(today))));
         return ways;
     }
 }

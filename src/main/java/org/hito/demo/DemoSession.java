@@ -57,51 +57,51 @@ class DemoSession {
     private static final int MINUTES_CLOSED = 3;
     private static final String SECRETARY = "secretary";
 
-    private final DemoActionRunner acts;
+    private final DemoActionRunner demoActionRunner;
     private final DemoMinutes minutes;
     private final RoundList rounds;
     private final DemoBodies bodies;
     private final Bodies councils;
-    private final AgendaVoteTransfers items;
+    private final AgendaVoteTransfers voteTransfers;
     private final DemoInitiatives initiatives;
     private final NoticePeriod noticePeriod;
     private final ConveneSession convene;
     private final SessionList sessions;
     private final TakeAttendance attendance;
     private final CastBallot cast;
-    private final Commands runner;
+    private final Commands commands;
     private final ShowHands showHands;
     private final CommunityCalendar calendar;
 
     DemoSession(
-            DemoActionRunner acts,
+            DemoActionRunner demoActionRunner,
             DemoMinutes minutes,
             RoundList rounds,
             DemoBodies bodies,
             Bodies councils,
-            AgendaVoteTransfers items,
+            AgendaVoteTransfers voteTransfers,
             DemoInitiatives initiatives,
             NoticePeriod noticePeriod,
             ConveneSession convene,
             SessionList sessions,
             TakeAttendance attendance,
             CastBallot cast,
-            Commands runner,
+            Commands commands,
             ShowHands showHands,
             CommunityCalendar calendar) {
-        this.acts = acts;
+        this.demoActionRunner = demoActionRunner;
         this.minutes = minutes;
         this.rounds = rounds;
         this.bodies = bodies;
         this.councils = councils;
-        this.items = items;
+        this.voteTransfers = voteTransfers;
         this.initiatives = initiatives;
         this.noticePeriod = noticePeriod;
         this.convene = convene;
         this.sessions = sessions;
         this.attendance = attendance;
         this.cast = cast;
-        this.runner = runner;
+        this.commands = commands;
         this.showHands = showHands;
         this.calendar = calendar;
     }
@@ -127,17 +127,18 @@ class DemoSession {
 
         @Override
         public NextStep first() {
-            return new NextStep(acts.timeOn(sessionStory.convened(), SECRETARY), 0, 0);
+            return new NextStep(demoActionRunner.timeOn(sessionStory.convened(), SECRETARY), 0, 0);
         }
 
         @Override
         public @Nullable NextStep advance(NextStep nextStep) {
             return switch (nextStep.step()) {
-                case 0 -> new NextStep(acts.as(SECRETARY, () -> convene(sessionStory, agenda(demoStory))), 1, 0);
+                case 0 ->
+                    new NextStep(demoActionRunner.as(SECRETARY, () -> convene(sessionStory, agenda(demoStory))), 1, 0);
                 case 1 -> new NextStep(hold(sessionStory).plus(Duration.ofDays(1)), 2, 0);
                 case 2 -> {
                     minutes.approve(bodies.council(), "chair", sessionStory.statement());
-                    yield new NextStep(acts.last().plus(UNTIL_SIGNED), MINUTES_CLOSED, 0);
+                    yield new NextStep(demoActionRunner.last().plus(UNTIL_SIGNED), MINUTES_CLOSED, 0);
                 }
                 default -> {
                     minutes.close(bodies.council(), sessionStory.statement());
@@ -161,14 +162,14 @@ class DemoSession {
                         it -> it.registration().path("name").asString()));
         return demoStory.session().points().stream()
                 .map(it -> initiatives.named(Objects.requireNonNull(names.get(it.initiative()))))
-                .map(it -> items.waiting(bodies.council(), List.of(it)).get(0))
+                .map(it -> voteTransfers.waiting(bodies.council(), List.of(it)).get(0))
                 .toList();
     }
 
     /** @return the session's end time */
     private Instant hold(SessionStory sessionStory) {
-        Session session =
-                acts.as(SECRETARY, () -> sessions.page(new SessionList.Filter(bodies.council(), null), null, 1)
+        Session session = demoActionRunner.as(
+                SECRETARY, () -> sessions.page(new SessionList.Filter(bodies.council(), null), null, 1)
                         .items()
                         .get(0));
         List<SessionSeat> seats = attendance.seats(session);
@@ -177,8 +178,10 @@ class DemoSession {
             handleAgendaItem(session, point, sessionStory.points().get(point.number() - 1), seats, now);
             now = now.plus(A_POINT);
         }
-        acts.run(
-                SECRETARY, now, () -> runner.run(CloseSession.class, Target.of(session.id()), SessionTextRequest.NONE));
+        demoActionRunner.run(
+                SECRETARY,
+                now,
+                () -> commands.run(CloseSession.class, Target.of(session.id()), SessionTextRequest.NONE));
         return now;
     }
 
@@ -189,7 +192,7 @@ class DemoSession {
                 calendar.at(noticePeriod.firstDay(councils.get(council).rule()), BEGIN);
         convene.execute(new ConveneSession.Plan(
                 council,
-                acts.id(SECRETARY),
+                demoActionRunner.id(SECRETARY),
                 planned,
                 180,
                 SessionMode.MIXED,
@@ -209,46 +212,48 @@ class DemoSession {
         UUID id = session.id();
         Map<UUID, AttendanceMode> moves = new HashMap<>();
         point.attendance().forEach((member, mode) -> moves.put(seat(seats, member), mode));
-        acts.run(SECRETARY, begin.plus(A_MOMENT), () -> attendance.execute(id, moves));
+        demoActionRunner.run(SECRETARY, begin.plus(A_MOMENT), () -> attendance.execute(id, moves));
         if (at.number() == 1) {
-            acts.run(
+            demoActionRunner.run(
                     SECRETARY,
                     begin.plus(A_MOMENT.multipliedBy(2)),
-                    () -> runner.run(ApproveAgenda.class, Target.of(id)));
+                    () -> commands.run(ApproveAgenda.class, Target.of(id)));
         }
         Instant now = begin.plus(A_MOMENT.multipliedBy(3));
-        acts.run(
+        demoActionRunner.run(
                 SECRETARY,
                 now,
-                () -> runner.run(OpenPoint.class, Target.of(id).with("number", at.number()), SessionTextRequest.NONE));
+                () -> commands.run(
+                        OpenPoint.class, Target.of(id).with("number", at.number()), SessionTextRequest.NONE));
         if (point.hands() == null) {
             return;
         }
         UUID round = rounds.last(at.item()).orElseThrow().id();
         if (point.recused() != null) {
             now = now.plus(A_MOMENT);
-            acts.run(
+            demoActionRunner.run(
                     point.recused(),
                     now,
-                    () -> runner.run(Recuse.class, Target.of(round), new RecusalRequest(point.grounds(), null, null)));
+                    () -> commands.run(
+                            Recuse.class, Target.of(round), new RecusalRequest(point.grounds(), null, null)));
         }
         for (StoryBallot vote : point.votes() == null ? List.<StoryBallot>of() : point.votes()) {
             now = now.plus(A_MOMENT);
-            acts.run(vote.by(), now, () -> cast.execute(round, vote.ballotContent()));
+            demoActionRunner.run(vote.by(), now, () -> cast.execute(round, vote.ballotContent()));
         }
         List<ShowHands.Hand> hands = point.hands().stream()
                 .map(it -> new ShowHands.Hand(seat(seats, it.by()), it.ballotContent()))
                 .toList();
         now = now.plus(A_MOMENT.multipliedBy(8));
-        acts.run(SECRETARY, now, () -> showHands.execute(id, at.number(), hands));
-        acts.run(
+        demoActionRunner.run(SECRETARY, now, () -> showHands.execute(id, at.number(), hands));
+        demoActionRunner.run(
                 SECRETARY,
                 now.plus(A_MOMENT),
-                () -> runner.run(CountPoint.class, Target.of(id).with("number", at.number())));
+                () -> commands.run(CountPoint.class, Target.of(id).with("number", at.number())));
     }
 
     private UUID seat(List<SessionSeat> seats, String member) {
-        UUID holder = acts.id(member);
+        UUID holder = demoActionRunner.id(member);
         return seats.stream()
                 .filter(it -> holder.equals(it.holder()))
                 .findFirst()

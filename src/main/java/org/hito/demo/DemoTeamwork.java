@@ -33,7 +33,7 @@ class DemoTeamwork implements DemoFeature {
     record Comment(String by, LocalDate day, String text, List<String> mentions) {}
 
     private final DemoTexts texts;
-    private final DemoActionRunner acts;
+    private final DemoActionRunner runner;
     private final DemoInitiatives initiatives;
     private final ParticipantRegister register;
     private final FormCommands forms;
@@ -41,13 +41,13 @@ class DemoTeamwork implements DemoFeature {
 
     DemoTeamwork(
             DemoTexts texts,
-            DemoActionRunner acts,
+            DemoActionRunner runner,
             DemoInitiatives initiatives,
             ParticipantRegister register,
             FormCommands forms,
             Commands commands) {
         this.texts = texts;
-        this.acts = acts;
+        this.runner = runner;
         this.initiatives = initiatives;
         this.register = register;
         this.forms = forms;
@@ -79,7 +79,7 @@ class DemoTeamwork implements DemoFeature {
     }
 
     private UUID assign(Sample sample) {
-        ObjectNode data = sample.todo().put("assignee", acts.id(PROFESSIONAL).toString());
+        ObjectNode data = sample.todo().put("assignee", runner.id(PROFESSIONAL).toString());
         return forms.submit(AddTodo.class, initiatives.named(sample.initiative()), data)
                 .id();
     }

@@ -19,13 +19,13 @@ class DemoVotes {
 
     static final String TASK = "vote-on-milestone";
 
-    private final DemoActionRunner acts;
+    private final DemoActionRunner runner;
     private final TaskOperations tasks;
     private final RoundList rounds;
     private final CastBallot ballots;
 
-    DemoVotes(DemoActionRunner acts, TaskOperations tasks, RoundList rounds, CastBallot ballots) {
-        this.acts = acts;
+    DemoVotes(DemoActionRunner runner, TaskOperations tasks, RoundList rounds, CastBallot ballots) {
+        this.runner = runner;
         this.tasks = tasks;
         this.rounds = rounds;
         this.ballots = ballots;
@@ -42,7 +42,8 @@ class DemoVotes {
     /** Casts a ballot. Returns false if an earlier ballot already settled and closed the round. */
     boolean cast(UUID initiative, @Nullable UUID project, StoryBallot storyBallot) {
         Optional<Round> round = open(initiative, project);
-        round.ifPresent(it -> acts.run(storyBallot.by(), () -> ballots.execute(it.id(), storyBallot.ballotContent())));
+        round.ifPresent(
+                it -> runner.run(storyBallot.by(), () -> ballots.execute(it.id(), storyBallot.ballotContent())));
         return round.isPresent();
     }
 }

@@ -85,8 +85,8 @@ public class ActivityFeed {
 
     private final JdbcClient jdbc;
     private final History history;
-    private final InitiativeHistory sentences;
-    private final HistoryRedactor sight;
+    private final InitiativeHistory initiativeHistory;
+    private final HistoryRedactor redactor;
     private final Initiatives initiatives;
     private final InitiativeChoices choices;
     private final People people;
@@ -96,8 +96,8 @@ public class ActivityFeed {
     ActivityFeed(
             JdbcClient jdbc,
             History history,
-            InitiativeHistory sentences,
-            HistoryRedactor sight,
+            InitiativeHistory initiativeHistory,
+            HistoryRedactor redactor,
             Initiatives initiatives,
             InitiativeChoices choices,
             People people,
@@ -105,8 +105,8 @@ public class ActivityFeed {
             CommunityCalendar calendar) {
         this.jdbc = jdbc;
         this.history = history;
-        this.sentences = sentences;
-        this.sight = sight;
+        this.initiativeHistory = initiativeHistory;
+        this.redactor = redactor;
         this.initiatives = initiatives;
         this.choices = choices;
         this.people = people;
@@ -160,7 +160,7 @@ public class ActivityFeed {
             seen.add(withoutHashes(visibility == null ? entry : visibility.cut(entry)));
         }
         Map<UUID, String> called = initiatives.names(ids);
-        return sentences.describe(seen).stream()
+        return initiativeHistory.describe(seen).stream()
                 .map(it -> {
                     UUID initiative = initiative(it.entry().stream());
                     return new Activity(initiative, Objects.requireNonNull(called.get(initiative)), it);
@@ -170,7 +170,7 @@ public class ActivityFeed {
 
     private Map<UUID, HistoryRedactor.Visibility> glances(Set<UUID> ids) {
         List<Initiative> all = initiatives.all(ids);
-        Map<UUID, HistoryRedactor.Visibility> glances = sight.on(all);
+        Map<UUID, HistoryRedactor.Visibility> glances = redactor.on(all);
         if (!glances.keySet().containsAll(ids)) {
             throw new NotFound("problem.initiative-not-found");
         }

@@ -100,7 +100,7 @@ public class AuditEntryFormatter {
     private final AuditNames names;
     private final EntryLabels labels;
     private final AuditValueFormatter values;
-    private final ModelElementLabels parts;
+    private final ModelElementLabels modelElementLabels;
     private final CorrectionFormatter corrections;
     private final MessageSource messages;
 
@@ -113,7 +113,7 @@ public class AuditEntryFormatter {
             AuditNames names,
             EntryLabels labels,
             AuditValueFormatter values,
-            ModelElementLabels parts,
+            ModelElementLabels modelElementLabels,
             CorrectionFormatter corrections,
             MessageSource messages) {
         this.history = history;
@@ -124,7 +124,7 @@ public class AuditEntryFormatter {
         this.names = names;
         this.labels = labels;
         this.values = values;
-        this.parts = parts;
+        this.modelElementLabels = modelElementLabels;
         this.corrections = corrections;
         this.messages = messages;
     }
@@ -219,7 +219,7 @@ public class AuditEntryFormatter {
         data.putAll(
                 entry.event().equals(AuditValueFormatter.REFUSED)
                         ? values.describeRejection(entered)
-                        : BeforeAfterPairs.joined(entry.event(), parts.in(entered, entry.reference())));
+                        : BeforeAfterPairs.joined(entry.event(), modelElementLabels.in(entered, entry.reference())));
         boolean form = entry.event().equals(SUBMITTED) || !corrected.isEmpty();
         data.forEach((key, value) -> {
             if (!(form && key.equals("data")) && !key.equals(MODELS)) {

@@ -44,7 +44,7 @@ public class AuditLogBrowser {
             @Nullable Instant until) {}
 
     private final History history;
-    private final InitiativeHistory sentences;
+    private final InitiativeHistory initiativeHistory;
     private final Bodies bodies;
     private final AuditNames names;
     private final People people;
@@ -52,13 +52,13 @@ public class AuditLogBrowser {
 
     AuditLogBrowser(
             History history,
-            InitiativeHistory sentences,
+            InitiativeHistory initiativeHistory,
             Bodies bodies,
             AuditNames names,
             People people,
             PeopleDirectory directory) {
         this.history = history;
-        this.sentences = sentences;
+        this.initiativeHistory = initiativeHistory;
         this.bodies = bodies;
         this.names = names;
         this.people = people;
@@ -89,12 +89,12 @@ public class AuditLogBrowser {
                         true),
                 after,
                 limit);
-        return new PageOf<>(sentences.describe(page.items()), page.next());
+        return new PageOf<>(initiativeHistory.describe(page.items()), page.next());
     }
 
     public DescribedEntry entry(AuditStream stream, String seq) {
         requireAuditor();
-        return sentences
+        return initiativeHistory
                 .describe(List.of(history.entry(stream, InitiativeHistory.number(seq))
                         .orElseThrow(() -> new NotFound("problem.entry-not-found"))))
                 .get(0);

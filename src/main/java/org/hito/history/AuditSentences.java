@@ -149,7 +149,7 @@ class AuditSentences {
     private final ItemTitles titles;
     private final RejectionTexts rejectionTexts;
     private final FormLabels forms;
-    private final UrlDescriber paths;
+    private final UrlDescriber urlDescriber;
     private final MessageSource messages;
 
     AuditSentences(
@@ -160,7 +160,7 @@ class AuditSentences {
             ItemTitles titles,
             RejectionTexts rejectionTexts,
             FormLabels forms,
-            UrlDescriber paths,
+            UrlDescriber urlDescriber,
             MessageSource messages) {
         this.messageFormatter = messageFormatter;
         this.models = models;
@@ -169,7 +169,7 @@ class AuditSentences {
         this.titles = titles;
         this.rejectionTexts = rejectionTexts;
         this.forms = forms;
-        this.paths = paths;
+        this.urlDescriber = urlDescriber;
         this.messages = messages;
     }
 
@@ -195,7 +195,7 @@ class AuditSentences {
             placeholders.put("detail", rejectionTexts.describe(data));
         }
         if (data.get(AuditNames.PATH) instanceof String path) {
-            placeholders.put(AuditNames.PATH, paths.describe(path, names));
+            placeholders.put(AuditNames.PATH, urlDescriber.describe(path, names));
         }
         if (entry.event().startsWith(OF_PEOPLE)
                 && !placeholders.getOrDefault(PERSON, "").isEmpty()) {

@@ -78,7 +78,7 @@ public class InitiativeHistory {
     private static final String TASK = "task.";
 
     private final History history;
-    private final HistoryRedactor sight;
+    private final HistoryRedactor redactor;
     private final InitiativeAccess access;
     private final PeopleNames people;
     private final EntryAuthorNames entryAuthorNames;
@@ -86,14 +86,14 @@ public class InitiativeHistory {
     private final AuditNames names;
     private final RecusedHolderResolver holders;
     private final AuditSentences sentences;
-    private final TaskCaptions things;
+    private final TaskCaptions captions;
     private final ItemTitles titles;
     private final AsOfReader asOfReader;
     private final Initiatives initiatives;
 
     InitiativeHistory(
             History history,
-            HistoryRedactor sight,
+            HistoryRedactor redactor,
             InitiativeAccess access,
             PeopleNames people,
             EntryAuthorNames entryAuthorNames,
@@ -101,12 +101,12 @@ public class InitiativeHistory {
             AuditNames names,
             RecusedHolderResolver holders,
             AuditSentences sentences,
-            TaskCaptions things,
+            TaskCaptions captions,
             ItemTitles titles,
             AsOfReader asOfReader,
             Initiatives initiatives) {
         this.history = history;
-        this.sight = sight;
+        this.redactor = redactor;
         this.access = access;
         this.people = people;
         this.entryAuthorNames = entryAuthorNames;
@@ -114,7 +114,7 @@ public class InitiativeHistory {
         this.names = names;
         this.holders = holders;
         this.sentences = sentences;
-        this.things = things;
+        this.captions = captions;
         this.titles = titles;
         this.asOfReader = asOfReader;
         this.initiatives = initiatives;
@@ -124,7 +124,7 @@ public class InitiativeHistory {
     public PageOf<DescribedEntry> page(UUID id, Filter filter, @Nullable String after, int limit) {
         Initiative initiative = access.visible(id);
         return history.page(query(initiative, filter), after, limit)
-                .with(found -> describe(found, sight.on(initiative)));
+                .with(found -> describe(found, redactor.on(initiative)));
     }
 
     /** @param seq as given in the URL; anything but a number is not found */
@@ -134,7 +134,7 @@ public class InitiativeHistory {
         HistoryEntry entry =
                 asOfReader.one(HistoryEntry::at, () -> history.entry(AuditStream.initiative(id), number(seq))
                         .orElseThrow(() -> new NotFound("problem.entry-not-found")));
-        return describe(List.of(entry), sight.on(initiative)).get(0);
+        return describe(List.of(entry), redactor.on(initiative)).get(0);
     }
 
     static long number(String seq) {
@@ -160,7 +160,7 @@ public class InitiativeHistory {
                 .collect(Collectors.toSet()));
         Map<UUID, Sight> sights = access.sights(concerned);
         Set<Sight> readers = EnumSet.of(Sight.AUDIT, Sight.TEAM, Sight.BODY);
-        Map<UUID, HistoryRedactor.Visibility> glances = sight.on(concerned.stream()
+        Map<UUID, HistoryRedactor.Visibility> glances = redactor.on(concerned.stream()
                 .filter(it -> readers.contains(sights.get(it.id())))
                 .toList());
         return entries.stream()
@@ -175,7 +175,7 @@ public class InitiativeHistory {
     /** Returns a function that redacts this initiative's entries for the current user. */
     @Transactional(readOnly = true)
     public UnaryOperator<HistoryEntry> readable(UUID id) {
-        return sight.on(access.visible(id))::cut;
+        return redactor.on(access.visible(id))::cut;
     }
 
     /** Returns the names of the entries' authors, for a filter. */
@@ -247,7 +247,7 @@ public class InitiativeHistory {
     /** Returns the tasks' subjects other than a project, by task. */
     private Map<String, String> subjects(List<HistoryEntry> steps) {
         Set<String> ids = steps.stream().map(InitiativeHistory::task).collect(Collectors.toSet());
-        Map<String, String> subjects = new HashMap<>(things.subjects(ids));
+        Map<String, String> subjects = new HashMap<>(captions.subjects(ids));
         subjects.replaceAll((task, subject) -> titles.say(subject));
         return subjects;
     }

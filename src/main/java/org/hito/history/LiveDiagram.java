@@ -94,8 +94,8 @@ public class LiveDiagram {
     private final TasksOfProcess tasks;
     private final MyTasks myTasks;
     private final People people;
-    private final AuditEntryFormatter reading;
-    private final HistoryRedactor sight;
+    private final AuditEntryFormatter entryFormatter;
+    private final HistoryRedactor redactor;
     private final ProjectAccess projects;
     private final InitiativeYears years;
     private final AsOfReader asOfReader;
@@ -107,8 +107,8 @@ public class LiveDiagram {
             TasksOfProcess tasks,
             MyTasks myTasks,
             People people,
-            AuditEntryFormatter reading,
-            HistoryRedactor sight,
+            AuditEntryFormatter entryFormatter,
+            HistoryRedactor redactor,
             ProjectAccess projects,
             InitiativeYears years,
             AsOfReader asOfReader,
@@ -118,8 +118,8 @@ public class LiveDiagram {
         this.tasks = tasks;
         this.myTasks = myTasks;
         this.people = people;
-        this.reading = reading;
-        this.sight = sight;
+        this.entryFormatter = entryFormatter;
+        this.redactor = redactor;
         this.projects = projects;
         this.years = years;
         this.asOfReader = asOfReader;
@@ -133,7 +133,7 @@ public class LiveDiagram {
                 initiative.id(),
                 "/initiatives/" + initiative.id() + "/diagram",
                 StepsBeforeImport.of(initiative),
-                at -> sight.mayRead(initiative, at));
+                at -> redactor.mayRead(initiative, at));
     }
 
     /** The diagrams of a project. Its forms are visible to users who may see its work in progress. */
@@ -259,7 +259,7 @@ public class LiveDiagram {
                 trace,
                 who,
                 trace.open() && mine.contains(trace.id()) ? "/tasks/" + trace.id() : null,
-                visible ? reading.form(trace.id()) : List.of(),
+                visible ? entryFormatter.form(trace.id()) : List.of(),
                 entered && !visible);
     }
 

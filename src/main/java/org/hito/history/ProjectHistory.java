@@ -25,23 +25,23 @@ public class ProjectHistory {
 
     private final ProjectAccess access;
     private final History history;
-    private final InitiativeHistory sentences;
+    private final InitiativeHistory initiativeHistory;
     private final Initiatives initiatives;
-    private final HistoryRedactor sight;
+    private final HistoryRedactor redactor;
     private final RoundList rounds;
 
     ProjectHistory(
             ProjectAccess access,
             History history,
-            InitiativeHistory sentences,
+            InitiativeHistory initiativeHistory,
             Initiatives initiatives,
-            HistoryRedactor sight,
+            HistoryRedactor redactor,
             RoundList rounds) {
         this.access = access;
         this.history = history;
-        this.sentences = sentences;
+        this.initiativeHistory = initiativeHistory;
         this.initiatives = initiatives;
-        this.sight = sight;
+        this.redactor = redactor;
         this.rounds = rounds;
     }
 
@@ -56,8 +56,8 @@ public class ProjectHistory {
         Map<String, String> things = new HashMap<>(Map.of(id.toString(), "project"));
         if (!access.seesWorkOf(initiative)) {
             return history.about(AuditStream.initiative(initiative), things, newestFirst, after, limit)
-                    .with(found -> sentences.describeInProject(
-                            found.stream().map(sight::outsideTheTeam).toList()));
+                    .with(found -> initiativeHistory.describeInProject(
+                            found.stream().map(redactor::outsideTheTeam).toList()));
         }
         // the entries of a vote do not name the project, and only the first names the matter
         PageOf.all(from -> rounds.page(new RoundList.Filter(initiative, null, null), from, PageLimit.MAX))
@@ -66,8 +66,8 @@ public class ProjectHistory {
                     things.put(it.id().toString(), "round");
                     things.put(it.item().id().toString(), "item");
                 });
-        HistoryRedactor.Visibility visibility = sight.on(initiatives.get(initiative));
+        HistoryRedactor.Visibility visibility = redactor.on(initiatives.get(initiative));
         return history.about(AuditStream.initiative(initiative), things, newestFirst, after, limit)
-                .with(found -> sentences.describeInProject(HistoryRedactor.redact(found, visibility)));
+                .with(found -> initiativeHistory.describeInProject(HistoryRedactor.redact(found, visibility)));
     }
 }

@@ -34,10 +34,10 @@ public class RecordDetails {
     private static final int MAX_CHANGES = 100;
 
     private final AnnullableRecordLoader records;
-    private final CorrectRecord correction;
+    private final CorrectRecord correctRecord;
     private final History history;
-    private final InitiativeHistory sentences;
-    private final AuditEntryFormatter reading;
+    private final InitiativeHistory initiativeHistory;
+    private final AuditEntryFormatter entryFormatter;
     private final TeamAccess team;
     private final People people;
     private final Annulments annulments;
@@ -45,19 +45,19 @@ public class RecordDetails {
 
     RecordDetails(
             AnnullableRecordLoader records,
-            CorrectRecord correction,
+            CorrectRecord correctRecord,
             History history,
-            InitiativeHistory sentences,
-            AuditEntryFormatter reading,
+            InitiativeHistory initiativeHistory,
+            AuditEntryFormatter entryFormatter,
             TeamAccess team,
             People people,
             Annulments annulments,
             RecordLookup lookup) {
         this.records = records;
-        this.correction = correction;
+        this.correctRecord = correctRecord;
         this.history = history;
-        this.sentences = sentences;
-        this.reading = reading;
+        this.initiativeHistory = initiativeHistory;
+        this.entryFormatter = entryFormatter;
         this.team = team;
         this.people = people;
         this.annulments = annulments;
@@ -77,9 +77,9 @@ public class RecordDetails {
 
     /** Empty if the record has no form. Not for an annulled record. */
     public List<FormValue> values(AnnullableRecord record) {
-        return correction
+        return correctRecord
                 .stored(record)
-                .map(it -> reading.values(it.schema(), it.initial()))
+                .map(it -> entryFormatter.values(it.schema(), it.initial()))
                 .orElse(List.of());
     }
 
@@ -87,7 +87,7 @@ public class RecordDetails {
     public Optional<List<Change>> changes(AnnullableRecord record) {
         return record.changes()
                 .filter(log -> readsChanges(record, log))
-                .map(log -> sentences.describe(history.of(log, MAX_CHANGES)).stream()
+                .map(log -> initiativeHistory.describe(history.of(log, MAX_CHANGES)).stream()
                         .map(it -> new Change(it, lines(it.entry())))
                         .toList());
     }
@@ -101,7 +101,7 @@ public class RecordDetails {
     }
 
     private List<AuditEntryFormatter.Line> lines(HistoryEntry entry) {
-        List<AuditEntryFormatter.Line> lines = reading.lines(entry).stream()
+        List<AuditEntryFormatter.Line> lines = entryFormatter.lines(entry).stream()
                 .map(this::named)
                 .filter(it -> !it.technical())
                 .toList();

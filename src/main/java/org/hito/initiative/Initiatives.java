@@ -34,14 +34,19 @@ import org.springframework.transaction.annotation.Transactional;
 public class Initiatives {
 
     private final InitiativeRepository repository;
-    private final InitiativeReader whole;
+    private final InitiativeReader initiativeReader;
     private final Team team;
     private final AuditLog auditLog;
     private final Clock clock;
 
-    Initiatives(InitiativeRepository repository, InitiativeReader whole, Team team, AuditLog auditLog, Clock clock) {
+    Initiatives(
+            InitiativeRepository repository,
+            InitiativeReader initiativeReader,
+            Team team,
+            AuditLog auditLog,
+            Clock clock) {
         this.repository = repository;
-        this.whole = whole;
+        this.initiativeReader = initiativeReader;
         this.team = team;
         this.auditLog = auditLog;
         this.clock = clock;
@@ -52,8 +57,8 @@ public class Initiatives {
     }
 
     public Optional<Initiative> find(UUID id) {
-        return RequestCache.read(
-                new InitiativeOf(id), () -> whole.all(List.of(id)).stream().findFirst());
+        return RequestCache.read(new InitiativeOf(id), () -> initiativeReader.all(List.of(id)).stream()
+                .findFirst());
     }
 
     private record InitiativeOf(UUID id) {}
@@ -102,7 +107,7 @@ public class Initiatives {
     /** Parses the stored status. If it is invalid, returns the closest valid one. */
     private InitiativeStatus parseStatus(UUID id, String status) {
         return StoredEnum.find(InitiativeStatus.class, status)
-                .orElseGet(() -> whole.all(List.of(id)).get(0).status());
+                .orElseGet(() -> initiativeReader.all(List.of(id)).get(0).status());
     }
 
     private record StatusesOf(Set<UUID> ids) {}
@@ -139,7 +144,7 @@ public class Initiatives {
     }
 
     public List<Initiative> all(Collection<UUID> ids) {
-        return RequestCache.all(ids, InitiativeOf::new, Initiative::id, whole::all);
+        return RequestCache.all(ids, InitiativeOf::new, Initiative::id, initiativeReader::all);
     }
 
     /** Registers an initiative and its team; the director is the one who registers. */

@@ -28,7 +28,7 @@ class DailyDigests {
     private final NotificationPreferences notificationPreferences;
     private final MailRenderer mailRenderer;
     private final People people;
-    private final DailyMailSchedule morning;
+    private final DailyMailSchedule dailyMailSchedule;
     private final Clock clock;
 
     DailyDigests(
@@ -38,7 +38,7 @@ class DailyDigests {
             NotificationPreferences notificationPreferences,
             MailRenderer mailRenderer,
             People people,
-            DailyMailSchedule morning,
+            DailyMailSchedule dailyMailSchedule,
             Clock clock) {
         this.notifications = notifications;
         this.mails = mails;
@@ -46,14 +46,14 @@ class DailyDigests {
         this.notificationPreferences = notificationPreferences;
         this.mailRenderer = mailRenderer;
         this.people = people;
-        this.morning = morning;
+        this.dailyMailSchedule = dailyMailSchedule;
         this.clock = clock;
     }
 
     @Transactional
     public void write() {
         Instant now = clock.instant();
-        Map<UUID, List<OutboxEvent>> waiting = notifications.waitingSinceBefore(morning.last(now)).stream()
+        Map<UUID, List<OutboxEvent>> waiting = notifications.waitingSinceBefore(dailyMailSchedule.last(now)).stream()
                 .collect(Collectors.groupingBy(
                         MailNotificationTable.Waiting::person,
                         LinkedHashMap::new,

@@ -33,7 +33,7 @@ class MailDispatcher {
     private static final Duration CLAIM = Duration.ofMinutes(5);
 
     private final MailTable mails;
-    private final MailRecipients readers;
+    private final MailRecipients mailRecipients;
     private final MailNotificationTable notifications;
     private final NotificationKinds notificationKinds;
     private final Optional<MailTransport> transport;
@@ -43,7 +43,7 @@ class MailDispatcher {
 
     MailDispatcher(
             MailTable mails,
-            MailRecipients readers,
+            MailRecipients mailRecipients,
             MailNotificationTable notifications,
             NotificationKinds notificationKinds,
             ObjectProvider<MailTransport> transport,
@@ -51,7 +51,7 @@ class MailDispatcher {
             MessageHold hold,
             MailPauseTable pause) {
         this.mails = mails;
-        this.readers = readers;
+        this.mailRecipients = mailRecipients;
         this.notifications = notifications;
         this.notificationKinds = notificationKinds;
         this.transport = Optional.ofNullable(transport.getIfAvailable());
@@ -114,7 +114,7 @@ class MailDispatcher {
             if (mail == null) {
                 return Optional.empty();
             }
-            Optional<Addressee> reader = readers.of(mail);
+            Optional<Addressee> reader = mailRecipients.of(mail);
             if (reader.isPresent()) {
                 return Optional.of(new Delivery(mail, reader.get()));
             }

@@ -31,19 +31,19 @@ class MinutesNotification implements NotificationKind {
     private final Outbox outbox;
     private final MinutesList minutes;
     private final DraftReaders readers;
-    private final EndedCommentPeriods over;
+    private final EndedCommentPeriods endedCommentPeriods;
     private final DateFormatter dateFormatter;
 
     MinutesNotification(
             Outbox outbox,
             MinutesList minutes,
             DraftReaders readers,
-            EndedCommentPeriods over,
+            EndedCommentPeriods endedCommentPeriods,
             DateFormatter dateFormatter) {
         this.outbox = outbox;
         this.minutes = minutes;
         this.readers = readers;
-        this.over = over;
+        this.endedCommentPeriods = endedCommentPeriods;
         this.dateFormatter = dateFormatter;
     }
 
@@ -82,7 +82,8 @@ class MinutesNotification implements NotificationKind {
     /** After the deadline for comments, the draft awaits approval again. */
     @Override
     public void remind() {
-        over.all()
+        endedCommentPeriods
+                .all()
                 .forEach(it -> outbox.put(
                         this,
                         it.minutes().toString(),

@@ -48,7 +48,7 @@ class OverdueTaskNotification implements NotificationKind {
     private final RecipientResolver recipientResolver;
     private final People people;
     private final WorkingDays days;
-    private final DailyMailSchedule morning;
+    private final DailyMailSchedule dailyMailSchedule;
     private final CommunityCalendar calendar;
     private final DateFormatter dateFormatter;
     private final Clock clock;
@@ -59,7 +59,7 @@ class OverdueTaskNotification implements NotificationKind {
             RecipientResolver recipientResolver,
             People people,
             WorkingDays days,
-            DailyMailSchedule morning,
+            DailyMailSchedule dailyMailSchedule,
             CommunityCalendar calendar,
             DateFormatter dateFormatter,
             Clock clock) {
@@ -68,7 +68,7 @@ class OverdueTaskNotification implements NotificationKind {
         this.recipientResolver = recipientResolver;
         this.people = people;
         this.days = days;
-        this.morning = morning;
+        this.dailyMailSchedule = dailyMailSchedule;
         this.calendar = calendar;
         this.dateFormatter = dateFormatter;
         this.clock = clock;
@@ -92,7 +92,7 @@ class OverdueTaskNotification implements NotificationKind {
     @Override
     public void remind() {
         Instant now = clock.instant();
-        Instant begun = morning.last(now);
+        Instant begun = dailyMailSchedule.last(now);
         if (!calendar.dayOf(begun).equals(calendar.dayOf(now))) {
             return;
         }

@@ -25,9 +25,9 @@ class RoundClosingNotification implements NotificationKind {
 
     private final Outbox outbox;
     private final RoundNotificationContent rounds;
-    private final RoundDeadlineFinder closing;
+    private final RoundDeadlineFinder roundDeadlineFinder;
     private final WorkingDays days;
-    private final DailyMailSchedule morning;
+    private final DailyMailSchedule dailyMailSchedule;
     private final NotificationSettings settings;
     private final CommunityCalendar calendar;
     private final Clock clock;
@@ -35,17 +35,17 @@ class RoundClosingNotification implements NotificationKind {
     RoundClosingNotification(
             Outbox outbox,
             RoundNotificationContent rounds,
-            RoundDeadlineFinder closing,
+            RoundDeadlineFinder roundDeadlineFinder,
             WorkingDays days,
-            DailyMailSchedule morning,
+            DailyMailSchedule dailyMailSchedule,
             NotificationSettings settings,
             CommunityCalendar calendar,
             Clock clock) {
         this.outbox = outbox;
         this.rounds = rounds;
-        this.closing = closing;
+        this.roundDeadlineFinder = roundDeadlineFinder;
         this.days = days;
-        this.morning = morning;
+        this.dailyMailSchedule = dailyMailSchedule;
         this.settings = settings;
         this.calendar = calendar;
         this.clock = clock;
@@ -65,12 +65,12 @@ class RoundClosingNotification implements NotificationKind {
     @Override
     public void remind() {
         Instant now = clock.instant();
-        Instant morningOfToday = morning.last(now);
+        Instant morningOfToday = dailyMailSchedule.last(now);
         LocalDate today = calendar.dayOf(now);
         if (!calendar.dayOf(morningOfToday).equals(today)) {
             return;
         }
-        closing.between(now, now.plus(FARTHEST)).stream()
+        roundDeadlineFinder.between(now, now.plus(FARTHEST)).stream()
                 .filter(it -> days.between(now, it.deadline()) <= settings.closingDays()
                         && calendar.dayOf(it.openedAt()).isBefore(today)
                         && rounds.atWork(it))

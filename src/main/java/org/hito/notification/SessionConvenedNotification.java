@@ -46,7 +46,7 @@ class SessionConvenedNotification implements NotificationKind {
     private final SessionOfTask sessions;
     private final SessionCalendar calendar;
     private final Bodies bodies;
-    private final AgendaVoteTransfers items;
+    private final AgendaVoteTransfers voteTransfers;
     private final ItemTitles titles;
     private final DateFormatter dateFormatter;
     private final MessageSource texts;
@@ -57,7 +57,7 @@ class SessionConvenedNotification implements NotificationKind {
             SessionOfTask sessions,
             SessionCalendar calendar,
             Bodies bodies,
-            AgendaVoteTransfers items,
+            AgendaVoteTransfers voteTransfers,
             ItemTitles titles,
             DateFormatter dateFormatter,
             MessageSource texts,
@@ -66,7 +66,7 @@ class SessionConvenedNotification implements NotificationKind {
         this.sessions = sessions;
         this.calendar = calendar;
         this.bodies = bodies;
-        this.items = items;
+        this.voteTransfers = voteTransfers;
         this.titles = titles;
         this.dateFormatter = dateFormatter;
         this.texts = texts;
@@ -162,10 +162,11 @@ class SessionConvenedNotification implements NotificationKind {
     }
 
     private List<String> titles(Session session) {
-        Map<UUID, Item> itemsById = items
-                .all(session.agenda().stream().map(AgendaPoint::item).toList())
-                .stream()
-                .collect(Collectors.toMap(Item::id, Function.identity()));
+        Map<UUID, Item> itemsById =
+                voteTransfers
+                        .all(session.agenda().stream().map(AgendaPoint::item).toList())
+                        .stream()
+                        .collect(Collectors.toMap(Item::id, Function.identity()));
         return session.agenda().stream()
                 .filter(it -> it.status() != AgendaStatus.LEFT_OUT)
                 .map(it -> it.place() + ". " + agendaLine(titles.say(it.title()), itemsById.get(it.item())))

@@ -34,7 +34,7 @@ class SignedMinutesNotification implements NotificationKind {
     private final MinutesList list;
     private final MinutesPdf minutesPdf;
     private final MinutesExtracts extracts;
-    private final DraftReaders members;
+    private final DraftReaders draftReaders;
     private final RecipientResolver recipientResolver;
     private final Bodies bodies;
     private final Initiatives initiatives;
@@ -44,7 +44,7 @@ class SignedMinutesNotification implements NotificationKind {
             MinutesList list,
             MinutesPdf minutesPdf,
             MinutesExtracts extracts,
-            DraftReaders members,
+            DraftReaders draftReaders,
             RecipientResolver recipientResolver,
             Bodies bodies,
             Initiatives initiatives) {
@@ -52,7 +52,7 @@ class SignedMinutesNotification implements NotificationKind {
         this.list = list;
         this.minutesPdf = minutesPdf;
         this.extracts = extracts;
-        this.members = members;
+        this.draftReaders = draftReaders;
         this.recipientResolver = recipientResolver;
         this.bodies = bodies;
         this.initiatives = initiatives;
@@ -113,7 +113,7 @@ class SignedMinutesNotification implements NotificationKind {
     }
 
     private Set<UUID> recipients(Minutes minutes) {
-        Set<UUID> all = new HashSet<>(members.of(minutes));
+        Set<UUID> all = new HashSet<>(draftReaders.of(minutes));
         all.add(minutes.chair());
         all.add(minutes.secretary());
         Body body = bodies.get(minutes.body());

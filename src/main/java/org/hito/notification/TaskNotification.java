@@ -30,7 +30,7 @@ class TaskNotification implements NotificationKind {
     private final Initiatives initiatives;
     private final RecipientResolver recipientResolver;
     private final Models models;
-    private final TaskCaptions things;
+    private final TaskCaptions captions;
 
     TaskNotification(
             Outbox outbox,
@@ -38,13 +38,13 @@ class TaskNotification implements NotificationKind {
             Initiatives initiatives,
             RecipientResolver recipientResolver,
             Models models,
-            TaskCaptions things) {
+            TaskCaptions captions) {
         this.outbox = outbox;
         this.tasks = tasks;
         this.initiatives = initiatives;
         this.recipientResolver = recipientResolver;
         this.models = models;
-        this.things = things;
+        this.captions = captions;
     }
 
     @Override
@@ -97,7 +97,7 @@ class TaskNotification implements NotificationKind {
 
     /** Names the task's project, condition or firm, because many tasks have the same title. */
     private String about(String task) {
-        String subject = things.subjects(List.of(task)).getOrDefault(task, "");
+        String subject = captions.subjects(List.of(task)).getOrDefault(task, "");
         return subject.isEmpty() ? "" : ": " + subject;
     }
 

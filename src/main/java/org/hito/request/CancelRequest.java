@@ -30,7 +30,7 @@ import org.hito.workflow.task.FormEntries;
 @Irreversible("confirm.cancel-request")
 class CancelRequest implements InputCommand<Request, ReasonRequest, None> {
 
-    private final RequestLifecycle life;
+    private final RequestLifecycle lifecycle;
     private final RequestVotes votes;
     private final Initiatives initiatives;
     private final TeamAccess team;
@@ -38,13 +38,13 @@ class CancelRequest implements InputCommand<Request, ReasonRequest, None> {
     private final FormEntries entries;
 
     CancelRequest(
-            RequestLifecycle life,
+            RequestLifecycle lifecycle,
             RequestVotes votes,
             Initiatives initiatives,
             TeamAccess team,
             CurrentUser currentUser,
             FormEntries entries) {
-        this.life = life;
+        this.lifecycle = lifecycle;
         this.votes = votes;
         this.initiatives = initiatives;
         this.team = team;
@@ -87,7 +87,7 @@ class CancelRequest implements InputCommand<Request, ReasonRequest, None> {
         String grounds = check.grounds(input.grounds());
         check.validate();
         votes.withdraw(request, grounds);
-        if (!life.cancel(request, grounds)) {
+        if (!lifecycle.cancel(request, grounds)) {
             throw cancelledAlready();
         }
         return None.NONE;

@@ -26,7 +26,7 @@ class EarlyTimerTest {
     CouncilScene scene;
 
     @Autowired
-    JobRunner executor;
+    JobRunner jobRunner;
 
     @Autowired
     MovableClock clock;
@@ -38,19 +38,19 @@ class EarlyTimerTest {
     void aTimerThatComesFiveHoursEarlyClosesNothingAndComesAgain() {
         Before council = scene.council(3);
         Instant deadline = scene.last(council).deadline();
-        Job timer = executor.timer(council.item().toString(), DEADLINE);
+        Job timer = jobRunner.timer(council.item().toString(), DEADLINE);
         jdbc.update("UPDATE act_ru_job SET duedate_ = duedate_ - interval '5 hours' WHERE id_ = ?", timer.getId());
         clock.moveTo(deadline.minus(Duration.ofHours(4)));
 
-        assertThat(executor.run(timer.getId())).isFalse();
+        assertThat(jobRunner.run(timer.getId())).isFalse();
 
         assertThat(scene.last(council).open()).isTrue();
-        Job waiting = executor.timer(council.item().toString(), DEADLINE);
+        Job waiting = jobRunner.timer(council.item().toString(), DEADLINE);
         assertThat(waiting.getDuedate().toInstant()).isEqualTo(deadline);
         assertThat(waiting.getRetries()).as("no try was spent").isEqualTo(timer.getRetries());
 
         clock.moveTo(deadline.plusSeconds(1));
-        assertThat(executor.run(timer.getId())).isTrue();
+        assertThat(jobRunner.run(timer.getId())).isTrue();
         assertThat(scene.last(council).number()).as("lapsed, and called again").isEqualTo(2);
     }
 }

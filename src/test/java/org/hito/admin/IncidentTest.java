@@ -31,7 +31,7 @@ class IncidentTest {
     CouncilScene scene;
 
     @Autowired
-    JobRunner executor;
+    JobRunner jobRunner;
 
     @Autowired
     MovableClock clock;
@@ -49,14 +49,15 @@ class IncidentTest {
     void failedJobIsShownAsAnIncidentAndCanBeRetried() {
         Before council = scene.council(3);
         String round = "/rounds/" + scene.last(council).id();
-        String job = executor.timer(council.item().toString(), "BoundaryEvent_RoundDeadline")
+        String job = jobRunner
+                .timer(council.item().toString(), "BoundaryEvent_RoundDeadline")
                 .getId();
         clock.moveTo(scene.last(council).deadline().plusSeconds(1));
         String sound = jdbc.queryForObject("SELECT handler_cfg_ FROM act_ru_job WHERE id_ = ?", String.class, job);
         jdbc.update("UPDATE act_ru_job SET handler_cfg_ = 'Nowhere' WHERE id_ = ?", job);
         for (int i = 0; i < TRIES; i++) {
             assertThat(homeWithoutMenu()).as("after " + i + " tries").doesNotContain("href=\"/incidents\"");
-            assertThat(executor.run(job)).isFalse();
+            assertThat(jobRunner.run(job)).isFalse();
         }
 
         assertThat(homeWithoutMenu()).contains("href=\"/incidents\"");
@@ -74,7 +75,7 @@ class IncidentTest {
         assertThat(Answer.of(mvc, 200, get(round).with(as.visitor(council.chair()))))
                 .doesNotContain(stuck);
         assertThat(homeWithoutMenu()).doesNotContain("href=\"/incidents\"");
-        assertThat(executor.run(job)).isTrue();
+        assertThat(jobRunner.run(job)).isTrue();
         assertThat(scene.last(council).number()).isEqualTo(2);
         Answer.of(mvc, 404, post("/api/incidents/" + job + "/retry").with(as.person("admin")));
     }

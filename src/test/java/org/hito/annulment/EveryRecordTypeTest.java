@@ -53,7 +53,7 @@ class EveryRecordTypeTest {
     private static final String GROUNDS = "Error de digitación.";
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     @Autowired
     MockMvc mvc;
@@ -86,7 +86,7 @@ class EveryRecordTypeTest {
     @ParameterizedTest
     @MethodSource("samples")
     void aMistakeLeavesNoTraceButItsHistory(RecordSample sample) throws Exception {
-        MoneyScene scene = new MoneyScene(beans);
+        MoneyScene scene = new MoneyScene(context);
         UUID user = sample.user(scene);
         UUID auditor = community.person("auditor", "AUDITOR");
         UUID stranger = sample.stranger(scene);
@@ -147,13 +147,13 @@ class EveryRecordTypeTest {
     }
 
     @Test
-    void everyOtherTypeSaysWhatToDoInstead(@Autowired RecordTypes declared) {
+    void everyOtherTypeSaysWhatToDoInstead(@Autowired RecordTypes recordTypes) {
         JsonNode listed = new Api(mvc, as)
                 .get(community.person("auditor", "AUDITOR"), "/api/record-types")
                 .path("items");
         List<String> names = listed.findValuesAsString("name");
 
-        assertThat(declared.all())
+        assertThat(recordTypes.all())
                 .filteredOn(it -> it.first(Aspect.Table.class).isPresent()
                         && it.first(Aspect.Amended.class).isEmpty())
                 .extracting(RecordType::name)

@@ -31,13 +31,13 @@ class PlainRecordRulesTest {
     private static final Map<String, Object> GROUNDS = Map.of("grounds", MoneyScene.GROUNDS);
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     private MoneyScene scene;
 
     @BeforeEach
     void begin() {
-        scene = new MoneyScene(beans);
+        scene = new MoneyScene(context);
     }
 
     @AfterEach

@@ -34,7 +34,7 @@ class LongHistoriesIT {
     RecordAlarms alarms;
 
     @Autowired
-    Comparison.Source records;
+    Comparison.Source comparisonSources;
 
     @Autowired
     JdbcTemplate jdbc;
@@ -46,7 +46,7 @@ class LongHistoriesIT {
     PlatformTransactionManager transactions;
 
     @Autowired
-    AuditSearchIndex words;
+    AuditSearchIndex searchIndex;
 
     @Value("${spring.datasource.url}")
     String url;
@@ -57,8 +57,8 @@ class LongHistoriesIT {
 
     @BeforeEach
     void everyHistoryIsLong() {
-        words.indexNewEntries();
-        narrow = new RecordCheck(records, alarms, jdbc, json, transactions, Clock.systemUTC(), 0);
+        searchIndex.indexNewEntries();
+        narrow = new RecordCheck(comparisonSources, alarms, jdbc, json, transactions, Clock.systemUTC(), 0);
         firm = jdbc.queryForObject(
                 """
                 SELECT o.id FROM organisation o WHERE o.merged_into IS NULL AND (SELECT count(*) FROM audit_word w
@@ -70,9 +70,9 @@ class LongHistoriesIT {
 
     @Test
     void partialAndFullReadsFindTheSameDifferencesForEveryRecordKind() {
-        RecordCheck whole =
-                new RecordCheck(records, alarms, jdbc, json, transactions, Clock.systemUTC(), Integer.MAX_VALUE);
-        List<String> pages = records.create(it -> true).stream()
+        RecordCheck whole = new RecordCheck(
+                comparisonSources, alarms, jdbc, json, transactions, Clock.systemUTC(), Integer.MAX_VALUE);
+        List<String> pages = comparisonSources.create(it -> true).stream()
                 .flatMap(kind -> kind.rows().all().stream()
                         .map(Row::path)
                         .filter(Objects::nonNull)
@@ -109,7 +109,7 @@ class LongHistoriesIT {
         try {
             assertThat(narrow.on(page)).isEmpty();
         } finally {
-            words.indexNewEntries();
+            searchIndex.indexNewEntries();
         }
     }
 

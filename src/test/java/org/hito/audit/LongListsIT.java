@@ -32,7 +32,7 @@ class LongListsIT {
     private static final String WARNING = "Prevalece el historial";
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     @Autowired
     MockMvc mvc;
@@ -51,7 +51,7 @@ class LongListsIT {
 
     @Test
     void aLongLedgerComparesVisibleRowsAndKnownDifferences() throws Throwable {
-        MoneyScene scene = new MoneyScene(beans);
+        MoneyScene scene = new MoneyScene(context);
         String initiative = "/initiatives/" + scene.stage.initiative();
         String ledger = initiative + "/movements?q=Visible";
         String project = scene.project();
@@ -93,7 +93,7 @@ class LongListsIT {
 
     @Test
     void aLongRegisterComparesItsVisibleRows() throws Throwable {
-        MoneyScene scene = new MoneyScene(beans);
+        MoneyScene scene = new MoneyScene(context);
         String letters = "/initiatives/" + scene.stage.initiative() + "/letters?q=Visible";
         String visible = letter(scene, 0, "Visible");
         for (int i = 1; i < PartialRecordCheck.SHORT; i++) {
@@ -113,7 +113,7 @@ class LongListsIT {
 
     @Test
     void theReadersPageAlwaysOffersItsFilters() throws Exception {
-        MoneyScene scene = new MoneyScene(beans);
+        MoneyScene scene = new MoneyScene(context);
 
         assertThat(open("/audit/readers")).contains("list-readers-filters").doesNotContain("??");
         assertThat(open("/audit/readers?initiative=" + scene.stage.initiative()))

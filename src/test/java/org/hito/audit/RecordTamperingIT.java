@@ -187,10 +187,10 @@ class RecordTamperingIT {
     RecordCheck records;
 
     @Autowired
-    DisplayedRecordsCheck summaries;
+    DisplayedRecordsCheck displayedRecordsCheck;
 
     @Autowired
-    DifferenceFormatter words;
+    DifferenceFormatter differenceFormatter;
 
     @Autowired
     DataSource database;
@@ -278,7 +278,7 @@ class RecordTamperingIT {
                 return Stream.of(sheet.get("number"), 999)
                         .map(number -> "/projects/%s/sheets/%s".formatted(sheet.get("project"), number))
                         .map(page -> dossiers.stream()
-                                .filter(summaries.shownOn(page))
+                                .filter(displayedRecordsCheck.shownOn(page))
                                 .toList())
                         .toList();
             });
@@ -304,9 +304,9 @@ class RecordTamperingIT {
                     "UPDATE service_payment SET delivery = ? WHERE id = ?", payment.get("after"), payment.get("id"));
             return records.differences(it -> it.name().equals("payment"));
         });
-        assertThat(found).anyMatch(summaries.shownOn(moved.get(0))).anyMatch(it -> moved.get(1)
+        assertThat(found).anyMatch(displayedRecordsCheck.shownOn(moved.get(0))).anyMatch(it -> moved.get(1)
                 .equals(it.path()));
-        assertThat(found).noneMatch(summaries.shownOn("/charges/" + java.util.UUID.randomUUID()));
+        assertThat(found).noneMatch(displayedRecordsCheck.shownOn("/charges/" + java.util.UUID.randomUUID()));
     }
 
     /** The difference is reported in the register and in the initiative to which the organisation contributed. */
@@ -333,13 +333,13 @@ class RecordTamperingIT {
                             "/contributions/" + given.get("initiative"))
                     .collect(Collectors.toMap(
                             page -> page,
-                            page -> found.stream().anyMatch(summaries.shownOn(page)),
+                            page -> found.stream().anyMatch(displayedRecordsCheck.shownOn(page)),
                             (a, b) -> a,
                             TreeMap::new));
         });
         assertThat(told.values()).containsExactlyInAnyOrder(true, true, true, false);
         assertThat(told.keySet()).as("as it stands again").isNotEmpty().allSatisfy(page -> assertThat(
-                        summaries.on(page).differences())
+                        displayedRecordsCheck.on(page).differences())
                 .isEmpty());
     }
 
@@ -570,7 +570,7 @@ class RecordTamperingIT {
                         .as(line)
                         .isOne();
             }
-            return words.lines(records.differences(it -> true)).stream()
+            return differenceFormatter.lines(records.differences(it -> true)).stream()
                     .map(it -> String.join(" | ", it.kind(), it.field(), it.trail(), it.table()))
                     .toList();
         });

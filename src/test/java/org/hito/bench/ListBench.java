@@ -54,7 +54,7 @@ class ListBench {
     int port;
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     @Autowired
     As as;
@@ -127,7 +127,7 @@ class ListBench {
     }
 
     private MoneyScene initiativeWith(Subject subject, int rows) throws SQLException {
-        MoneyScene scene = new MoneyScene(beans);
+        MoneyScene scene = new MoneyScene(context);
         String original = subject.enter.apply(scene);
         try (Connection superuser = TestPostgres.asSuperuser(database.url())) {
             new RecordCopies(superuser, AuditStream.initiative(scene.stage.initiative()), scene.today)

@@ -61,7 +61,7 @@ class AnotherChamberIT {
     Mailbox mailbox;
 
     @Autowired
-    Environment settings;
+    Environment environment;
 
     @Autowired
     RecordCheck records;
@@ -119,7 +119,7 @@ class AnotherChamberIT {
 
     private void createTheAdministrator() throws IOException {
         String token = Files.readString(
-                        Path.of(settings.getRequiredProperty("hito.data-dir"), "first-administrator.token"))
+                        Path.of(environment.getRequiredProperty("hito.data-dir"), "first-administrator.token"))
                 .strip();
         marta = new PlainVisitor(port).open("/first-administrator");
         marta.send(marta.formTo("/first-administrator")
@@ -347,7 +347,7 @@ class AnotherChamberIT {
                         "spring.datasource.url",
                         "spring.datasource.username",
                         "spring.datasource.password")
-                .map(it -> "--" + it + "=" + settings.getRequiredProperty(it));
+                .map(it -> "--" + it + "=" + environment.getRequiredProperty(it));
         OptionalInt exit = HitoCommandLine.run(
                 stream,
                 stream,

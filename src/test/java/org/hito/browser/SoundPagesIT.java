@@ -66,7 +66,7 @@ class SoundPagesIT {
     As as;
 
     @Autowired
-    OrganisationImporter files;
+    OrganisationImporter organisationImporter;
 
     @Autowired
     CurrentUser currentUser;
@@ -412,7 +412,7 @@ class SoundPagesIT {
                 .getBytes(StandardCharsets.UTF_8);
         UUID director = UUID.fromString(id("SELECT id::text FROM person WHERE username = 'director'"));
         return currentUser.as(ActingUser.person(director), () -> {
-            OrganisationImport read = files.read(
+            OrganisationImport read = organisationImporter.read(
                     new UploadedFile("Empresas renovadas.csv", file),
                     org.hito.spreadsheet.mapping.Answers.NONE,
                     null,

@@ -49,7 +49,7 @@ class InputRulesTest {
     record Values(int count, @Nullable Long size, boolean open, @Nullable LocalDate day) {}
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     @Autowired
     Commands commands;
@@ -108,7 +108,7 @@ class InputRulesTest {
 
     @Test
     void pagesCleanTextAndTheApiRejectsIt() {
-        MoneyScene money = new MoneyScene(beans);
+        MoneyScene money = new MoneyScene(context);
         String page = "/comments/projects/" + money.project();
 
         assertThat(money.post(422, "/api" + page, Map.of("text", "\u200b")).findValuesAsString("code"))
@@ -131,7 +131,7 @@ class InputRulesTest {
     @Test
     void aFractionIsNoInteger() {
         CouncilScene.Before council = councils.council(3);
-        Api api = new Api(beans.getBean(MockMvc.class), beans.getBean(As.class));
+        Api api = new Api(context.getBean(MockMvc.class), context.getBean(As.class));
         String route = "POST /api/bodies/" + council.body() + "/rules";
 
         JsonNode refused = api.call(400, council.admin(), route, Map.of("settings", Map.of("noticeDays", 2.9)));
@@ -155,7 +155,7 @@ class InputRulesTest {
 
     @Test
     void aCommandsPageAsksAboutADistantDate() {
-        MoneyScene money = new MoneyScene(beans);
+        MoneyScene money = new MoneyScene(context);
         String pledge = money.pledge(80);
         String page = "/contributions/" + pledge + "/reschedule";
         LocalDate distant = money.today.plusYears(30);
@@ -173,8 +173,8 @@ class InputRulesTest {
 
     @Test
     void handWrittenPageAlsoWarnsAboutADistantDate() {
-        MoneyScene money = new MoneyScene(beans);
-        beans.getBean(JdbcClient.class)
+        MoneyScene money = new MoneyScene(context);
+        context.getBean(JdbcClient.class)
                 .sql("UPDATE initiative SET status = 'OPERATING' WHERE id = ?")
                 .param(money.stage.initiative())
                 .update();

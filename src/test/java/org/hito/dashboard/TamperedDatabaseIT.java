@@ -85,7 +85,7 @@ class TamperedDatabaseIT {
     RecordCheck records;
 
     @Autowired
-    PastRecordCheck earlier;
+    PastRecordCheck pastRecordCheck;
 
     @Autowired
     SearchIndexCheck search;
@@ -113,8 +113,8 @@ class TamperedDatabaseIT {
     void untouchedDataRaisesNoAlarm() throws Exception {
         checkpoints.make();
         assertThat(records.compare()).isEmpty();
-        earlier.check(Duration.ofSeconds(Depth.of(0, 3)));
-        assertThat(earlier.last()).isEmpty();
+        pastRecordCheck.check(Duration.ofSeconds(Depth.of(0, 3)));
+        assertThat(pastRecordCheck.last()).isEmpty();
         assertThat(verifier.verifyAll()).isNotEmpty().allMatch(Verdict::whole);
         assertThat(checkpoints.alarms()).isEmpty();
         assertThat(page("auditor", "/")).doesNotContain("alarms-title");
@@ -644,8 +644,8 @@ class TamperedDatabaseIT {
         assertThat(page("auditor", page)).doesNotContain("En el historial figura");
         assertThat(page("auditor", page + "?at=" + changed[1])).contains("En el historial figura", "Ver el registro");
 
-        earlier.check(LocalDate.parse(changed[1]));
-        assertThat(earlier.last())
+        pastRecordCheck.check(LocalDate.parse(changed[1]));
+        assertThat(pastRecordCheck.last())
                 .singleElement()
                 .satisfies(it -> assertThat(it.path()).isEqualTo(page + "?at=" + changed[1]))
                 .satisfies(it -> assertThat(page("auditor", "/")).contains("changed-title", it.path()));
@@ -655,8 +655,8 @@ class TamperedDatabaseIT {
                         "UPDATE hito_was.council_round w SET text = was.text FROM was WHERE w.id = was.id AND w.row_since = was.row_since",
                         "DROP TABLE was"),
                 "SELECT 1");
-        earlier.check(Duration.ZERO);
-        assertThat(earlier.last()).isEmpty();
+        pastRecordCheck.check(Duration.ZERO);
+        assertThat(pastRecordCheck.last()).isEmpty();
         assertThat(page("auditor", page + "?at=" + changed[1])).doesNotContain("En el historial figura");
     }
 
@@ -681,8 +681,8 @@ class TamperedDatabaseIT {
                         "UPDATE hito_was.council_round w SET text = was.text FROM was WHERE w.id = was.id AND w.row_since = was.row_since",
                         "DROP TABLE was"),
                 "SELECT 1");
-        earlier.check(Duration.ZERO);
-        assertThat(earlier.last()).isEmpty();
+        pastRecordCheck.check(Duration.ZERO);
+        assertThat(pastRecordCheck.last()).isEmpty();
     }
 
     @Test
@@ -882,8 +882,8 @@ class TamperedDatabaseIT {
                         "UPDATE hito_was.initiative SET status = 'CLOSED' WHERE ctid = (SELECT place FROM was)"),
                 "SELECT day FROM was");
         assertThat(records.compare()).isEmpty();
-        earlier.check(LocalDate.parse(day));
-        assertThat(earlier.last())
+        pastRecordCheck.check(LocalDate.parse(day));
+        assertThat(pastRecordCheck.last())
                 .extracting(Difference::kind, Difference::field, Difference::table)
                 .containsExactly(tuple("initiative", "phase", "CLOSED"));
         asOwner(
@@ -891,8 +891,8 @@ class TamperedDatabaseIT {
                         "UPDATE hito_was.initiative w SET status = 'IN_CREATION' FROM was WHERE w.id = was.id AND w.row_since = was.row_since",
                         "DROP TABLE was"),
                 "SELECT 1");
-        earlier.check(Duration.ZERO);
-        assertThat(earlier.last()).isEmpty();
+        pastRecordCheck.check(Duration.ZERO);
+        assertThat(pastRecordCheck.last()).isEmpty();
     }
 
     /** The row has only part of its closing data or evidence, which Hito never writes. */

@@ -74,12 +74,12 @@ class DemoSchedulerTest {
     }
 
     private void play() {
-        DemoActionRunner acts = mock(DemoActionRunner.class);
-        when(acts.last()).thenReturn(NOW);
+        DemoActionRunner runner = mock(DemoActionRunner.class);
+        when(runner.last()).thenReturn(NOW);
         Map<String, Storyline> ways = new LinkedHashMap<>();
         ways.put("one:", new Days("one", List.of("2026-01-05", "2026-02-03", "2026-03-01", "2026-04-11")));
         ways.put("two:", new Days("two", List.of("2026-01-20", "2026-02-04")));
-        new DemoScheduler(acts, new DemoStateTable(jdbc), progress, transaction, ZoneOffset.UTC).play(ways, NOW);
+        new DemoScheduler(runner, new DemoStateTable(jdbc), progress, transaction, ZoneOffset.UTC).play(ways, NOW);
     }
 
     private static Instant at(String day) {

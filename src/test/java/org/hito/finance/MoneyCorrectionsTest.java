@@ -25,18 +25,18 @@ import tools.jackson.databind.JsonNode;
 class MoneyCorrectionsTest {
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     private MoneyScene money;
 
     @BeforeEach
     void anInitiative() {
-        money = new MoneyScene(beans);
+        money = new MoneyScene(context);
     }
 
     @Test
     void aCorrectionAnnulsTheEntryAndKeepsItsOtherFields() {
-        String file = beans.getBean(CreationScene.class).upload(money.stage);
+        String file = context.getBean(CreationScene.class).upload(money.stage);
         String pledge = money.pledge(80_000_000);
         money.receive(pledge, 60_000_000);
         String wrong = money.spend(pledge, 45_000_000, "invoiceNumber", "FE-7", "evidence", List.of(file));
@@ -111,7 +111,7 @@ class MoneyCorrectionsTest {
     void aProjectKeepsItsOnlyContributionFromAFirm() {
         String project = money.project();
         String name = "Textiles " + UUID.randomUUID();
-        beans.getBean(Community.class).takesPart(money.stage.initiative(), name, ActorKind.FIRM);
+        context.getBean(Community.class).takesPart(money.stage.initiative(), name, ActorKind.FIRM);
         String pledge = money.pledge(100, "project", project, "contributor", name);
         money.setProject(project, "gate = 'G3'");
 
@@ -165,7 +165,7 @@ class MoneyCorrectionsTest {
 
         assertThat(money.submit(422, receipts, lastWeek).at("/errors/0/message").asString())
                 .contains("corrija primero la fecha del aporte");
-        beans.getBean(JdbcClient.class)
+        context.getBean(JdbcClient.class)
                 .sql("UPDATE contribution SET pledged_on = NULL WHERE id = ?::uuid")
                 .param(pledge)
                 .update();
@@ -176,7 +176,7 @@ class MoneyCorrectionsTest {
     @Test
     void aPaymentIsCorrectedAndAnnulled() {
         String charge = money.charge();
-        List<String> file = List.of(beans.getBean(CreationScene.class).upload(money.stage));
+        List<String> file = List.of(context.getBean(CreationScene.class).upload(money.stage));
         String wrong = money.submit(
                         200,
                         "/api/charges/" + charge + "/payments",
@@ -222,7 +222,7 @@ class MoneyCorrectionsTest {
 
     @Test
     void theTeamCorrectsAndTheDirectorIsNotified() {
-        CreationScene scene = beans.getBean(CreationScene.class);
+        CreationScene scene = context.getBean(CreationScene.class);
         String pledge = money.pledge(100);
         String receipt = money.receive(pledge, 100, "concept", "Reservado");
         String annul = "POST /api/records/movement/" + receipt + "/annul";
@@ -265,7 +265,7 @@ class MoneyCorrectionsTest {
 
     /** The statement changes its first argument into its second. It is run again with both exchanged, to undo it. */
     private void forge(String statement, Object real, Object forged) {
-        JdbcClient jdbc = beans.getBean(JdbcClient.class);
+        JdbcClient jdbc = context.getBean(JdbcClient.class);
         jdbc.sql(statement.formatted(real, forged)).update();
         List<Difference> found = money.differences();
         jdbc.sql(statement.formatted(forged, real)).update();

@@ -20,13 +20,13 @@ import org.springframework.context.ApplicationContext;
 class MoneyDoubtsTest {
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     private MoneyScene money;
 
     @BeforeEach
     void anInitiative() {
-        money = new MoneyScene(beans);
+        money = new MoneyScene(context);
     }
 
     @Test

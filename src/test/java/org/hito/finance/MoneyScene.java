@@ -55,19 +55,19 @@ public final class MoneyScene {
     public final LocalDate today;
 
     private final CreationScene scene;
-    private final ApplicationContext beans;
+    private final ApplicationContext context;
 
-    public MoneyScene(ApplicationContext beans) {
-        this(beans, beans.getBean(CreationScene.class).registered());
+    public MoneyScene(ApplicationContext context) {
+        this(context, context.getBean(CreationScene.class).registered());
     }
 
     /** For an initiative that exists. */
-    public MoneyScene(ApplicationContext beans, Stage stage) {
-        this.beans = beans;
-        this.scene = beans.getBean(CreationScene.class);
-        this.api = new Api(beans.getBean(MockMvc.class), beans.getBean(As.class));
+    public MoneyScene(ApplicationContext context, Stage stage) {
+        this.context = context;
+        this.scene = context.getBean(CreationScene.class);
+        this.api = new Api(context.getBean(MockMvc.class), context.getBean(As.class));
         this.stage = stage;
-        this.today = beans.getBean(CommunityCalendar.class).today();
+        this.today = context.getBean(CommunityCalendar.class).today();
     }
 
     public String path() {
@@ -80,8 +80,8 @@ public final class MoneyScene {
 
     /** A project whose first gate released {@link #RELEASED} three years ago. */
     public String project() {
-        Projects projects = beans.getBean(Projects.class);
-        Instant released = beans.getBean(CommunityCalendar.class).startOf(today.minusYears(3));
+        Projects projects = context.getBean(Projects.class);
+        Instant released = context.getBean(CommunityCalendar.class).startOf(today.minusYears(3));
         Proposal proposal = new Proposal(
                 stage.initiative(),
                 null,
@@ -102,7 +102,7 @@ public final class MoneyScene {
 
     /** Sets columns of a project directly, such as {@code status = 'KILLED'}. */
     public void setProject(String project, String assignments) {
-        beans.getBean(JdbcClient.class)
+        context.getBean(JdbcClient.class)
                 .sql("UPDATE project SET " + assignments + " WHERE id = ?::uuid")
                 .param(project)
                 .update();
@@ -244,7 +244,7 @@ public final class MoneyScene {
 
     /** The money records of the initiative that differ from the audit log. */
     public List<Difference> differences() {
-        return beans.getBean(RecordCheck.class).in(Set.of(AuditStream.initiative(stage.initiative())), MONEY);
+        return context.getBean(RecordCheck.class).in(Set.of(AuditStream.initiative(stage.initiative())), MONEY);
     }
 
     private static Map<String, Object> with(Map<String, Object> data, Object... changes) {
@@ -256,7 +256,7 @@ public final class MoneyScene {
 
     /** A firm that takes part in the initiative. Returns its id. */
     public String firm(String name) {
-        ParticipantRegister register = beans.getBean(ParticipantRegister.class);
+        ParticipantRegister register = context.getBean(ParticipantRegister.class);
         String unique = name + " " + UUID.randomUUID();
         scene.inTransaction(() -> {
             register.register(stage.initiative(), List.of(KnownFirm.named(unique)));
@@ -266,7 +266,7 @@ public final class MoneyScene {
     }
 
     public <T> T bean(Class<T> type) {
-        return beans.getBean(type);
+        return context.getBean(type);
     }
 
     /** A delivery for which a firm owes 1,000 pesos. */

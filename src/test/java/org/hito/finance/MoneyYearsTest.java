@@ -26,13 +26,13 @@ import tools.jackson.databind.JsonNode;
 class MoneyYearsTest {
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     private MoneyScene money;
 
     @BeforeEach
     void anInitiative() {
-        money = new MoneyScene(beans);
+        money = new MoneyScene(context);
     }
 
     @Test
@@ -176,14 +176,14 @@ class MoneyYearsTest {
         money.spend(pledge, 1, "budgetLine", "Nómina", "day", money.today.minusYears(1));
         String lines = money.path() + "/funding/budget-lines";
 
-        JsonNode ofCouncil = money.api.get(beans.getBean(CreationScene.class).chair(money.stage), lines);
+        JsonNode ofCouncil = money.api.get(context.getBean(CreationScene.class).chair(money.stage), lines);
 
         assertThat(money.get(lines).findValuesAsString("operations")).containsExactly("31", "7");
         assertThat(ofCouncil.findValuesAsString("operations")).containsExactly("30", "8");
         assertThat(ofCouncil.toString()).doesNotContain("Abogado");
         assertThat(ofCouncil.path("mayWithhold").asBoolean()).isTrue();
         for (String page : List.of("/initiatives/" + money.stage.initiative() + "/funding", "/reports")) {
-            assertThat(money.api.page(beans.getBean(CreationScene.class).chair(money.stage), page))
+            assertThat(money.api.page(context.getBean(CreationScene.class).chair(money.stage), page))
                     .contains("un rubro puede faltar, mostrar 0");
         }
         for (String file : List.of("/cockpit/report", "/cockpit/report?format=xlsx")) {
@@ -193,13 +193,14 @@ class MoneyYearsTest {
                     get(file)
                             .with(money.api
                                     .as()
-                                    .visitor(beans.getBean(CreationScene.class).chair(money.stage))));
+                                    .visitor(
+                                            context.getBean(CreationScene.class).chair(money.stage))));
             assertThat(DownloadedText.of(content)).contains("Para quien no puede leer gastos");
         }
     }
 
     private long deadlines(String pledge) {
-        return beans.getBean(JdbcClient.class)
+        return context.getBean(JdbcClient.class)
                 .sql("SELECT count(*) FROM contribution_due WHERE contribution = ?::uuid")
                 .param(pledge)
                 .query(Long.class)

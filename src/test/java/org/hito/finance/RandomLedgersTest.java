@@ -52,7 +52,7 @@ class RandomLedgersTest {
             List.of("needed", "pledged", "received", "spent", "gap", "overdue", "projectFunds");
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     private MoneyScene money;
     private LedgerOracle oracle;
@@ -68,7 +68,7 @@ class RandomLedgersTest {
     @MethodSource("seeds")
     void totalsLedgerAndStatementsMatchTheOracleInAnyOrder(int seed) throws IOException {
         for (boolean mistakes : List.of(false, true)) {
-            money = new MoneyScene(beans);
+            money = new MoneyScene(context);
             oracle = new LedgerOracle(new Random(seed), money.today);
             play(new Random(seed * 31L + (mistakes ? 1 : 0)), mistakes);
 

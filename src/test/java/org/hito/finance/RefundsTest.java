@@ -19,14 +19,14 @@ import tools.jackson.databind.JsonNode;
 class RefundsTest {
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     private MoneyScene money;
     private String pledge;
 
     @BeforeEach
     void receiveSixtyOfAHundred() {
-        money = new MoneyScene(beans);
+        money = new MoneyScene(context);
         pledge = money.pledge(100);
         money.receive(pledge, 60, "day", money.today.minusYears(1));
     }

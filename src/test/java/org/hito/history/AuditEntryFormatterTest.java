@@ -37,10 +37,10 @@ class AuditEntryFormatterTest {
     private static final Pattern KEY = Pattern.compile("\"(\\w+)\"");
 
     @Autowired
-    AuditEntryFormatter reading;
+    AuditEntryFormatter entryFormatter;
 
     @Autowired
-    AuditValueFormatter words;
+    AuditValueFormatter valueFormatter;
 
     @Autowired
     EntryLabels labels;
@@ -67,7 +67,8 @@ class AuditEntryFormatterTest {
     @Test
     void theReceivedAmountIsListedBeforeThePledgedAmount() {
         LocaleContextHolder.setLocale(LANGUAGES.get(0));
-        assertThat(reading.lines(entry("actor.contribution-received", Map.of("amount", 80000000, "moved", 30000000))))
+        assertThat(entryFormatter.lines(
+                        entry("actor.contribution-received", Map.of("amount", 80000000, "moved", 30000000))))
                 .extracting(it -> it.label() + " " + it.after())
                 .containsExactly("Monto recibido 30.000.000", "Comprometido 80.000.000");
     }
@@ -75,7 +76,7 @@ class AuditEntryFormatterTest {
     /** The reason is shown to every reader, not only in the technical details for auditors. */
     @Test
     void theReasonForAnUnmetCommitmentIsNotATechnicalLine() {
-        assertThat(reading.lines(entry("business.commitment-not-kept", Map.of("words", "Cerró la planta"))))
+        assertThat(entryFormatter.lines(entry("business.commitment-not-kept", Map.of("words", "Cerró la planta"))))
                 .singleElement()
                 .matches(it -> !it.technical() && it.after().equals("Cerró la planta"));
     }
@@ -109,7 +110,8 @@ class AuditEntryFormatterTest {
                             for (Locale language : LANGUAGES) {
                                 LocaleContextHolder.setLocale(language);
                                 if (keys.stream()
-                                        .allMatch(key -> words.of("", key, name).equals(name))) {
+                                        .allMatch(key ->
+                                                valueFormatter.of("", key, name).equals(name))) {
                                     unsaid.add(language + ": " + writing.getSimpleName() + ": " + kind.getSimpleName()
                                             + "." + name);
                                 }
@@ -142,7 +144,7 @@ class AuditEntryFormatterTest {
     }
 
     private List<String> values(String event, Map<String, Object> data) {
-        return reading.lines(entry(event, data)).stream()
+        return entryFormatter.lines(entry(event, data)).stream()
                 .map(AuditEntryFormatter.Line::after)
                 .toList();
     }

@@ -89,19 +89,19 @@ class DemonstrationAuditTextIT {
     History history;
 
     @Autowired
-    InitiativeHistory told;
+    InitiativeHistory initiativeHistory;
 
     @Autowired
-    AuditEntryFormatter reading;
+    AuditEntryFormatter entryFormatter;
 
     @Autowired
-    AuditValueFormatter words;
+    AuditValueFormatter valueFormatter;
 
     @Autowired
     TaskOperations tasks;
 
     @Autowired
-    TaskCaptions things;
+    TaskCaptions captions;
 
     @Autowired
     ItemTitles titles;
@@ -110,7 +110,7 @@ class DemonstrationAuditTextIT {
     MessageSource messages;
 
     @Autowired
-    EntryLinks shown;
+    EntryLinks entryLinks;
 
     @Autowired
     AuditSearch search;
@@ -142,7 +142,7 @@ class DemonstrationAuditTextIT {
         Set<String> constants = constants();
         TreeMap<String, String> unsaid = new TreeMap<>();
         Set<String> events = new HashSet<>();
-        entries().forEach(stream -> told.describe(stream).forEach(it -> {
+        entries().forEach(stream -> initiativeHistory.describe(stream).forEach(it -> {
             events.add(it.entry().event());
             if (isUnsaid(it.sentence(), constants)) {
                 unsaid.putIfAbsent(it.entry().event(), it.sentence());
@@ -237,7 +237,7 @@ class DemonstrationAuditTextIT {
                         .filter(Objects::nonNull)
                         .distinct())
                 .contains("actor-kinds")
-                .allSatisfy(it -> assertThat(words.ofReference(it)).doesNotMatch(OF_PROGRAMS));
+                .allSatisfy(it -> assertThat(valueFormatter.ofReference(it)).doesNotMatch(OF_PROGRAMS));
     }
 
     /** Checks one submission of each form, including answers chosen from options that the task supplied. */
@@ -296,7 +296,7 @@ class DemonstrationAuditTextIT {
     }
 
     private void things(HistoryEntry entry, Set<String> kinds, Map<String, String> paths) {
-        shown.of(entry).forEach(it -> {
+        entryLinks.of(entry).forEach(it -> {
             kinds.add(it.kind());
             paths.putIfAbsent(entry.event() + " " + it.kind(), it.path());
         });
@@ -309,7 +309,8 @@ class DemonstrationAuditTextIT {
                 : jdbc.sql("SELECT id FROM initiative").query(UUID.class).list().stream()
                         .flatMap(it -> {
                             try {
-                                return PageOf.all(after -> told.page(it, Filter.OLDEST_FIRST, after, PageLimit.MAX));
+                                return PageOf.all(
+                                        after -> initiativeHistory.page(it, Filter.OLDEST_FIRST, after, PageLimit.MAX));
                             } catch (ProblemException notTheirs) {
                                 return Stream.empty();
                             }
@@ -341,7 +342,7 @@ class DemonstrationAuditTextIT {
     @Test
     void theHistoryUsesTheSameTaskCaptionsAsTaskLists() {
         Map<String, String> opened = new HashMap<>();
-        entries().forEach(stream -> told.describe(stream).stream()
+        entries().forEach(stream -> initiativeHistory.describe(stream).stream()
                 .filter(it -> it.entry().event().equals("task.created"))
                 .forEach(it -> opened.put(
                         String.valueOf(Objects.requireNonNull(it.entry().data()).get("task")), it.sentence())));
@@ -350,7 +351,7 @@ class DemonstrationAuditTextIT {
                 .stream()
                 .filter(it -> opened.containsKey(it.id()))
                 .toList();
-        Map<String, TaskCaptions.TaskCaption> listed = things.of(open);
+        Map<String, TaskCaptions.TaskCaption> listed = captions.of(open);
 
         assertThat(open)
                 .extracting(TaskRow::process)
@@ -364,7 +365,7 @@ class DemonstrationAuditTextIT {
         LocaleContextHolder.setLocale(Locale.forLanguageTag("es"));
 
         assertThat(entries().stream()
-                        .flatMap(it -> told.describe(it).stream())
+                        .flatMap(it -> initiativeHistory.describe(it).stream())
                         .filter(it -> it.entry().event().equals("document.uploaded"))
                         .map(DescribedEntry::sentence))
                 .hasSizeGreaterThan(10)
@@ -444,7 +445,7 @@ class DemonstrationAuditTextIT {
     void aCopiedSentenceFindsItsEntry(String language) {
         LocaleContextHolder.setLocale(Locale.forLanguageTag(language));
         Map<String, List<DescribedEntry>> events = entries().stream()
-                .flatMap(it -> told.describe(it).stream())
+                .flatMap(it -> initiativeHistory.describe(it).stream())
                 .filter(it -> !it.entry().event().startsWith("audit."))
                 .collect(Collectors.groupingBy(it -> it.entry().event(), TreeMap::new, Collectors.toList()));
         List<List<DescribedEntry>> all = List.copyOf(events.values());
@@ -562,11 +563,11 @@ class DemonstrationAuditTextIT {
     }
 
     private List<AuditEntryFormatter.Line> lines(HistoryEntry entry) {
-        return currentUser.as(auditor(), () -> reading.lines(entry));
+        return currentUser.as(auditor(), () -> entryFormatter.lines(entry));
     }
 
     private List<FormValue> form(String task) {
-        return currentUser.as(auditor(), () -> reading.form(task));
+        return currentUser.as(auditor(), () -> entryFormatter.form(task));
     }
 
     private ActingUser auditor() {

@@ -57,10 +57,10 @@ class HistoryByRoleTest {
     JdbcClient jdbc;
 
     @Autowired
-    History entries;
+    History auditHistory;
 
     @Autowired
-    InitiativeHistory told;
+    InitiativeHistory initiativeHistory;
 
     @Test
     void theCouncilSeesDraftContentOnlyAfterSubmission() {
@@ -272,11 +272,11 @@ class HistoryByRoleTest {
         assertThat(JsonPath.<List<String>>read(found, "$.items[*].event"))
                 .contains("council.recusal-claimed", "council.recusal-upheld");
 
-        List<HistoryEntry> recorded = PageOf.all(after -> entries.page(
+        List<HistoryEntry> recorded = PageOf.all(after -> auditHistory.page(
                         HistoryQuery.all(AuditStream.initiative(asked.initiative())), after, PageLimit.MAX))
                 .filter(it -> it.event().startsWith("council.recusal-"))
                 .toList();
-        assertThat(told.describe(recorded)).hasSize(2).allMatch(it -> it.sentence()
+        assertThat(initiativeHistory.describe(recorded)).hasSize(2).allMatch(it -> it.sentence()
                 .contains(name));
         List<HistoryEntry> earlier = recorded.stream()
                 .map(it -> {
@@ -285,7 +285,7 @@ class HistoryByRoleTest {
                     return it.with(data);
                 })
                 .toList();
-        assertThat(told.describe(earlier))
+        assertThat(initiativeHistory.describe(earlier))
                 .as("the round knows who held the seat")
                 .hasSize(2)
                 .allMatch(it -> it.sentence().contains(name));

@@ -21,7 +21,7 @@ class UrlDescriberTest {
     private static final int MANY = 300;
 
     @Autowired
-    UrlDescriber words;
+    UrlDescriber urlDescriber;
 
     @Autowired
     @Qualifier("requestMappingHandlerMapping")
@@ -42,13 +42,14 @@ class UrlDescriberTest {
         UUID id = UUID.randomUUID();
         Map<UUID, String> names = Map.of(id, "Construcción");
 
-        assertThat(words.describe("/api/service-deliveries", names)).isEqualTo("«Servicios prestados»");
-        assertThat(words.describe("/initiatives/" + id + "/history/12?at=2026-03-01", names))
+        assertThat(urlDescriber.describe("/api/service-deliveries", names)).isEqualTo("«Servicios prestados»");
+        assertThat(urlDescriber.describe("/initiatives/" + id + "/history/12?at=2026-03-01", names))
                 .isEqualTo("«Construcción», historial, como estaba el 1 mar 2026");
-        assertThat(words.describe("/api/audit/events.ocel.json?initiative=" + id, names))
+        assertThat(urlDescriber.describe("/api/audit/events.ocel.json?initiative=" + id, names))
                 .isEqualTo("«Construcción», registro de eventos");
-        assertThat(words.describe("/api/audit/events.ocel.json", names)).isEqualTo("«Auditoría», registro de eventos");
-        assertThat(words.describe("/rounds/7a03435e-0000-4000-8000-000000000000", names))
+        assertThat(urlDescriber.describe("/api/audit/events.ocel.json", names))
+                .isEqualTo("«Auditoría», registro de eventos");
+        assertThat(urlDescriber.describe("/rounds/7a03435e-0000-4000-8000-000000000000", names))
                 .isEqualTo("«Votaciones» 7a03435e…");
     }
 
@@ -57,9 +58,9 @@ class UrlDescriberTest {
     void aRecordWithoutAHistoryIsDescribedByItsKindAndOwner() {
         UUID id = UUID.randomUUID();
 
-        assertThat(words.describe("/charges/" + id + "/payments", Map.of(id, "Asesoría · Panadería La Espiga")))
+        assertThat(urlDescriber.describe("/charges/" + id + "/payments", Map.of(id, "Asesoría · Panadería La Espiga")))
                 .isEqualTo("«Cartera: Asesoría · Panadería La Espiga»");
-        assertThat(words.describe("/api/conditions?initiative=" + id, Map.of(id, "Construcción")))
+        assertThat(urlDescriber.describe("/api/conditions?initiative=" + id, Map.of(id, "Construcción")))
                 .isEqualTo("«Construcción»");
     }
 
@@ -73,7 +74,7 @@ class UrlDescriberTest {
                 .filteredOn(it -> it.matches("/[^/]+/\\{id}.*"))
                 .extracting(it -> it.split("/")[1])
                 .hasSizeGreaterThan(MANY)
-                .filteredOn(it -> !words.hasTitle(it))
+                .filteredOn(it -> !urlDescriber.hasTitle(it))
                 .containsOnly(
                         "attendance-imports",
                         "bodies",
@@ -97,9 +98,9 @@ class UrlDescriberTest {
                 .filteredOn(it -> it.getValue().getBeanType().getName().startsWith("org.hito."))
                 .flatExtracting(it -> it.getKey().getPatternValues())
                 .hasSizeGreaterThan(MANY)
-                .allSatisfy(
-                        it -> assertThat(words.describe(it, Map.of())).as(it).isNotBlank())
-                .filteredOn(it -> words.describe(it, Map.of()).contains("/"))
+                .allSatisfy(it ->
+                        assertThat(urlDescriber.describe(it, Map.of())).as(it).isNotBlank())
+                .filteredOn(it -> urlDescriber.describe(it, Map.of()).contains("/"))
                 .containsOnly("/error");
     }
 }

@@ -45,7 +45,7 @@ class PersonRecordsTest {
     PeopleRegister register;
 
     @Autowired
-    Commands runner;
+    Commands commands;
 
     @Autowired
     CreationScene scene;
@@ -115,9 +115,9 @@ class PersonRecordsTest {
     }
 
     @Test
-    void theAddressOfAnAccountFromAProviderIsCompared(@Autowired AccountProvisioning byRule) {
+    void theAddressOfAnAccountFromAProviderIsCompared(@Autowired AccountProvisioning provisioning) {
         String address = "provided." + mark + "@example.org";
-        UUID person = scene.inTransaction(() -> community.as(admin, () -> byRule.open(mark, "Eva", address)))
+        UUID person = scene.inTransaction(() -> community.as(admin, () -> provisioning.open(mark, "Eva", address)))
                 .id();
         mustReportForgedAddress(person, address);
     }
@@ -149,7 +149,7 @@ class PersonRecordsTest {
 
         community.run(
                 admin,
-                () -> runner.run(
+                () -> commands.run(
                         ErasePerson.class, Target.of(person), new ErasePerson.Reason(ErasureReason.REQUEST.name())));
 
         assertThat(entriesWith(former)).isEmpty();
@@ -186,7 +186,7 @@ class PersonRecordsTest {
         people.subList(0, 2)
                 .forEach(it -> community.run(
                         admin,
-                        () -> runner.run(
+                        () -> commands.run(
                                 ErasePerson.class,
                                 Target.of(it),
                                 new ErasePerson.Reason(ErasureReason.REQUEST.name()))));
@@ -216,7 +216,7 @@ class PersonRecordsTest {
         change(person, new Change(null, null, null, null, firm));
         community.run(
                 admin,
-                () -> runner.run(
+                () -> commands.run(
                         ErasePerson.class, Target.of(person), new ErasePerson.Reason(ErasureReason.REQUEST.name())));
         assertThat(differences(person)).isEmpty();
         assertThat(jdbc.sql(

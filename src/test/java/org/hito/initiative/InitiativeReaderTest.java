@@ -14,13 +14,14 @@ class InitiativeReaderTest {
     InitiativeRepository repository;
 
     @Autowired
-    InitiativeReader whole;
+    InitiativeReader initiativeReader;
 
     @Test
     void reads_what_the_repository_has_stored() {
         List<Initiative> stored = repository.findAll();
 
-        assertThat(stored).hasSizeGreaterThanOrEqualTo(6).allSatisfy(it -> assertThat(whole.all(List.of(it.id())))
+        assertThat(stored).hasSizeGreaterThanOrEqualTo(6).allSatisfy(it -> assertThat(
+                        initiativeReader.all(List.of(it.id())))
                 .singleElement()
                 .usingRecursiveComparison()
                 .isEqualTo(it));

@@ -16,7 +16,7 @@ class MilestonePlanTest {
     private static final LocalDate M3 = LocalDate.of(2027, 9, 1);
     private static final LocalDate M4 = LocalDate.of(2027, 12, 1);
 
-    private final WorkingDays calendar = TestClock.workingDays();
+    private final WorkingDays workingDays = TestClock.workingDays();
 
     @Test
     void milestoneDateIsBoundedByTheAdjacentOpenMilestones() {
@@ -33,22 +33,23 @@ class MilestonePlanTest {
         MilestonePlan plan = MilestonePlan.of(milestones(MilestoneStatus.APPROVED));
 
         assertThat(plan.earliest(Phase.STRATEGY)).isEmpty();
-        assertThat(plan.moved(Phase.MOBILISATION, M3, true, calendar)).isEmpty();
+        assertThat(plan.moved(Phase.MOBILISATION, M3, true, workingDays)).isEmpty();
     }
 
     @Test
     void laterMilestonesShiftByTheSameNumberOfWorkingDays() {
         MilestonePlan plan = MilestonePlan.of(milestones(MilestoneStatus.PENDING));
 
-        List<Move> moves = plan.moved(Phase.STRATEGY, M2.plusDays(7), true, calendar);
+        List<Move> moves = plan.moved(Phase.STRATEGY, M2.plusDays(7), true, workingDays);
 
         // The week of M2 contains the Corpus Christi holiday. Those of M3 and M4 contain no holiday except the
         // Immaculate Conception.
         assertThat(moves)
                 .extracting(Move::phase)
                 .containsExactly(Phase.STRATEGY, Phase.STRUCTURING, Phase.IMPLEMENTATION);
-        assertThat(moves).extracting(Move::workingDays).containsOnly(calendar.workingDays(M2, M2.plusDays(7)));
-        assertThat(plan.moved(Phase.STRATEGY, M2.plusDays(7), false, calendar)).hasSize(1);
+        assertThat(moves).extracting(Move::workingDays).containsOnly(workingDays.workingDays(M2, M2.plusDays(7)));
+        assertThat(plan.moved(Phase.STRATEGY, M2.plusDays(7), false, workingDays))
+                .hasSize(1);
     }
 
     @Test
@@ -58,7 +59,7 @@ class MilestonePlanTest {
                 milestone(Phase.MOBILISATION, MilestoneStatus.PENDING, friday),
                 milestone(Phase.STRATEGY, MilestoneStatus.PENDING, friday)));
 
-        assertThat(plan.moved(Phase.MOBILISATION, friday.plusDays(1), true, calendar))
+        assertThat(plan.moved(Phase.MOBILISATION, friday.plusDays(1), true, workingDays))
                 .extracting(Move::to)
                 .containsExactly(friday.plusDays(1), friday.plusDays(1));
     }

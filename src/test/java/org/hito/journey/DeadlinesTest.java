@@ -33,7 +33,7 @@ class DeadlinesTest extends ProjectJourney {
     JdbcTemplate jdbc;
 
     @Autowired
-    CommunityCalendar days;
+    CommunityCalendar calendar;
 
     @Test
     void overdueActionsAndPledgesAreInTheCalendarTheFeedAndThePendingWork() {
@@ -83,7 +83,7 @@ class DeadlinesTest extends ProjectJourney {
                 "currency",
                 "COP",
                 "due",
-                days.today().plusDays(10).toString(),
+                calendar.today().plusDays(10).toString(),
                 "purpose",
                 "Estudios");
         String pledge = "/contributions/"
@@ -116,7 +116,7 @@ class DeadlinesTest extends ProjectJourney {
             @Autowired Deadlines deadlines,
             @Autowired CurrentUser currentUser,
             @Autowired TransactionTemplate transaction) {
-        List<LocalDate> day = List.of(days.today().plusYears(100));
+        List<LocalDate> day = List.of(calendar.today().plusYears(100));
         ActingUser auditor = ActingUser.person(as.view("auditor").id());
         ActingUser member = ActingUser.person(as.view("council1").id());
         transaction.executeWithoutResult(status -> {
@@ -182,8 +182,8 @@ class DeadlinesTest extends ProjectJourney {
     private List<JsonNode> calendar(String person) {
         return items(
                 person,
-                "/api/calendar?from=" + days.today().minusMonths(14) + "&to="
-                        + days.today().plusMonths(9));
+                "/api/calendar?from=" + calendar.today().minusMonths(14) + "&to="
+                        + calendar.today().plusMonths(9));
     }
 
     private List<JsonNode> items(String person, String path) {

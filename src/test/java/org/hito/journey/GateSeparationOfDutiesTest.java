@@ -39,7 +39,7 @@ class GateSeparationOfDutiesTest extends ProjectJourney {
     JdbcTemplate jdbc;
 
     @Autowired
-    ReassignGates passOn;
+    ReassignGates reassignGates;
 
     @Autowired
     PendingActionCollector pendingActionCollector;
@@ -51,16 +51,16 @@ class GateSeparationOfDutiesTest extends ProjectJourney {
     Projects projects;
 
     @Autowired
-    ProposalFlashMessage notice;
+    ProposalFlashMessage proposalFlashMessage;
 
     @Autowired
-    NextStepFinder follows;
+    NextStepFinder nextStepFinder;
 
     @AfterEach
     void asBefore() {
         environment.getPropertySources().remove(SETTINGS);
         jdbc.update("DELETE FROM community_setting");
-        passOn.execute();
+        reassignGates.execute();
     }
 
     @Test
@@ -112,7 +112,7 @@ class GateSeparationOfDutiesTest extends ProjectJourney {
         String name = project(project).path("name").asString();
         assertThat(currentUser.as(
                         ActingUser.person(as.view("chair").id()),
-                        () -> follows.after(gate.path("id").asString()).said()))
+                        () -> nextStepFinder.after(gate.path("id").asString()).said()))
                 .as("of which project, and who goes on with it")
                 .contains(name, as.view("director").displayName());
         assertThat(page("director", "/")).contains("«" + name + "»: en el paso de etapa G0 se decidió «Aprobado»");
@@ -158,7 +158,7 @@ class GateSeparationOfDutiesTest extends ProjectJourney {
     }
 
     private String toldOf(Project project) {
-        return currentUser.as(ActingUser.person(as.view("director").id()), () -> notice.of(project));
+        return currentUser.as(ActingUser.person(as.view("director").id()), () -> proposalFlashMessage.of(project));
     }
 
     @Test
@@ -180,7 +180,7 @@ class GateSeparationOfDutiesTest extends ProjectJourney {
 
         set(Map.of("hito.projects.gate-decider", "council2"));
         ApiClient.Answer tooLate = client.post("director", task + "/complete", Map.of("data", decision("GO")));
-        passOn.execute();
+        reassignGates.execute();
 
         assertThat(tooLate.status()).isEqualTo(403);
         assertThat(tooLate.body().path("detail").asString()).contains("la persona que nombró la comunidad");
@@ -234,7 +234,7 @@ class GateSeparationOfDutiesTest extends ProjectJourney {
         assertThat(tasks("professional", project)).hasSize(1);
 
         set(Map.of());
-        passOn.execute();
+        reassignGates.execute();
         assertThat(tasks("professional", project)).isEmpty();
         assertThat(tasks("chair", project)).hasSize(1);
 

@@ -51,7 +51,7 @@ class ImportedInitiativeJourneyTest {
     As as;
 
     @Autowired
-    ImportConfirmationJob late;
+    ImportConfirmationJob importConfirmationJob;
 
     @Autowired
     JdbcClient jdbc;
@@ -174,9 +174,9 @@ class ImportedInitiativeJourneyTest {
                 .param(id)
                 .update();
 
-        late.ask();
+        importConfirmationJob.ask();
         assertThat(confirmation(id)).isEqualTo("OPEN");
-        late.ask();
+        importConfirmationJob.ask();
         assertThat(confirmation(id)).isEqualTo("ASKED");
     }
 

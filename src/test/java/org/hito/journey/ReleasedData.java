@@ -94,10 +94,10 @@ abstract class ReleasedData {
     JdbcTemplate jdbc;
 
     @Autowired
-    HistoryCheck steps;
+    HistoryCheck historyCheck;
 
     @Autowired
-    Environment settings;
+    Environment environment;
 
     private final HttpClient browser =
             HttpClient.newBuilder().followRedirects(HttpClient.Redirect.NORMAL).build();
@@ -136,9 +136,9 @@ abstract class ReleasedData {
     @BeforeAll
     void inspectTheUntouchedDataAndReplayRequests() {
         newestAuditEntry = jdbc.queryForObject("SELECT max(at) FROM audit_entry", Instant.class);
-        clock.moveTo(StandingClock.day(settings));
+        clock.moveTo(StandingClock.day(environment));
         client = new ApiClient(port, as);
-        Clock communityClock = StandingClock.inCommunityZone(settings);
+        Clock communityClock = StandingClock.inCommunityZone(environment);
         player = new Player(client, communityClock);
         people = new ReleasedWork(client, player);
         for (String person : ReleasedWork.EVERYBODY) {
@@ -174,12 +174,12 @@ abstract class ReleasedData {
 
     @BeforeEach
     void thatDay() {
-        clock.moveTo(StandingClock.day(settings));
+        clock.moveTo(StandingClock.day(environment));
     }
 
     @Test
     void startupWorkRunsAtTheTimeOfTheData() {
-        assertThat(newestAuditEntry).isBeforeOrEqualTo(StandingClock.day(settings));
+        assertThat(newestAuditEntry).isBeforeOrEqualTo(StandingClock.day(environment));
     }
 
     @Test
@@ -218,7 +218,7 @@ abstract class ReleasedData {
 
     @Test
     void oldProcessStepsRaiseNoAlarmAndLaterTamperingIsDetected() {
-        assertThat(steps.all()).isEmpty();
+        assertThat(historyCheck.all()).isEmpty();
         String initiative = "/initiatives/" + people.initiative("Energía");
         for (String page : List.of(initiative + "/diagram", initiative + "/history/verification", "/audit/times")) {
             HttpResponse<String> response = read(page, as.session("auditor"));
@@ -233,7 +233,7 @@ abstract class ReleasedData {
                 "UPDATE act_hi_actinst SET start_time_ = start_time_ + ? * interval '1 hour' WHERE id_ = (SELECT min(id_) FROM act_hi_actinst)";
         jdbc.update(shift, -1);
         try {
-            assertThat(steps.all()).extracting(HistoryMismatch::field).containsExactly("started");
+            assertThat(historyCheck.all()).extracting(HistoryMismatch::field).containsExactly("started");
         } finally {
             jdbc.update(shift, 1);
         }
@@ -241,7 +241,7 @@ abstract class ReleasedData {
 
     @AfterAll
     void workOnOldProcessesMatchesTheAuditLog() {
-        assertThat(steps.all()).isEmpty();
+        assertThat(historyCheck.all()).isEmpty();
     }
 
     /** Data that the old audit log did not record are not reported as differences. */

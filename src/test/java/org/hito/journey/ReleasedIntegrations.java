@@ -85,11 +85,11 @@ abstract class ReleasedIntegrations extends ReleasedData {
     @Test
     void theRecordsMatchTheAuditLog() {
         assertThat(get("auditor", "/api/audit/records")).isEmpty();
-        PastRecordCheck earlier = context.getBean(PastRecordCheck.class);
+        PastRecordCheck pastRecordCheck = context.getBean(PastRecordCheck.class);
         for (int daysAgo : List.of(1, 200)) {
-            earlier.check(LocalDate.now(clock).minusDays(daysAgo));
+            pastRecordCheck.check(LocalDate.now(clock).minusDays(daysAgo));
         }
-        assertThat(earlier.last()).isEmpty();
+        assertThat(pastRecordCheck.last()).isEmpty();
         assertThat(get("auditor", "/api/audit/alarms?state=ALL")).isEmpty();
     }
 

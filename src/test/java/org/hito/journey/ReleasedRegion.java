@@ -45,7 +45,7 @@ abstract class ReleasedRegion {
     RepositoryService repository;
 
     @Autowired
-    Environment settings;
+    Environment environment;
 
     private ApiClient client;
     private Player player;
@@ -68,9 +68,9 @@ abstract class ReleasedRegion {
 
     @BeforeEach
     void connect() {
-        clock.moveTo(StandingClock.day(settings));
+        clock.moveTo(StandingClock.day(environment));
         client = new ApiClient(port, as);
-        player = new Player(client, StandingClock.inCommunityZone(settings));
+        player = new Player(client, StandingClock.inCommunityZone(environment));
         people = new ReleasedWork(client, player);
     }
 

@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 class SameStepInManyProjectsTest extends ProjectJourney {
 
     @Autowired
-    NextStepFinder follows;
+    NextStepFinder nextStepFinder;
 
     @Autowired
     CurrentUser currentUser;
@@ -64,7 +64,7 @@ class SameStepInManyProjectsTest extends ProjectJourney {
     private NextStepFinder.NextStep after(JsonNode task) {
         return currentUser.as(
                 ActingUser.person(as.view("director").id()),
-                () -> follows.after(task.path("id").asString()));
+                () -> nextStepFinder.after(task.path("id").asString()));
     }
 
     private static List<String> said(JsonNode task) {

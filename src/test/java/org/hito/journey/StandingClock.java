@@ -14,27 +14,27 @@ import org.springframework.core.env.Environment;
  */
 class StandingClock implements BeanPostProcessor, SmartInitializingSingleton {
 
-    private final Environment settings;
+    private final Environment environment;
     private MovableClock clock;
 
-    StandingClock(Environment settings) {
-        this.settings = settings;
+    StandingClock(Environment environment) {
+        this.environment = environment;
     }
 
-    static Instant day(Environment settings) {
-        return settings.getRequiredProperty(ReleasedFolder.WRITTEN, Instant.class);
+    static Instant day(Environment environment) {
+        return environment.getRequiredProperty(ReleasedFolder.WRITTEN, Instant.class);
     }
 
     /** The same moment in the community's time zone, whose date can differ from the date in UTC. */
-    static Clock inCommunityZone(Environment settings) {
-        return Clock.fixed(day(settings), ZoneId.of(settings.getRequiredProperty("hito.zone")));
+    static Clock inCommunityZone(Environment environment) {
+        return Clock.fixed(day(environment), ZoneId.of(environment.getRequiredProperty("hito.zone")));
     }
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
         if (bean instanceof MovableClock movable) {
             clock = movable;
-            clock.moveTo(day(settings));
+            clock.moveTo(day(environment));
         }
         return bean;
     }
@@ -47,9 +47,9 @@ class StandingClock implements BeanPostProcessor, SmartInitializingSingleton {
     public void afterSingletonsInstantiated() {
         clock.addListener(moment -> {
             if (moment == null) {
-                clock.moveTo(day(settings));
+                clock.moveTo(day(environment));
             }
         });
-        clock.moveTo(day(settings));
+        clock.moveTo(day(environment));
     }
 }

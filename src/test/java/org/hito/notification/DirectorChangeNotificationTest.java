@@ -29,16 +29,16 @@ class DirectorChangeNotificationTest {
     CreationScene creation;
 
     @Autowired
-    DirectorHandover direction;
+    DirectorHandover handover;
 
     @Autowired
     People people;
 
     @Autowired
-    RecordingMailSender door;
+    RecordingMailSender sender;
 
     @Autowired
-    MailJob rounds;
+    MailJob mailJob;
 
     @Autowired
     JdbcTemplate jdbc;
@@ -56,14 +56,14 @@ class DirectorChangeNotificationTest {
         creation.as(
                 stage.director(),
                 () -> creation.inTransaction(() -> {
-                    direction.nameActingDirector(stage.initiative(), other, LocalDate.of(2190, 3, 12), "Una licencia");
+                    handover.nameActingDirector(stage.initiative(), other, LocalDate.of(2190, 3, 12), "Una licencia");
                     return true;
                 }));
 
-        rounds.run();
+        mailJob.run();
 
         for (UUID person : List.of(stage.director(), other)) {
-            assertThat(door.to(person))
+            assertThat(sender.to(person))
                     .filteredOn(it -> it.kind().equals("DIRECTION"))
                     .singleElement()
                     .satisfies(it -> assertThat(it.plain())
@@ -85,28 +85,27 @@ class DirectorChangeNotificationTest {
         creation.as(
                 stage.director(),
                 () -> creation.inTransaction(() -> {
-                    direction.nameActingDirector(
-                            stage.initiative(), standIn, LocalDate.of(2190, 3, 12), "Una licencia");
+                    handover.nameActingDirector(stage.initiative(), standIn, LocalDate.of(2190, 3, 12), "Una licencia");
                     return true;
                 }));
-        rounds.run();
+        mailJob.run();
 
         creation.as(
                 stage.director(),
                 () -> creation.inTransaction(() -> {
                     if (kind == DirectorChangeKind.SUCCESSOR) {
-                        direction.nameSuccessor(stage.initiative(), next, "Una renuncia");
+                        handover.nameSuccessor(stage.initiative(), next, "Una renuncia");
                     } else {
-                        direction.nameActingDirector(
+                        handover.nameActingDirector(
                                 stage.initiative(), next, LocalDate.of(2190, 4, 12), "Otra licencia");
                     }
                     return true;
                 }));
-        rounds.run();
+        mailJob.run();
 
         String sentence = name(next) + " " + verb + " " + name(stage.director());
         for (UUID person : all) {
-            assertThat(door.to(person))
+            assertThat(sender.to(person))
                     .filteredOn(it -> it.kind().equals("DIRECTION"))
                     .anySatisfy(it -> assertThat(it.plain()).containsIgnoringWhitespaces(sentence));
         }
@@ -131,12 +130,12 @@ class DirectorChangeNotificationTest {
                     return true;
                 }));
 
-        rounds.run();
+        mailJob.run();
 
-        assertThat(door.to(before))
+        assertThat(sender.to(before))
                 .filteredOn(it -> it.kind().equals("FINDING"))
                 .singleElement()
                 .satisfies(it -> assertThat(it.plain()).contains("Falta un recibo", "/findings/" + finding));
-        assertThat(door.to(now)).noneMatch(it -> it.kind().equals("FINDING"));
+        assertThat(sender.to(now)).noneMatch(it -> it.kind().equals("FINDING"));
     }
 }

@@ -45,10 +45,10 @@ class EnrolmentNotificationTest {
     Team team;
 
     @Autowired
-    RecordingMailSender door;
+    RecordingMailSender sender;
 
     @Autowired
-    MailJob rounds;
+    MailJob mailJob;
 
     @Autowired
     NotificationPreferences notificationPreferences;
@@ -74,23 +74,23 @@ class EnrolmentNotificationTest {
         jdbc.update("DELETE FROM notification_mail");
         jdbc.update("DELETE FROM inbox_notice_dismissed");
         jdbc.update("DELETE FROM inbox_notice");
-        door.gone.clear();
+        sender.gone.clear();
         reads("es");
     }
 
     @Test
     void directorIsNotifiedOfTheTaskAndProposerOnceOfTheRejectionWithItsReason() {
         String firm = proposed(professional);
-        rounds.run();
-        assertThat(door.to(stage.director())).singleElement().satisfies(it -> assertThat(it.subject())
+        mailJob.run();
+        assertThat(sender.to(stage.director())).singleElement().satisfies(it -> assertThat(it.subject())
                 .startsWith("Tarea para usted: Decidir la vinculación: Firma "));
 
         decide("\"decision\":\"DECLINE\",\"grounds\":\"La cadena ya está cubierta.\"");
-        rounds.run();
-        rounds.run();
+        mailJob.run();
+        mailJob.run();
 
-        assertThat(door.to(professional)).extracting(Mail::subject).containsExactly("No se vincula: " + firm);
-        Mail mail = door.to(professional).get(0);
+        assertThat(sender.to(professional)).extracting(Mail::subject).containsExactly("No se vincula: " + firm);
+        Mail mail = sender.to(professional).get(0);
         assertThat(mail.kind()).isEqualTo("ENROLMENT");
         assertThat(mail.plain())
                 .contains(
@@ -109,10 +109,10 @@ class EnrolmentNotificationTest {
         reads("en");
         String firm = proposed(professional);
         decide("\"decision\":\"ENROL\"");
-        rounds.run();
+        mailJob.run();
 
-        assertThat(door.to(professional)).extracting(Mail::subject).containsExactly("Enrolled: " + firm);
-        assertThat(door.to(professional).get(0).plain()).contains("The director has enrolled", "View enrolments");
+        assertThat(sender.to(professional)).extracting(Mail::subject).containsExactly("Enrolled: " + firm);
+        assertThat(sender.to(professional).get(0).plain()).contains("The director has enrolled", "View enrolments");
         assertThat(notices(professional)).hasSize(1);
     }
 
@@ -126,10 +126,10 @@ class EnrolmentNotificationTest {
         jdbc.update(
                 "DELETE FROM initiative_member WHERE initiative = ? AND person = ?", stage.initiative(), professional);
         decide("\"decision\":\"ENROL\"");
-        rounds.run();
+        mailJob.run();
 
         assertThat(notices(professional)).isEmpty();
-        assertThat(door.gone).isEmpty();
+        assertThat(sender.gone).isEmpty();
     }
 
     private void reads(String language) {

@@ -60,13 +60,13 @@ class FirmMailRequestsTest {
     ParticipantRegister register;
 
     @Autowired
-    RecordingMailSender door;
+    RecordingMailSender sender;
 
     @Autowired
-    MailJob rounds;
+    MailJob mailJob;
 
     @Autowired
-    OutcomeQuestionScheduler due;
+    OutcomeQuestionScheduler outcomeQuestionScheduler;
 
     @Autowired
     PaymentReminderScheduler reminders;
@@ -84,7 +84,7 @@ class FirmMailRequestsTest {
     void begin() {
         stage = creation.registered();
         needs = "/api/initiatives/" + stage.initiative() + "/needs";
-        door.gone.clear();
+        sender.gone.clear();
     }
 
     @Test
@@ -173,14 +173,14 @@ class FirmMailRequestsTest {
         Answer.of(mvc, 302, post(answer).param("what", "Otro curso").accept(HTML));
         assertThat(items(needs)).hasSize(2);
         assertThat(items(needs + "/questions")).isEmpty();
-        door.gone.clear();
-        due.sendDueQuestions();
-        rounds.run();
+        sender.gone.clear();
+        outcomeQuestionScheduler.sendDueQuestions();
+        mailJob.run();
         assertThat(letters()).isEmpty();
 
         clock.advance(Duration.ofDays(100));
-        due.sendDueQuestions();
-        due.sendDueQuestions();
+        outcomeQuestionScheduler.sendDueQuestions();
+        outcomeQuestionScheduler.sendDueQuestions();
         String link = link("planta@ejemplo.org");
         assertThat(letters()).hasSize(1);
         assertThat(Answer.of(mvc, 200, get(link).accept(HTML)))
@@ -210,9 +210,9 @@ class FirmMailRequestsTest {
         String need = answered(firm);
         clock.advance(Duration.ofDays(100));
 
-        due.sendDueQuestions();
+        outcomeQuestionScheduler.sendDueQuestions();
         send(201, post(needs + "/questions"), asked(firm));
-        rounds.run();
+        mailJob.run();
         assertThat(letters()).isEmpty();
         assertThat(creation.waiting(stage)).contains("record-need", "record-outcome");
 
@@ -295,7 +295,7 @@ class FirmMailRequestsTest {
         reminders.remind();
         assertThat(reminded(charge)).containsExactly("MAIL");
         send(200, post("/api/initiatives/" + stage.initiative() + "/resume"), "{\"grounds\":\"Sigue\"}");
-        door.gone.clear();
+        sender.gone.clear();
         reminders.remind();
         clock.advance(Duration.ofDays(20));
         reminders.remind();
@@ -311,11 +311,11 @@ class FirmMailRequestsTest {
         contact(firm, "SERVICES", "taller@ejemplo.org");
         List<String> both = List.of(answered(firm), answered(firm()));
         link("taller@ejemplo.org");
-        door.gone.clear();
+        sender.gone.clear();
         clock.advance(Duration.ofDays(100));
-        due.sendDueQuestions();
+        outcomeQuestionScheduler.sendDueQuestions();
         String link = link("taller@ejemplo.org");
-        door.gone.clear();
+        sender.gone.clear();
         assertThat(creation.waiting(stage)).contains("record-outcome");
 
         both.forEach(
@@ -335,7 +335,7 @@ class FirmMailRequestsTest {
         String need = answered(firm());
         UUID id = UUID.fromString(need.substring(need.lastIndexOf('/') + 1));
         clock.advance(Duration.ofDays(100));
-        due.sendDueQuestions();
+        outcomeQuestionScheduler.sendDueQuestions();
         jdbc.sql(
                         """
                         INSERT INTO business_answer (id, need, kind, words, person, at)
@@ -361,14 +361,14 @@ class FirmMailRequestsTest {
         contact(firm, "SERVICES", "bodega@ejemplo.org");
         List<String> both = List.of(answered(firm), answered(firm()));
         String link = link("bodega@ejemplo.org");
-        door.gone.clear();
+        sender.gone.clear();
         clock.advance(Duration.ofDays(100));
-        due.sendDueQuestions();
+        outcomeQuestionScheduler.sendDueQuestions();
         assertThat(creation.waiting(stage)).contains("record-outcome");
 
         both.forEach(it ->
                 send(200, post(it.replace("/needs/", "/records/need/") + "/annul"), "{\"grounds\":\"Repetida\"}"));
-        rounds.run();
+        mailJob.run();
 
         assertThat(letters()).isEmpty();
         Answer.of(mvc, 404, get(link).accept(HTML));
@@ -395,7 +395,7 @@ class FirmMailRequestsTest {
 
         send(409, post(annul), "{\"grounds\":\"Repetido\"}");
         send(200, post("/api/encounters/" + event + "/call-off"), "{\"data\":{\"grounds\":\"Se convocó dos veces\"}}");
-        rounds.run();
+        mailJob.run();
         send(200, post(annul), "{\"grounds\":\"Repetido\"}");
 
         assertThat(records.findAll()).isEmpty();
@@ -466,7 +466,7 @@ class FirmMailRequestsTest {
 
     /** Returns the mails sent to people without an account. */
     private List<Mail> letters() {
-        return door.gone.stream()
+        return sender.gone.stream()
                 .map(RecordingMailSender.Gone::mail)
                 .filter(it -> it.contact() != null)
                 .toList();
@@ -478,8 +478,8 @@ class FirmMailRequestsTest {
     }
 
     private String address(String address, String path) {
-        rounds.run();
-        String plain = door.gone.stream()
+        mailJob.run();
+        String plain = sender.gone.stream()
                 .filter(it -> it.reader().email().equals(address))
                 .findFirst()
                 .orElseThrow()

@@ -49,10 +49,10 @@ class InvitedFirmsTest {
     CommunityCalendar calendar;
 
     @Autowired
-    RecordingMailSender door;
+    RecordingMailSender sender;
 
     @Autowired
-    MailJob rounds;
+    MailJob mailJob;
 
     @Autowired
     TransactionTemplate transaction;
@@ -67,7 +67,7 @@ class InvitedFirmsTest {
         transaction.executeWithoutResult(status ->
                 register.register(stage.initiative(), List.of(OrganisationFacts.named(name, ActorKind.FIRM))));
         firm = register.resolve(stage.initiative(), name).orElseThrow().toString();
-        door.gone.clear();
+        sender.gone.clear();
     }
 
     @Test
@@ -87,10 +87,10 @@ class InvitedFirmsTest {
         Answer.of(mvc, 302, post(link).param("coming", "YES").accept(HTML));
         assertThat(send(200, get(encounter + "/guests"), null)).contains("COMING");
 
-        door.gone.clear();
+        sender.gone.clear();
         send(200, post(encounter + "/call-off"), "{\"data\":{\"grounds\":\"Se cayó el vuelo\"}}");
-        rounds.run();
-        assertThat(door.gone).noneMatch(it -> it.reader().email().equals(MAIL));
+        mailJob.run();
+        assertThat(sender.gone).noneMatch(it -> it.reader().email().equals(MAIL));
         assertThat(creation.waiting(stage)).contains("answer-invitation");
         assertThat(Answer.of(mvc, 200, get(link).accept(HTML))).contains("Se cayó el vuelo");
     }
@@ -155,8 +155,8 @@ class InvitedFirmsTest {
     }
 
     private String mail() {
-        rounds.run();
-        return door.gone.stream()
+        mailJob.run();
+        return sender.gone.stream()
                 .filter(it -> it.reader().email().equals(MAIL))
                 .findFirst()
                 .orElseThrow()

@@ -36,10 +36,10 @@ class InvitedPeopleTest {
     As as;
 
     @Autowired
-    RecordingMailSender door;
+    RecordingMailSender sender;
 
     @Autowired
-    MailJob rounds;
+    MailJob mailJob;
 
     @Autowired
     ForgottenPassword forgotten;
@@ -82,7 +82,7 @@ class InvitedPeopleTest {
                 .param(mail)
                 .query(UUID.class)
                 .single();
-        door.gone.clear();
+        sender.gone.clear();
         mvc.perform(post("/invitations/" + person + "/again").with(csrf()).with(as.visitor("admin")))
                 .andExpect(redirectedUrl("/invitations"));
         String other = link(mail, "/invitation?token=");
@@ -94,7 +94,7 @@ class InvitedPeopleTest {
     void passwordIsResetByMailWithoutRevealingWhetherTheAccountExists() throws Exception {
         String mail = invited("Lina Toro");
         mvc.perform(taking(link(mail, "/invitation?token="), PASSWORD)).andExpect(redirectedUrl("/"));
-        door.gone.clear();
+        sender.gone.clear();
 
         for (String who : new String[] {mail, "nadie-" + UUID.randomUUID()}) {
             mvc.perform(post("/forgotten-password").with(csrf()).param("who", who))
@@ -119,7 +119,7 @@ class InvitedPeopleTest {
 
     private String invited(String name) throws Exception {
         String mail = "persona" + UUID.randomUUID().toString().substring(0, 8) + "@ejemplo.org";
-        door.gone.clear();
+        sender.gone.clear();
         mvc.perform(post("/invitations")
                         .with(csrf())
                         .with(as.visitor("admin"))
@@ -140,8 +140,8 @@ class InvitedPeopleTest {
 
     /** Returns the link in the last mail sent to that address. */
     private String link(String mail, String path) {
-        rounds.run();
-        String letter = door.gone.stream()
+        mailJob.run();
+        String letter = sender.gone.stream()
                 .filter(it -> it.reader().email().equals(mail))
                 .reduce((one, other) -> other)
                 .orElseThrow()

@@ -14,13 +14,13 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @Import(RecordingMailSender.class)
 public class Mailbox {
 
-    private final RecordingMailSender door;
-    private final MailJob rounds;
+    private final RecordingMailSender sender;
+    private final MailJob mailJob;
     private final JdbcTemplate jdbc;
 
-    Mailbox(RecordingMailSender door, MailJob rounds, JdbcTemplate jdbc) {
-        this.door = door;
-        this.rounds = rounds;
+    Mailbox(RecordingMailSender sender, MailJob mailJob, JdbcTemplate jdbc) {
+        this.sender = sender;
+        this.mailJob = mailJob;
         this.jdbc = jdbc;
     }
 
@@ -30,8 +30,8 @@ public class Mailbox {
 
     /** The plain texts of the mails to an address. Delivers all waiting mail first. */
     public List<String> to(String address) {
-        rounds.run();
-        return door.gone.stream()
+        mailJob.run();
+        return sender.gone.stream()
                 .filter(it -> address.equals(it.reader().email()))
                 .map(it -> it.mail().plain())
                 .toList();
@@ -39,22 +39,22 @@ public class Mailbox {
 
     /** Queues the reminders that are due. */
     public void sendReminders() {
-        rounds.runTimedWork();
+        mailJob.runTimedWork();
     }
 
     /** The mail server rejects the recipients of all waiting mail. */
     public void rejectWaiting() {
-        door.shut = Optional.of(new SendFailed(FailureReason.RECIPIENT_REJECTED, "550 No such user"));
+        sender.shut = Optional.of(new SendFailed(FailureReason.RECIPIENT_REJECTED, "550 No such user"));
         try {
-            rounds.run();
+            mailJob.run();
         } finally {
-            door.shut = Optional.empty();
+            sender.shut = Optional.empty();
         }
     }
 
     /** Delivers all waiting mail first. */
     public List<Mail> of(UUID person) {
-        rounds.run();
-        return door.to(person);
+        mailJob.run();
+        return sender.to(person);
     }
 }

@@ -49,10 +49,10 @@ class NotificationRulesTest {
     NotificationScene scene;
 
     @Autowired
-    RecordingMailSender door;
+    RecordingMailSender sender;
 
     @Autowired
-    MailJob rounds;
+    MailJob mailJob;
 
     @Autowired
     NotificationPreferences notificationPreferences;
@@ -61,7 +61,7 @@ class NotificationRulesTest {
     ConveneSession convene;
 
     @Autowired
-    Commands runner;
+    Commands commands;
 
     @Autowired
     MovableClock clock;
@@ -77,20 +77,20 @@ class NotificationRulesTest {
         clock.moveTo(WEDNESDAY);
         jdbc.update("DELETE FROM notification_outbox");
         jdbc.update("DELETE FROM notification_mail");
-        door.shut = Optional.empty();
-        door.gone.clear();
+        sender.shut = Optional.empty();
+        sender.gone.clear();
     }
 
     @Test
     void onlyMembersAreNotifiedOfAnOpenRound() {
         Council council = scene.council(3);
         Before before = scene.called(council, "M1 Actores movilizados");
-        rounds.run();
+        mailJob.run();
 
-        assertThat(door.gone)
+        assertThat(sender.gone)
                 .extracting(it -> it.mail().person())
                 .containsExactlyInAnyOrderElementsOf(council.members());
-        Mail mail = door.to(council.members().get(1)).get(0);
+        Mail mail = sender.to(council.members().get(1)).get(0);
         String link = "http://localhost:8080/rounds/" + scene.round(before).id();
         assertThat(mail.kind()).isEqualTo("ROUND_OPENED");
         assertThat(mail.subject()).isEqualTo("Votación abierta: M1 Actores movilizados");
@@ -104,13 +104,13 @@ class NotificationRulesTest {
     void sentMailsAreDeletedAfterNinetyDaysAndCounted() {
         Council council = scene.council(3);
         scene.called(council, "M1");
-        rounds.run();
+        mailJob.run();
         clock.moveTo(WEDNESDAY.plus(Duration.ofDays(89)));
-        rounds.runTimedWork();
+        mailJob.runTimedWork();
         assertThat(sentOn(WEDNESDAY)).isEqualTo(3);
 
         clock.moveTo(WEDNESDAY.plus(Duration.ofDays(91)));
-        rounds.runTimedWork();
+        mailJob.runTimedWork();
         assertThat(sentOn(WEDNESDAY)).isZero();
         assertThat(jdbc.queryForMap("SELECT day::text, number FROM keeping_gone WHERE kind = 'MAILS'"))
                 .containsEntry("day", "2027-05-12")
@@ -138,25 +138,25 @@ class NotificationRulesTest {
                 secretary,
                 "{\"es\":{\"title\":\"Acta núm. 1\",\"body\":\"C\",\"parts\":[]},\"en\":{\"title\":\"Minutes no. 1\",\"body\":\"C\",\"parts\":[]}}");
         happens(new MinutesDrafted(minutes, council.body()));
-        rounds.run();
-        assertThat(door.gone).hasSize(1);
-        Mail mail = door.to(council.members().get(0)).get(0);
+        mailJob.run();
+        assertThat(sender.gone).hasSize(1);
+        Mail mail = sender.to(council.members().get(0)).get(0);
         assertThat(mail.subject()).isEqualTo("Acta por aprobar: Acta núm. 1");
         assertThat(mail.plain()).contains("/minutes/" + minutes);
         jdbc.update(
                 "UPDATE council_minutes SET status = 'APPROVED', approved_at = past_change() WHERE id = ?", minutes);
         happens(new MinutesDrafted(minutes, council.body()));
         happens(new MinutesApproved(minutes, council.body()));
-        rounds.run();
-        assertThat(door.to(secretary)).extracting(Mail::subject).containsExactly("Acta núm. 1 por firmar: C");
-        assertThat(door.gone).hasSize(3);
+        mailJob.run();
+        assertThat(sender.to(secretary)).extracting(Mail::subject).containsExactly("Acta núm. 1 por firmar: C");
+        assertThat(sender.gone).hasSize(3);
 
         for (int day = 0; day < 2; day++) {
             clock.advance(Duration.ofDays(21));
-            rounds.runTimedWork();
-            rounds.run();
+            mailJob.runTimedWork();
+            mailJob.run();
         }
-        assertThat(door.to(secretary))
+        assertThat(sender.to(secretary))
                 .anyMatch(it -> it.kind().equals(Mail.DAILY) && it.plain().contains("/minutes/" + minutes));
     }
 
@@ -170,38 +170,38 @@ class NotificationRulesTest {
                             throw new IllegalStateException("on purpose");
                         })))
                 .hasMessage("on purpose");
-        rounds.run();
+        mailJob.run();
 
-        assertThat(door.gone).isEmpty();
+        assertThat(sender.gone).isEmpty();
     }
 
     @Test
     void decisionIsMailedToMembersAndTeamExceptTheLastVoter() {
         Council council = scene.council(3);
         Before before = scene.called(council, "M1");
-        rounds.run();
-        door.gone.clear();
+        mailJob.run();
+        sender.gone.clear();
         scene.approve(before, 0);
         scene.approve(before, 1);
-        rounds.run();
+        mailJob.run();
 
-        assertThat(door.gone)
+        assertThat(sender.gone)
                 .extracting(it -> it.mail().person())
                 .containsExactlyInAnyOrder(
                         council.members().get(0), council.members().get(2), council.director(), council.professional());
-        assertThat(door.to(council.director()).get(0).subject()).isEqualTo("Aprobado: M1");
+        assertThat(sender.to(council.director()).get(0).subject()).isEqualTo("Aprobado: M1");
     }
 
     @Test
     void repeatedDispatchSendsEachMailOnce() {
         Council council = scene.council(2);
         scene.called(council, "M1");
-        rounds.run();
-        rounds.run();
+        mailJob.run();
+        mailJob.run();
         clock.advance(Duration.ofHours(2));
-        rounds.run();
+        mailJob.run();
 
-        assertThat(door.gone).hasSize(2);
+        assertThat(sender.gone).hasSize(2);
     }
 
     @Test
@@ -215,28 +215,28 @@ class NotificationRulesTest {
         choose(never, null, Frequency.NEVER);
         scene.called(council, "M1");
         scene.called(council, "M2");
-        rounds.run();
+        mailJob.run();
 
-        assertThat(door.to(english))
+        assertThat(sender.to(english))
                 .extracting(Mail::subject)
                 .containsExactlyInAnyOrder("Vote open: M1", "Vote open: M2");
-        assertThat(door.to(daily)).isEmpty();
+        assertThat(sender.to(daily)).isEmpty();
 
         clock.moveTo(Instant.parse("2027-02-11T11:59:00Z"));
-        rounds.runTimedWork();
-        rounds.run();
-        assertThat(door.to(daily)).as("before seven in Bogotá").isEmpty();
+        mailJob.runTimedWork();
+        mailJob.run();
+        assertThat(sender.to(daily)).as("before seven in Bogotá").isEmpty();
 
         clock.moveTo(Instant.parse("2027-02-11T12:01:00Z"));
-        rounds.runTimedWork();
-        rounds.run();
-        rounds.runTimedWork();
-        rounds.run();
-        assertThat(door.to(daily)).hasSize(1);
-        assertThat(door.to(daily).get(0).subject())
+        mailJob.runTimedWork();
+        mailJob.run();
+        mailJob.runTimedWork();
+        mailJob.run();
+        assertThat(sender.to(daily)).hasSize(1);
+        assertThat(sender.to(daily).get(0).subject())
                 .matches("Resumen diario · Votación abierta: M[12] \\(y un aviso más\\)");
-        assertThat(door.to(daily).get(0).plain()).contains("* Votación abierta: M1", "* Votación abierta: M2");
-        assertThat(door.to(never)).isEmpty();
+        assertThat(sender.to(daily).get(0).plain()).contains("* Votación abierta: M1", "* Votación abierta: M2");
+        assertThat(sender.to(never)).isEmpty();
     }
 
     @Test
@@ -247,19 +247,19 @@ class NotificationRulesTest {
         clock.moveTo(Instant.parse("2027-02-12T15:00:00Z"));
         Before over = scene.called(council, "M1");
         scene.called(council, "M2");
-        rounds.run();
+        mailJob.run();
         scene.approve(over, 0);
         scene.approve(over, 1);
-        rounds.run();
+        mailJob.run();
         clock.moveTo(Instant.parse("2027-02-13T15:00:00Z"));
-        rounds.runTimedWork();
-        rounds.run();
-        assertThat(door.to(daily)).as("Saturday").extracting(Mail::kind).containsExactly("ROUND_CLOSED");
+        mailJob.runTimedWork();
+        mailJob.run();
+        assertThat(sender.to(daily)).as("Saturday").extracting(Mail::kind).containsExactly("ROUND_CLOSED");
 
         clock.moveTo(Instant.parse("2027-02-15T15:00:00Z"));
-        rounds.runTimedWork();
-        rounds.run();
-        Mail mail = door.to(daily).get(1);
+        mailJob.runTimedWork();
+        mailJob.run();
+        Mail mail = sender.to(daily).get(1);
         assertThat(mail.subject()).isEqualTo("Resumen diario · Votación abierta: M2");
         assertThat(mail.plain()).contains("Votación abierta: M2").doesNotContain("Votación abierta: M1");
     }
@@ -276,18 +276,18 @@ class NotificationRulesTest {
         UUID off = convened(council, "2027-04-21T15:00:00Z");
         scene.run(
                 council.members().get(0),
-                () -> runner.run(
+                () -> commands.run(
                         CancelSession.class,
                         Target.of(off),
                         new SessionTextRequest(null, "Semana Santa", null, null, null, null, null)));
-        rounds.run();
+        mailJob.run();
         clock.moveTo(Instant.parse("2027-02-11T12:01:00Z"));
-        rounds.runTimedWork();
-        rounds.run();
+        mailJob.runTimedWork();
+        mailJob.run();
 
-        assertThat(door.to(daily)).hasSize(1);
+        assertThat(sender.to(daily)).hasSize(1);
         assertThat(CalendarFile.split(
-                        Objects.requireNonNull(door.to(daily).get(0).calendar())))
+                        Objects.requireNonNull(sender.to(daily).get(0).calendar())))
                 .satisfiesExactlyInAnyOrder(
                         it -> assertThat(it)
                                 .contains("METHOD:REQUEST", "UID:" + held)
@@ -302,17 +302,17 @@ class NotificationRulesTest {
         Council council = scene.council(2);
         UUID member = council.members().get(1);
         UUID session = convened(council, "2027-04-14T15:00:00Z");
-        rounds.run();
+        mailJob.run();
 
         scene.run(
                 council.members().get(0),
-                () -> runner.run(
+                () -> commands.run(
                         MoveSession.class,
                         Target.of(session),
                         new MoveSessionRequest(null, null, "Sala 9", null, null, null)));
-        rounds.run();
+        mailJob.run();
 
-        assertThat(door.to(member)).hasSize(2).last().satisfies(mail -> {
+        assertThat(sender.to(member)).hasSize(2).last().satisfies(mail -> {
             assertThat(mail.plain()).contains("cambió de lugar", "Sala 9");
             assertThat(mail.calendar()).contains("UID:" + session, "LOCATION:Sala 9", "SEQUENCE:1");
         });
@@ -338,30 +338,30 @@ class NotificationRulesTest {
         Council council = scene.council(4);
         Before before = scene.called(council, "M1");
         scene.approve(before, 0);
-        rounds.run();
-        door.gone.clear();
+        mailJob.run();
+        sender.gone.clear();
 
         clock.moveTo(Instant.parse("2027-02-15T20:00:00Z"));
-        rounds.runTimedWork();
-        rounds.run();
-        assertThat(door.to(council.members().get(1)))
+        mailJob.runTimedWork();
+        mailJob.run();
+        assertThat(sender.to(council.members().get(1)))
                 .as("two working days before")
                 .isEmpty();
 
         clock.moveTo(Instant.parse("2027-02-16T11:00:00Z"));
-        rounds.runTimedWork();
-        rounds.run();
-        assertThat(door.to(council.members().get(1))).as("six in the morning").isEmpty();
+        mailJob.runTimedWork();
+        mailJob.run();
+        assertThat(sender.to(council.members().get(1))).as("six in the morning").isEmpty();
 
         clock.moveTo(Instant.parse("2027-02-16T12:30:00Z"));
-        rounds.runTimedWork();
-        rounds.run();
-        rounds.runTimedWork();
-        rounds.run();
-        assertThat(door.to(council.members().get(0))).as("has voted").isEmpty();
-        council.members()
-                .subList(1, 4)
-                .forEach(it -> assertThat(door.to(it)).extracting(Mail::subject).containsExactly("Falta su voto: M1"));
+        mailJob.runTimedWork();
+        mailJob.run();
+        mailJob.runTimedWork();
+        mailJob.run();
+        assertThat(sender.to(council.members().get(0))).as("has voted").isEmpty();
+        council.members().subList(1, 4).forEach(it -> assertThat(sender.to(it))
+                .extracting(Mail::subject)
+                .containsExactly("Falta su voto: M1"));
     }
 
     @Test
@@ -369,8 +369,8 @@ class NotificationRulesTest {
         Council council = scene.council(1);
         UUID administrator = scene.person("administrator", "ADMINISTRATOR");
         UUID initiative = scene.begun(council);
-        rounds.run();
-        door.gone.clear();
+        mailJob.run();
+        sender.gone.clear();
         String task = jdbc.queryForObject(
                 """
                 UPDATE inbox_task SET due = '2027-02-09T23:59:59-05:00' WHERE id = (
@@ -381,40 +381,42 @@ class NotificationRulesTest {
         jdbc.update("UPDATE inbox_task SET assignee = ? WHERE id = ?", council.professional(), task);
 
         goRoundTwice(WEDNESDAY);
-        assertThat(door.to(council.director())).isEmpty();
-        assertThat(door.to(council.professional())).hasSize(1);
-        Mail mail = door.to(council.professional()).get(0);
+        assertThat(sender.to(council.director())).isEmpty();
+        assertThat(sender.to(council.professional())).hasSize(1);
+        Mail mail = sender.to(council.professional()).get(0);
         assertThat(mail.subject()).startsWith("Tarea vencida: ");
         assertThat(mail.plain()).contains("/tasks/" + task, "9 feb 2027", "Iniciativa de prueba");
 
         goRoundTwice(WEDNESDAY.plus(Duration.ofDays(7)));
-        assertThat(door.to(council.professional())).hasSize(1);
-        assertThat(door.to(council.director())).hasSize(1);
-        assertThat(door.to(council.director()).get(0).plain()).contains("/initiatives/" + initiative);
+        assertThat(sender.to(council.professional())).hasSize(1);
+        assertThat(sender.to(council.director())).hasSize(1);
+        assertThat(sender.to(council.director()).get(0).plain()).contains("/initiatives/" + initiative);
 
         jdbc.update(
                 "UPDATE inbox_task SET assignee = ?, due = due + interval '1 day' WHERE id = ?",
                 council.director(),
                 task);
         goRoundTwice(WEDNESDAY.plus(Duration.ofDays(8)));
-        assertThat(door.to(administrator))
+        assertThat(sender.to(administrator))
                 .filteredOn(it -> it.plain().contains("/initiatives/" + initiative))
                 .extracting(Mail::subject)
                 .singleElement()
                 .asString()
                 .startsWith("Sin avance: ");
 
-        door.gone.clear();
+        sender.gone.clear();
         jdbc.update("UPDATE inbox_task SET held = true, due = due + interval '1 day' WHERE id = ?", task);
         goRoundTwice(WEDNESDAY.plus(Duration.ofDays(9)));
-        assertThat(door.to(council.director())).as("what is held is never late").isEmpty();
+        assertThat(sender.to(council.director()))
+                .as("what is held is never late")
+                .isEmpty();
     }
 
     private void goRoundTwice(Instant now) {
         clock.moveTo(now);
         for (int i = 0; i < 2; i++) {
-            rounds.runTimedWork();
-            rounds.run();
+            mailJob.runTimedWork();
+            mailJob.run();
         }
     }
 
@@ -422,19 +424,19 @@ class NotificationRulesTest {
     void dueConditionIsMailedToOwnerAndTeamAndALapsedOneToTheDirector() {
         Council council = scene.council(1);
         Before before = scene.called(council, "M1");
-        rounds.run();
-        door.gone.clear();
+        mailJob.run();
+        sender.gone.clear();
         UUID owner = scene.person("owner", null);
         LocalDate due = LocalDate.parse("2027-03-12");
         happens(new ConditionDue(UUID.randomUUID(), owner, before.initiative(), "Firmar el convenio", due));
-        rounds.run();
-        assertThat(door.gone)
+        mailJob.run();
+        assertThat(sender.gone)
                 .extracting(it -> it.mail().person())
                 .containsExactlyInAnyOrder(owner, council.director(), council.professional());
-        assertThat(door.to(owner).get(0).subject()).isEqualTo("Condición por vencer: Firmar el convenio");
-        assertThat(door.to(owner).get(0).plain()).contains("12 mar 2027", "/initiatives/" + before.initiative());
+        assertThat(sender.to(owner).get(0).subject()).isEqualTo("Condición por vencer: Firmar el convenio");
+        assertThat(sender.to(owner).get(0).plain()).contains("12 mar 2027", "/initiatives/" + before.initiative());
 
-        door.gone.clear();
+        sender.gone.clear();
         happens(new ConditionLapsed(
                 UUID.randomUUID(),
                 before.item(),
@@ -445,8 +447,8 @@ class NotificationRulesTest {
                 owner,
                 "Firmar el convenio",
                 due));
-        rounds.run();
-        assertThat(door.to(council.director()))
+        mailJob.run();
+        assertThat(sender.to(council.director()))
                 .extracting(Mail::subject)
                 .containsExactly("Condición vencida: Firmar el convenio");
     }
@@ -455,8 +457,8 @@ class NotificationRulesTest {
     void chairAndDirectorAreNotifiedOnceWhenADecisionIsDueForReview() {
         Council council = scene.council(3);
         Before before = scene.called(council, "M1");
-        rounds.run();
-        door.gone.clear();
+        mailJob.run();
+        sender.gone.clear();
         UUID round = UUID.randomUUID();
         ReviewDue due = new ReviewDue(
                 round,
@@ -466,13 +468,13 @@ class NotificationRulesTest {
                 LocalDate.parse("2027-03-12"),
                 "Al año de operar");
         happens(due);
-        rounds.run();
+        mailJob.run();
         happens(due);
-        rounds.run();
-        assertThat(door.gone)
+        mailJob.run();
+        assertThat(sender.gone)
                 .extracting(it -> it.mail().person())
                 .containsExactlyInAnyOrder(council.director(), council.members().get(0));
-        Mail mail = door.to(council.director()).get(0);
+        Mail mail = sender.to(council.director()).get(0);
         assertThat(mail.subject()).isEqualTo("Decisión por revisar: Sede de la feria");
         assertThat(mail.plain()).contains("/decisions/" + round, "12 mar 2027", "Al año de operar");
     }
@@ -481,8 +483,8 @@ class NotificationRulesTest {
     void ownerAndChairAreNotifiedOfALapsedConditionWithoutAnInitiative() {
         Council council = scene.council(2);
         Before before = scene.called(council, "M1");
-        rounds.run();
-        door.gone.clear();
+        mailJob.run();
+        sender.gone.clear();
         UUID owner = scene.person("owner", null);
         happens(new ConditionLapsed(
                 UUID.randomUUID(),
@@ -494,8 +496,8 @@ class NotificationRulesTest {
                 owner,
                 "Buscar una sede",
                 LocalDate.parse("2027-03-12")));
-        rounds.run();
-        assertThat(door.gone)
+        mailJob.run();
+        assertThat(sender.gone)
                 .extracting(it -> it.mail().person())
                 .containsExactlyInAnyOrder(owner, council.members().get(0));
     }
@@ -509,9 +511,9 @@ class NotificationRulesTest {
                 "UPDATE person SET enabled = false WHERE id = ?",
                 council.members().get(1));
         scene.called(council, "M1");
-        rounds.run();
+        mailJob.run();
 
-        assertThat(door.gone)
+        assertThat(sender.gone)
                 .extracting(it -> it.mail().person())
                 .containsExactly(council.members().get(2));
     }
@@ -519,43 +521,43 @@ class NotificationRulesTest {
     @Test
     void mailIsRetriedAfterAServerFailureButNotAfterARejectedRecipient() {
         Council council = scene.council(2);
-        door.shut = Optional.of(new SendFailed(FailureReason.UNREACHABLE, "no answer from <somebody@test.example>"));
+        sender.shut = Optional.of(new SendFailed(FailureReason.UNREACHABLE, "no answer from <somebody@test.example>"));
         scene.called(council, "M1");
-        rounds.run();
-        assertThat(door.gone).isEmpty();
+        mailJob.run();
+        assertThat(sender.gone).isEmpty();
         assertThat(errors(council)).contains("no answer from <…@…>").hasSize(1);
 
-        door.shut = Optional.empty();
+        sender.shut = Optional.empty();
         clock.advance(Duration.ofMinutes(1));
-        rounds.run();
-        rounds.run();
-        assertThat(door.gone).hasSize(2);
+        mailJob.run();
+        mailJob.run();
+        assertThat(sender.gone).hasSize(2);
         assertThat(errors(council)).isEmpty();
 
-        door.gone.clear();
-        door.shut = Optional.of(new SendFailed(FailureReason.RECIPIENT_REJECTED, "550 no such mailbox"));
+        sender.gone.clear();
+        sender.shut = Optional.of(new SendFailed(FailureReason.RECIPIENT_REJECTED, "550 no such mailbox"));
         scene.called(council, "M2");
-        rounds.run();
+        mailJob.run();
         clock.advance(Duration.ofDays(3));
-        door.shut = Optional.empty();
-        rounds.run();
-        assertThat(door.gone).extracting(it -> it.mail().subject()).doesNotContain("Votación abierta: M2");
+        sender.shut = Optional.empty();
+        mailJob.run();
+        assertThat(sender.gone).extracting(it -> it.mail().subject()).doesNotContain("Votación abierta: M2");
     }
 
     @Test
     void expiredClaimResendsTheMailWithTheSameId() {
         Council council = scene.council(1);
         scene.called(council, "M1");
-        rounds.run();
-        Mail first = door.to(council.members().get(0)).get(0);
+        mailJob.run();
+        Mail first = sender.to(council.members().get(0)).get(0);
         jdbc.update("UPDATE notification_mail SET state = 'WAITING', sent_at = NULL WHERE id = ?", first.id());
 
-        rounds.run();
-        assertThat(door.gone).as("another node has it").hasSize(1);
+        mailJob.run();
+        assertThat(sender.gone).as("another node has it").hasSize(1);
 
         clock.advance(Duration.ofMinutes(6));
-        rounds.run();
-        assertThat(door.gone).extracting(it -> it.mail().id()).containsExactly(first.id(), first.id());
+        mailJob.run();
+        assertThat(sender.gone).extracting(it -> it.mail().id()).containsExactly(first.id(), first.id());
     }
 
     private void happens(Object event) {

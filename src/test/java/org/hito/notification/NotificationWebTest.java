@@ -37,10 +37,10 @@ class NotificationWebTest {
     NotificationScene scene;
 
     @Autowired
-    RecordingMailSender door;
+    RecordingMailSender sender;
 
     @Autowired
-    MailJob rounds;
+    MailJob mailJob;
 
     @Autowired
     JdbcTemplate jdbc;
@@ -49,7 +49,7 @@ class NotificationWebTest {
     void begin() {
         jdbc.update("DELETE FROM notification_outbox");
         jdbc.update("DELETE FROM notification_mail");
-        door.shut = Optional.empty();
+        sender.shut = Optional.empty();
     }
 
     @Test
@@ -103,10 +103,10 @@ class NotificationWebTest {
 
     @Test
     void administratorSeesMailFailuresWithoutContentAndCanRetry() throws Exception {
-        door.shut = Optional.of(new SendFailed(FailureReason.UNREACHABLE, "connection refused"));
+        sender.shut = Optional.of(new SendFailed(FailureReason.UNREACHABLE, "connection refused"));
         Council council = scene.council(2);
         scene.called(council, "M1 que nadie más lee");
-        rounds.run();
+        mailJob.run();
 
         String standing = ok(get("/api/mail-queue").with(as.person("admin")));
         assertThat(JsonPath.<Integer>read(standing, "$.waiting")).isEqualTo(2);
@@ -118,10 +118,10 @@ class NotificationWebTest {
                 .doesNotContain("M1 que nadie");
         assertThat(ok(get("/mail-queue").with(as.visitor("auditor")))).doesNotContain("Reintentar");
 
-        door.shut = Optional.empty();
+        sender.shut = Optional.empty();
         List<String> tried = JsonPath.read(queue, "$.items[?(@.tries > 0)].id");
         ok(post("/api/mail-queue/mails/" + tried.get(0) + "/retry").with(as.person("admin")));
-        rounds.run();
+        mailJob.run();
         assertThat(JsonPath.<Integer>read(ok(get("/api/mail-queue").with(as.person("admin"))), "$.sent"))
                 .isEqualTo(2);
         assertThat(status(
@@ -157,7 +157,7 @@ class NotificationWebTest {
         Council council = scene.council(2);
         UUID member = council.members().get(0);
         scene.called(council, "M1");
-        rounds.run();
+        mailJob.run();
         String name = jdbc.queryForObject("SELECT username FROM person WHERE id = ?", String.class, member);
 
         String mine = ok(get("/api/me/mails?limit=1").with(as.person(name)));

@@ -17,7 +17,7 @@ class OutboxTest {
     Outbox outbox;
 
     @Autowired
-    IncidentNotification kind;
+    IncidentNotification incidentNotification;
 
     @Autowired
     Savepoints savepoints;
@@ -32,9 +32,9 @@ class OutboxTest {
     void aStepThatIsRolledBackSendsNoMail() {
         transaction.executeWithoutResult(status -> {
             putAndFail("first");
-            outbox.putForEveryone(kind, "second", Map.of());
+            outbox.putForEveryone(incidentNotification, "second", Map.of());
             putAndFail("third");
-            outbox.putForEveryone(kind, "fourth", Map.of());
+            outbox.putForEveryone(incidentNotification, "fourth", Map.of());
         });
 
         assertThat(jdbc.sql("SELECT subject FROM notification_outbox")
@@ -46,7 +46,7 @@ class OutboxTest {
     private void putAndFail(String subject) {
         assertThatIllegalStateException()
                 .isThrownBy(() -> savepoints.run(() -> {
-                    outbox.putForEveryone(kind, subject, Map.of());
+                    outbox.putForEveryone(incidentNotification, subject, Map.of());
                     throw new IllegalStateException();
                 }));
     }

@@ -18,7 +18,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 class OverdueMailTest {
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     @Autowired
     RecordingMailSender sender;
@@ -36,7 +36,7 @@ class OverdueMailTest {
     void anOverduePledgeIsMailedWeeklyUntilItArrives() {
         LocalDate monday = LocalDate.of(2031, 2, 3);
         pass(monday);
-        MoneyScene money = new MoneyScene(beans);
+        MoneyScene money = new MoneyScene(context);
         UUID director = money.stage.director();
         jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationScene.address(director), director);
         String pledge = money.pledge(100, "due", monday, "contributor", "Fondo Lento");

@@ -25,10 +25,10 @@ class ReminderMailTest {
     TaskOperations tasks;
 
     @Autowired
-    RecordingMailSender door;
+    RecordingMailSender sender;
 
     @Autowired
-    MailJob rounds;
+    MailJob mailJob;
 
     @Autowired
     JdbcTemplate jdbc;
@@ -63,8 +63,8 @@ class ReminderMailTest {
         creation.work(stage);
         publish(reminder);
 
-        assertThat(door.to(lawyer)).extracting(Mail::kind).containsExactly("TASK", "REMINDER");
-        assertThat(door.to(lawyer).get(1).plain())
+        assertThat(sender.to(lawyer)).extracting(Mail::kind).containsExactly("TASK", "REMINDER");
+        assertThat(sender.to(lawyer).get(1).plain())
                 .contains("Avisar del retraso", creation.initiative(stage).name(), path);
     }
 
@@ -73,6 +73,6 @@ class ReminderMailTest {
             events.publishEvent(event);
             return event;
         });
-        rounds.run();
+        mailJob.run();
     }
 }

@@ -60,10 +60,10 @@ class SignInByMailTest {
     Community community;
 
     @Autowired
-    RecordingMailSender door;
+    RecordingMailSender sender;
 
     @Autowired
-    MailJob rounds;
+    MailJob mailJob;
 
     @Autowired
     ForgottenPassword forgotten;
@@ -319,8 +319,8 @@ class SignInByMailTest {
     }
 
     private List<String> mails(UUID person) {
-        rounds.run();
-        return door.to(person).stream().map(Mail::plain).toList();
+        mailJob.run();
+        return sender.to(person).stream().map(Mail::plain).toList();
     }
 
     private Matcher link(UUID person) {

@@ -100,7 +100,7 @@ class SmtpIT {
     NotificationScene scene;
 
     @Autowired
-    MailJob rounds;
+    MailJob mailJob;
 
     @Autowired
     ConveneSession convene;
@@ -112,7 +112,7 @@ class SmtpIT {
     TakeAttendance attendance;
 
     @Autowired
-    Commands runner;
+    Commands commands;
 
     @Autowired
     MinutesList minutesList;
@@ -145,7 +145,7 @@ class SmtpIT {
     CommunityCalendar calendar;
 
     @Autowired
-    ObjectProvider<MailTransport> doors;
+    ObjectProvider<MailTransport> mailTransport;
 
     @Autowired
     MinutesPdf minutesPdf;
@@ -179,7 +179,7 @@ class SmtpIT {
         GreenMail smtp = started();
         Council council = scene.council(1);
         Before before = scene.called(council, "M1 Añoranza");
-        rounds.run();
+        mailJob.run();
 
         MimeMessage mail = only(smtp, council.members().get(0));
         UUID id = jdbc.queryForObject("SELECT id FROM notification_mail", UUID.class);
@@ -208,17 +208,17 @@ class SmtpIT {
                 mailRenderer,
                 calendar,
                 clock,
-                doors,
+                mailTransport,
                 List.of("/mnt/copies", "https://copies.example/", "auditor@test.example"));
         outside.on(new CheckpointMade(7, clock.instant(), "ab12".repeat(16), List.of()));
         outside.on(new CheckpointMade(8, clock.instant(), "cd34".repeat(16), List.of()));
-        rounds.run();
+        mailJob.run();
 
         assertThat(recipients(smtp)).containsExactly("auditor@test.example");
         assertThat(text(smtp.getReceivedMessages()[0])).contains("ab12".repeat(16), "hito.checkpoints.copies");
         clock.advance(Duration.ofDays(1));
         outside.on(new CheckpointMade(9, clock.instant(), "ef56".repeat(16), List.of()));
-        rounds.run();
+        mailJob.run();
         assertThat(recipients(smtp)).hasSize(2);
     }
 
@@ -241,7 +241,7 @@ class SmtpIT {
             one.get();
         }
         nodes.shutdown();
-        rounds.run();
+        mailJob.run();
 
         assertThat(ids(smtp)).hasSize(28).doesNotHaveDuplicates();
     }
@@ -250,9 +250,9 @@ class SmtpIT {
     void mailsWaitWhileTheServerIsDownAndTheApplicationStaysHealthy(CapturedOutput output) throws Exception {
         Council council = scene.council(3);
         scene.called(council, "M1");
-        rounds.run();
+        mailJob.run();
         clock.advance(Duration.ofMinutes(10));
-        rounds.run();
+        mailJob.run();
 
         assertThat(jdbc.queryForList("SELECT state FROM notification_mail", String.class))
                 .containsExactly("WAITING", "WAITING", "WAITING");
@@ -261,7 +261,7 @@ class SmtpIT {
 
         GreenMail smtp = started();
         clock.advance(Duration.ofHours(2));
-        rounds.run();
+        mailJob.run();
         assertThat(ids(smtp)).hasSize(3).doesNotHaveDuplicates();
     }
 
@@ -269,8 +269,8 @@ class SmtpIT {
     void dueMailsShareOneSignInAndAnEmptyQueueNeedsNone() throws Exception {
         scene.called(scene.council(3), "M1");
         try (ScriptedSmtp smtp = new ScriptedSmtp(PORT)) {
-            rounds.run();
-            rounds.run();
+            mailJob.run();
+            mailJob.run();
             assertThat(smtp.messages()).hasSize(3);
             assertThat(smtp.signIns()).isOne();
         }
@@ -280,7 +280,7 @@ class SmtpIT {
     void aServerThatHangsUpBetweenMailsGetsEachOnce() throws Exception {
         scene.called(scene.council(3), "M1");
         try (ScriptedSmtp smtp = new ScriptedSmtp(PORT).replying("NOOP", ScriptedSmtp.HANG_UP)) {
-            rounds.run();
+            mailJob.run();
             assertThat(smtp.messages()).hasSize(3).doesNotHaveDuplicates();
             assertThat(smtp.signIns()).isEqualTo(3);
         }
@@ -298,8 +298,8 @@ class SmtpIT {
             throws Exception {
         scene.called(scene.council(3), "M1");
         try (ScriptedSmtp smtp = new ScriptedSmtp(PORT).replying(command, reply)) {
-            rounds.run();
-            rounds.run();
+            mailJob.run();
+            mailJob.run();
         }
         assertThat(tries()).containsExactlyInAnyOrder(1, 0, 0);
         mvc.perform(get("/api/mail-queue").with(as.person("admin")))
@@ -316,7 +316,7 @@ class SmtpIT {
         List<MailDispatcher> instances = List.of(mailDispatcher, beans.createBean(MailDispatcher.class));
         scene.called(scene.council(3), "M1");
         try (ScriptedSmtp smtp = new ScriptedSmtp(PORT).replying("AUTH", reply)) {
-            rounds.run();
+            mailJob.run();
             int signIns = 1;
             for (int seconds : List.of(30, 60, 120, 240, 480, 900, 900)) {
                 clock.advance(Duration.ofSeconds(seconds - 1));
@@ -338,9 +338,9 @@ class SmtpIT {
     @ValueSource(strings = {"retry", "test"})
     void aRetryOrASuccessfulTestMailCutsThePauseShort(String action) throws Exception {
         scene.called(scene.council(3), "M1");
-        rounds.run();
+        mailJob.run();
         started();
-        rounds.run();
+        mailJob.run();
         assertThat(state()).isEqualTo("WAITING");
 
         mvc.perform(post("/api/mail-queue/" + action).with(as.person(scene.person("administrator", "ADMINISTRATOR"))))
@@ -356,8 +356,8 @@ class SmtpIT {
     void aReplyAboutOneMailKeepsTheQueueAndTheConnectionGoing(String command, String reply) throws Exception {
         scene.called(scene.council(3), "M1");
         try (ScriptedSmtp smtp = new ScriptedSmtp(PORT).replying(command, reply)) {
-            rounds.run();
-            rounds.run();
+            mailJob.run();
+            mailJob.run();
             assertThat(smtp.signIns()).isOne();
         }
         assertThat(tries()).containsExactly(1, 1, 1);
@@ -369,10 +369,10 @@ class SmtpIT {
     void aMailThatPausesTheQueueGivesWayToNewerOnes() {
         Council council = scene.council(1);
         scene.called(council, "M1");
-        rounds.run();
+        mailJob.run();
         clock.advance(Duration.ofMinutes(1));
         scene.called(council, "M2");
-        rounds.run();
+        mailJob.run();
         assertThat(tries()).containsExactly(1, 1);
     }
 
@@ -382,7 +382,7 @@ class SmtpIT {
         scene.called(council, "M1");
         try (ScriptedSmtp stubborn =
                 new ScriptedSmtp(PORT).replying("RCPT", "550 5.1.1 <member@test.example> unknown")) {
-            rounds.run();
+            mailJob.run();
             assertThat(stubborn.messages()).isEmpty();
         }
         assertThat(jdbc.queryForObject("SELECT state FROM notification_mail", String.class))
@@ -398,9 +398,9 @@ class SmtpIT {
         scene.called(council, "M1");
         try (ScriptedSmtp stubborn =
                 new ScriptedSmtp(PORT).replying(ScriptedSmtp.END_OF_DATA, "554 5.7.1 looks like spam")) {
-            rounds.run();
+            mailJob.run();
             clock.advance(Duration.ofHours(2));
-            rounds.run();
+            mailJob.run();
             assertThat(stubborn.messages()).as("sent once and no more").hasSize(1);
         }
         assertThat(state()).isEqualTo("REFUSED");
@@ -413,16 +413,16 @@ class SmtpIT {
         Council council = scene.council(1);
         scene.called(council, "M1");
         try (ScriptedSmtp busy = new ScriptedSmtp(PORT).replying(ScriptedSmtp.END_OF_DATA, "451 4.3.2 later")) {
-            rounds.run();
+            mailJob.run();
             Duration first = pause();
             clock.advance(first);
-            rounds.run();
+            mailJob.run();
             assertThat(busy.messages()).hasSize(2);
             assertThat(pause()).isGreaterThan(first);
             assertThat(state()).isEqualTo("WAITING");
 
             clock.advance(Duration.ofDays(6));
-            rounds.run();
+            mailJob.run();
         }
         assertThat(state()).isEqualTo("REFUSED");
     }
@@ -438,7 +438,7 @@ class SmtpIT {
             throws Exception {
         scene.called(scene.council(3), "M1");
         try (ScriptedSmtp rejecting = new ScriptedSmtp(PORT).replying(command, reply)) {
-            rounds.run();
+            mailJob.run();
             assertThat(tries()).as("the round ends at the first failure").containsExactlyInAnyOrder(1, 0, 0);
             assertThat(startPage("admin")).doesNotContain("/mail-queue?state=");
 
@@ -571,13 +571,13 @@ class SmtpIT {
         scene.called(council, "M1");
         String first;
         try (ScriptedSmtp stubborn = new ScriptedSmtp(PORT).replying(ScriptedSmtp.END_OF_DATA, ScriptedSmtp.HANG_UP)) {
-            rounds.run();
+            mailJob.run();
             assertThat(stubborn.messages()).hasSize(1);
             first = stubborn.messages().get(0);
         }
         GreenMail smtp = started();
         clock.advance(Duration.ofMinutes(10));
-        rounds.run();
+        mailJob.run();
 
         String id = only(smtp, council.members().get(0)).getMessageID();
         assertThat(first).contains("Message-ID: " + id);
@@ -601,8 +601,8 @@ class SmtpIT {
                         "Por correo",
                         List.of(),
                         List.of(new ConveneSession.Plan.NewMatter("Sede de la feria", "Se pide decidirla")))));
-        rounds.run();
-        rounds.run();
+        mailJob.run();
+        mailJob.run();
 
         assertThat(recipients(smtp))
                 .as("all who were called, once each; the chair convened")
@@ -615,15 +615,15 @@ class SmtpIT {
         Map<UUID, AttendanceMode> there = scene.as(chair, () -> attendance.seats(sessions.get(session))).stream()
                 .collect(Collectors.toMap(SessionSeat::seat, it -> AttendanceMode.IN_PERSON));
         scene.run(secretary, () -> attendance.execute(session, there));
-        scene.run(secretary, () -> runner.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE));
+        scene.run(secretary, () -> commands.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE));
         UUID minutes = scene.as(chair, () -> minutesList
                 .page(new MinutesList.Filter(council.body(), null, null), null, 1)
                 .items()
                 .get(0)
                 .id());
-        scene.run(chair, () -> runner.run(ApproveMinutes.class, Target.of(minutes)));
-        rounds.run();
-        rounds.run();
+        scene.run(chair, () -> commands.run(ApproveMinutes.class, Target.of(minutes)));
+        mailJob.run();
+        mailJob.run();
 
         List<String> asked = Arrays.stream(smtp.getReceivedMessages())
                 .map(SmtpIT::text)
@@ -648,18 +648,18 @@ class SmtpIT {
         String username = jdbc.queryForObject("SELECT username FROM person WHERE id = ?", String.class, secretary);
         UUID id = scene.as(
                         chair,
-                        () -> runner.run(
+                        () -> commands.run(
                                 DraftWrittenVoteMinutes.class,
                                 Target.of(scene.round(before).id()),
                                 new WrittenVoteMinutesRequest(username, null)))
                 .id();
-        scene.run(chair, () -> runner.run(ApproveMinutes.class, Target.of(id)));
+        scene.run(chair, () -> commands.run(ApproveMinutes.class, Target.of(id)));
         sign(secretary, id);
-        rounds.run();
+        mailJob.run();
         smtp.purgeEmailFromAllMailboxes();
 
         sign(chair, id);
-        rounds.run();
+        mailJob.run();
 
         assertThat(recipients(smtp))
                 .containsExactlyInAnyOrderElementsOf(addresses(List.of(
@@ -686,7 +686,7 @@ class SmtpIT {
                 person);
         scene.run(
                 person,
-                () -> runner.run(
+                () -> commands.run(
                         SignMinutes.class,
                         Target.of(minutes),
                         new MinutesSignatureRequest(password, "Conforme", null)));

@@ -25,10 +25,10 @@ class TeamworkMailTest {
     CreationScene creation;
 
     @Autowired
-    RecordingMailSender door;
+    RecordingMailSender sender;
 
     @Autowired
-    MailJob rounds;
+    MailJob mailJob;
 
     @Autowired
     JdbcTemplate jdbc;
@@ -44,16 +44,16 @@ class TeamworkMailTest {
         CreationScene.Stage stage = creation.registered();
         UUID professional = creation.member(stage, "PROFESSIONAL");
         String task = creation.open(stage).get(0).id();
-        rounds.run();
+        mailJob.run();
         jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationScene.address(professional), professional);
 
         creation.as(stage.director(), () -> {
             handOver.execute(task, handOver.colleagues(task).get(0).username());
             return true;
         });
-        rounds.run();
+        mailJob.run();
 
-        assertThat(door.to(professional))
+        assertThat(sender.to(professional))
                 .filteredOn(it -> it.plain().contains("Se le asignó"))
                 .singleElement()
                 .satisfies(it -> assertThat(it.plain()).contains("/tasks/" + task));
@@ -77,9 +77,9 @@ class TeamworkMailTest {
                             "request.ended", stage.initiative(), Set.of(reader), "", text, "/requests/1", text));
                     return true;
                 }));
-        rounds.run();
+        mailJob.run();
 
-        assertThat(door.to(reader))
+        assertThat(sender.to(reader))
                 .anySatisfy(it -> assertThat(it.plain()).contains("ended: in-en", "requested: in-en"));
     }
 
@@ -96,12 +96,12 @@ class TeamworkMailTest {
                     event, stage.initiative(), both, "Ana Ruiz", () -> "Cotizar", "/todos/1", () -> ""));
             return true;
         });
-        rounds.run();
+        mailJob.run();
 
-        assertThat(door.to(stage.director()))
+        assertThat(sender.to(stage.director()))
                 .filteredOn(it -> it.kind().equals("TEAMWORK"))
                 .singleElement()
                 .satisfies(it -> assertThat(it.plain()).contains("Ana Ruiz", "Cotizar", "/todos/1"));
-        assertThat(door.to(outsider)).noneMatch(it -> it.kind().equals("TEAMWORK"));
+        assertThat(sender.to(outsider)).noneMatch(it -> it.kind().equals("TEAMWORK"));
     }
 }

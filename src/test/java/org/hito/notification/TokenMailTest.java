@@ -46,10 +46,10 @@ class TokenMailTest {
     AccountMail accountMail;
 
     @Autowired
-    MailJob rounds;
+    MailJob mailJob;
 
     @Autowired
-    RecordingMailSender door;
+    RecordingMailSender sender;
 
     @Autowired
     Clock clock;
@@ -71,10 +71,10 @@ class TokenMailTest {
 
         for (int run = 0; run < 2; run++) {
             expiry.warn();
-            rounds.run();
+            mailJob.run();
         }
 
-        assertThat(door.to(owner)).singleElement().satisfies(mail -> assertThat(mail.plain())
+        assertThat(sender.to(owner)).singleElement().satisfies(mail -> assertThat(mail.plain())
                 .contains("Tablero", inUse.id().toString())
                 .doesNotContain(throwAway.id().toString(), later.id().toString()));
         assertThat(notices(owner)).contains("Tablero");
@@ -96,9 +96,9 @@ class TokenMailTest {
         token(account, "Gastos", 25, 5);
 
         expiry.warn();
-        rounds.run();
+        mailJob.run();
 
-        assertThat(door.to(administrator)).anyMatch(it -> it.plain().contains("/service-accounts/" + account));
+        assertThat(sender.to(administrator)).anyMatch(it -> it.plain().contains("/service-accounts/" + account));
         assertThat(notices(administrator)).contains("Gastos", "Contabilidad");
         jdbc.update("UPDATE person SET email = NULL WHERE id = ?", administrator);
     }
@@ -116,8 +116,8 @@ class TokenMailTest {
                     .andExpect(jsonPath("$.items[0].state").value("WAITING"))
                     .andExpect(jsonPath("$.items[0].text").value(""));
         }
-        rounds.run();
-        assertThat(door.to(owner)).anyMatch(it -> it.plain().contains("token=secret"));
+        mailJob.run();
+        assertThat(sender.to(owner)).anyMatch(it -> it.plain().contains("token=secret"));
     }
 
     private UUID withAddress(String role) {

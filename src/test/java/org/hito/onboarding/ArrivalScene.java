@@ -33,14 +33,14 @@ final class ArrivalScene implements AutoCloseable {
     private final UUID administrator;
     private final UUID councilBefore;
 
-    ArrivalScene(ApplicationContext beans) {
-        money = new MoneyScene(beans);
+    ArrivalScene(ApplicationContext context) {
+        money = new MoneyScene(context);
         api = money.api;
         director = money.stage.director();
         today = money.today;
-        creation = beans.getBean(CreationScene.class);
+        creation = context.getBean(CreationScene.class);
         administrator = creation.person("admin", "ADMINISTRATOR");
-        councilBefore = beans.getBean(Bodies.class).communityCouncil().orElseThrow();
+        councilBefore = context.getBean(Bodies.class).communityCouncil().orElseThrow();
         api.setting(
                 administrator,
                 "PROMOTER_COUNCIL",

@@ -22,7 +22,7 @@ import org.springframework.context.ApplicationContext;
 class HalfFinishedPhaseTest {
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     @ParameterizedTest
     @CsvSource({
@@ -32,7 +32,7 @@ class HalfFinishedPhaseTest {
     })
     void theStudyReachesTheCouncilInPlaceOfTheFinishedSteps(
             int passed, String phase, String last, String next, String shown) {
-        try (ArrivalScene scene = new ArrivalScene(beans)) {
+        try (ArrivalScene scene = new ArrivalScene(context)) {
             Stage stage = scene.stage(TestWorkbook.confirm(
                     scene.api,
                     201,

@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 class ImportedProjectsTest {
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     private ArrivalScene scene;
     private LocalDate start;
@@ -31,7 +31,7 @@ class ImportedProjectsTest {
 
     @BeforeEach
     void aDirectorWithACouncil() {
-        scene = new ArrivalScene(beans);
+        scene = new ArrivalScene(context);
         start = scene.today.minusYears(1);
         firm = "Chocolates " + scene.mark;
     }

@@ -25,14 +25,14 @@ import tools.jackson.databind.JsonNode;
 class UndocumentedMilestonesTest {
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     private ArrivalScene scene;
     private LocalDate day;
 
     @BeforeEach
     void aDirectorWithACouncil() {
-        scene = new ArrivalScene(beans);
+        scene = new ArrivalScene(context);
         day = LocalDate.of(scene.today.getYear() - 1, 2, 16);
     }
 

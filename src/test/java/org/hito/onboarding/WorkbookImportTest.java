@@ -46,14 +46,14 @@ class WorkbookImportTest {
             "Indicador;Unidad;Sentido;Periodicidad;Área;Qué evalúa;Nivel;Línea base;Fecha línea base;Meta;Fecha meta";
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     private ArrivalScene scene;
     private LocalDate past;
 
     @BeforeEach
     void aDirectorWithACouncil() {
-        scene = new ArrivalScene(beans);
+        scene = new ArrivalScene(context);
         past = LocalDate.of(scene.today.getYear() - 2, 3, 1);
     }
 

@@ -37,14 +37,14 @@ import tools.jackson.databind.json.JsonMapper;
 class WorkbookReviewTest {
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     private ArrivalScene scene;
     private LocalDate day;
 
     @BeforeEach
     void aDirectorWithACouncil() {
-        scene = new ArrivalScene(beans);
+        scene = new ArrivalScene(context);
         day = LocalDate.of(scene.today.getYear() - 1, 2, 16);
     }
 
@@ -153,7 +153,7 @@ class WorkbookReviewTest {
 
     @Test
     void aPreviewUsesUpNoReference() {
-        Supplier<List<Map<String, Object>>> counters = () -> beans.getBean(JdbcClient.class)
+        Supplier<List<Map<String, Object>>> counters = () -> context.getBean(JdbcClient.class)
                 .sql("SELECT last_value FROM pg_sequences WHERE sequencename LIKE '%reference' ORDER BY sequencename")
                 .query()
                 .listOfRows();
@@ -205,7 +205,7 @@ class WorkbookReviewTest {
 
     private JsonNode previewInRegion(TestWorkbook workbook, String region) {
         UUID administrator = scene.creation.person("admin", "ADMINISTRATOR");
-        String before = beans.getBean(CommunitySettings.class).value(beans.getBean(RegionSetting.class));
+        String before = context.getBean(CommunitySettings.class).value(context.getBean(RegionSetting.class));
         scene.api.setting(administrator, RegionSetting.NAME, region);
         try {
             return preview(workbook, "");

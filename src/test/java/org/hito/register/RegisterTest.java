@@ -31,7 +31,7 @@ import tools.jackson.databind.JsonNode;
 class RegisterTest {
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     @Autowired
     JdbcClient jdbc;
@@ -44,7 +44,7 @@ class RegisterTest {
 
     @BeforeEach
     void anInitiative() {
-        scene = new MoneyScene(beans);
+        scene = new MoneyScene(context);
         firm = scene.firm("Telares");
     }
 

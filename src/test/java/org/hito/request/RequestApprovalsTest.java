@@ -63,7 +63,7 @@ class RequestApprovalsTest extends ReleaseTestBase {
     SessionClient sessions;
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     private Stage stage;
     private UUID director;
@@ -404,9 +404,9 @@ class RequestApprovalsTest extends ReleaseTestBase {
         useATeamWithOneSecretary();
         start(requester, "shortcut", LARGE);
         String username =
-                beans.getBean(People.class).find(secretary).orElseThrow().username();
+                context.getBean(People.class).find(secretary).orElseThrow().username();
 
-        new Api(beans.getBean(MockMvc.class), beans.getBean(As.class))
+        new Api(context.getBean(MockMvc.class), context.getBean(As.class))
                 .call(204, director, "DELETE /api/initiatives/" + stage.initiative() + "/team/" + username, Map.of());
         assertThat(task(director, "shortcut-legal")).isEmpty();
         assertThat(task(creation.chair(stage), "shortcut-legal")).isPresent();
@@ -422,7 +422,7 @@ class RequestApprovalsTest extends ReleaseTestBase {
         start(requester, "shortcut", LARGE);
         assertThat(task(secretary, "shortcut-legal")).isPresent();
 
-        new Api(beans.getBean(MockMvc.class), beans.getBean(As.class))
+        new Api(context.getBean(MockMvc.class), context.getBean(As.class))
                 .call(
                         200,
                         creation.person("admin", "ADMINISTRATOR"),

@@ -30,10 +30,10 @@ final class ApprovalInvariants {
     private final People people;
     private final Set<String> ended = new HashSet<>();
 
-    ApprovalInvariants(Chamber chamber, ApplicationContext hito) {
+    ApprovalInvariants(Chamber chamber, ApplicationContext context) {
         this.chamber = chamber;
-        this.entries = hito.getBean(FormEntries.class);
-        this.people = hito.getBean(People.class);
+        this.entries = context.getBean(FormEntries.class);
+        this.people = context.getBean(People.class);
     }
 
     void check() {

@@ -63,11 +63,11 @@ final class Client {
     private final Map<String, Reply> readSinceLastWrite = new HashMap<>();
     private final Map<JsonNode, List<JsonNode>> orderedSinceLastWrite = new IdentityHashMap<>();
 
-    Client(ApplicationContext hito, Coverage coverage) {
-        this.mvc = hito.getBean(MockMvc.class);
-        this.as = hito.getBean(As.class);
-        this.clock = hito.getBean(MovableClock.class);
-        this.transaction = hito.getBean(TransactionTemplate.class);
+    Client(ApplicationContext context, Coverage coverage) {
+        this.mvc = context.getBean(MockMvc.class);
+        this.as = context.getBean(As.class);
+        this.clock = context.getBean(MovableClock.class);
+        this.transaction = context.getBean(TransactionTemplate.class);
         this.coverage = coverage;
     }
 

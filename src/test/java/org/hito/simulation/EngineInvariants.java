@@ -22,9 +22,9 @@ final class EngineInvariants implements AutoCloseable {
             (ch.qos.logback.classic.Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
     private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
 
-    EngineInvariants(ApplicationContext hito) {
-        this.jdbc = hito.getBean(JdbcClient.class);
-        this.incidents = hito.getBean(ModelIncidents.class);
+    EngineInvariants(ApplicationContext context) {
+        this.jdbc = context.getBean(JdbcClient.class);
+        this.incidents = context.getBean(ModelIncidents.class);
         logged.start();
         root.addAppender(logged);
     }

@@ -45,12 +45,12 @@ final class PassingTime {
 
     private record DueJob(String id, String element, Instant due) {}
 
-    PassingTime(Chamber chamber, ApplicationContext hito) {
+    PassingTime(Chamber chamber, ApplicationContext context) {
         this.chamber = chamber;
-        this.clock = hito.getBean(MovableClock.class);
-        this.runner = hito.getBean(JobRunner.class);
-        this.scheduled = hito.getBean(PausedJobs.class);
-        this.jdbc = hito.getBean(JdbcClient.class);
+        this.clock = context.getBean(MovableClock.class);
+        this.runner = context.getBean(JobRunner.class);
+        this.scheduled = context.getBean(PausedJobs.class);
+        this.jdbc = context.getBean(JdbcClient.class);
     }
 
     void pass(int days) {

@@ -52,23 +52,23 @@ public final class Simulation {
 
     private final Map<Operation, Integer> tries = new HashMap<>();
 
-    private Simulation(ApplicationContext hito, Coverage coverage, long seed, EngineInvariants engine) {
+    private Simulation(ApplicationContext context, Coverage coverage, long seed, EngineInvariants engine) {
         this.seed = seed;
         this.engine = engine;
-        this.chamber = new Chamber(new Client(hito, coverage), hito.getBean(MovableClock.class), seed);
+        this.chamber = new Chamber(new Client(context, coverage), context.getBean(MovableClock.class), seed);
         this.tasks = new Tasks(chamber);
-        this.time = new PassingTime(chamber, hito);
+        this.time = new PassingTime(chamber, context);
         this.corrections = new Corrections(chamber);
         this.access = new AccessInvariants(chamber);
         this.resubmissions = new ResubmissionInvariant(chamber);
-        this.approvals = new ApprovalInvariants(chamber, hito);
+        this.approvals = new ApprovalInvariants(chamber, context);
     }
 
     /** @param replay the command that runs this seed again */
-    static void run(ApplicationContext hito, Coverage coverage, Start start, long seed, int days, String replay)
+    static void run(ApplicationContext context, Coverage coverage, Start start, long seed, int days, String replay)
             throws IOException {
-        try (EngineInvariants engine = new EngineInvariants(hito)) {
-            Simulation simulation = new Simulation(hito, coverage, seed, engine);
+        try (EngineInvariants engine = new EngineInvariants(context)) {
+            Simulation simulation = new Simulation(context, coverage, seed, engine);
             List<String> steps = simulation.chamber.client.log();
             Path log =
                     Files.createDirectories(LOGS).resolve(start.name().toLowerCase(Locale.ROOT) + "-" + seed + ".log");

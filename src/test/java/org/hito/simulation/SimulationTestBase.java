@@ -24,7 +24,7 @@ public abstract class SimulationTestBase {
     private static final int DAYS = Integer.getInteger("simulation.days", Depth.of(120, TWO_YEARS));
 
     @Autowired
-    private ApplicationContext hito;
+    private ApplicationContext applicationContext;
 
     @Autowired
     private MovableClock clock;
@@ -48,19 +48,19 @@ public abstract class SimulationTestBase {
     @MethodSource("seeds")
     void everyInvariantHolds(long seed) throws Exception {
         clock.release();
-        restore(hito);
+        restore(applicationContext);
         String replay = "mvn verify -Dit.test=%s -Dsimulation.seeds=%d -Dsimulation.days=%d -Dhito.test.date=%s"
                 .formatted(getClass().getSimpleName(), seed, DAYS, TestClock.today());
 
         boolean reversed = seed % 2 == 0;
         if (reversed) {
-            ReversedListeners.toggle(hito);
+            ReversedListeners.toggle(applicationContext);
         }
         try {
-            Simulation.run(hito, coverage, start(), seed, DAYS, replay);
+            Simulation.run(applicationContext, coverage, start(), seed, DAYS, replay);
         } finally {
             if (reversed) {
-                ReversedListeners.toggle(hito);
+                ReversedListeners.toggle(applicationContext);
             }
         }
     }

@@ -26,17 +26,17 @@ public class PausedJobs {
 
     private static final Duration RESUMED_DELAY = Duration.ofMillis(100);
 
-    private final ScheduledTaskHolder jobs;
+    private final ScheduledTaskHolder scheduledTaskHolder;
     private final ThreadPoolTaskScheduler frequent;
     private final List<ThreadPoolTaskScheduler> schedulers;
     private final boolean keepRunning;
 
     PausedJobs(
-            ScheduledTaskHolder jobs,
+            ScheduledTaskHolder scheduledTaskHolder,
             @Qualifier(Scheduling.FREQUENT) ThreadPoolTaskScheduler frequent,
             List<ThreadPoolTaskScheduler> schedulers,
             @Value("${hito.test.jobs:false}") boolean keepRunning) {
-        this.jobs = jobs;
+        this.scheduledTaskHolder = scheduledTaskHolder;
         this.frequent = frequent;
         this.schedulers = schedulers;
         this.keepRunning = keepRunning;
@@ -53,7 +53,7 @@ public class PausedJobs {
     }
 
     private Runnable job(String name) {
-        return jobs.getScheduledTasks().stream()
+        return scheduledTaskHolder.getScheduledTasks().stream()
                 .map(it -> it.getTask().getRunnable())
                 .filter(it -> it.toString().equals(name))
                 .findFirst()
@@ -65,7 +65,7 @@ public class PausedJobs {
         if (event.getState() == ReadinessState.ACCEPTING_TRAFFIC) {
             awaitIdle();
             if (!keepRunning) {
-                jobs.getScheduledTasks().forEach(it -> it.cancel(false));
+                scheduledTaskHolder.getScheduledTasks().forEach(it -> it.cancel(false));
                 awaitIdle();
             }
         }

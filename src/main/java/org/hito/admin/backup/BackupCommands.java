@@ -23,13 +23,13 @@ import org.springframework.core.env.ConfigurableEnvironment;
  */
 public final class BackupCommands {
 
-    private final ConfigurableEnvironment settings;
+    private final ConfigurableEnvironment environment;
 
     /** An empty Spring configuration, used to load the settings without the application. */
     static class Settings {}
 
-    private BackupCommands(ConfigurableEnvironment settings) {
-        this.settings = settings;
+    private BackupCommands(ConfigurableEnvironment environment) {
+        this.environment = environment;
     }
 
     /** @param arguments settings from the command line, such as {@code --hito.data-dir=data} */
@@ -45,8 +45,8 @@ public final class BackupCommands {
 
     public String backup(Path folder) {
         Path file = new BackupFolder(folder).now();
-        Path data = ConfiguredDatabase.data(settings);
-        try (ConfiguredDatabase database = ConfiguredDatabase.open(settings)) {
+        Path data = ConfiguredDatabase.data(environment);
+        try (ConfiguredDatabase database = ConfiguredDatabase.open(environment)) {
             BackupManifest contents = new TakeBackup(database.owned(), data).to(file);
             return contents.checkpoint() == 0
                     ? "%s holds the database as of %s: %d rows, %d KB. It has no checkpoints, because %s has none and the database has recorded none."
@@ -62,7 +62,7 @@ public final class BackupCommands {
     }
 
     public Outcome check(Path file) {
-        return new CheckBackup(settings).of(file);
+        return new CheckBackup(environment).of(file);
     }
 
     /**
@@ -70,25 +70,25 @@ public final class BackupCommands {
      * @param live whether the restored copy may send messages without an administrator's confirmation
      */
     public Outcome restore(Path file, boolean replace, boolean live) {
-        return new RestoreBackup(settings, replace, live).from(file);
+        return new RestoreBackup(environment, replace, live).from(file);
     }
 
     /** For a database that another tool has restored or copied. */
     public String holdMessages() {
-        try (ConfiguredDatabase database = ConfiguredDatabase.open(settings);
+        try (ConfiguredDatabase database = ConfiguredDatabase.open(environment);
                 HikariDataSource source = RestoreBackup.source(database.owned())) {
-            new RestoredAuditLog(ConfiguredDatabase.data(settings), source, null)
+            new RestoredAuditLog(ConfiguredDatabase.data(environment), source, null)
                     .holdMessages(System.getProperty("user.name", ""));
             return RestoreBackup.HELD + " If Hito is running on this database, restart it.";
         }
     }
 
     public String resetAdministrator(String username) {
-        try (ConfiguredDatabase database = ConfiguredDatabase.open(settings);
+        try (ConfiguredDatabase database = ConfiguredDatabase.open(environment);
                 HikariDataSource source = RestoreBackup.source(database.owned())) {
-            AdministratorReset.Reset reset = new AdministratorReset(ConfiguredDatabase.data(settings), source)
+            AdministratorReset.Reset reset = new AdministratorReset(ConfiguredDatabase.data(environment), source)
                     .reset(username, System.getProperty("user.name", ""));
-            String link = new PublicUrl(settings.getProperty(PublicUrl.SETTING, PublicUrl.DEFAULT)).of(reset.path());
+            String link = new PublicUrl(environment.getProperty(PublicUrl.SETTING, PublicUrl.DEFAULT)).of(reset.path());
             return "Open this link within %d minutes to choose a new password. It works once.%n%s%nPasskeys removed: %d. Administrators and auditors will see this reset."
                     .formatted(AdministratorReset.LIFETIME.toMinutes(), link, reset.removedPasskeys());
         }
@@ -96,8 +96,8 @@ public final class BackupCommands {
 
     /** For a second instance on the same database: when it is new, and after another one has restored a backup. */
     public String join() {
-        Path data = ConfiguredDatabase.data(settings);
-        try (ConfiguredDatabase database = ConfiguredDatabase.open(settings);
+        Path data = ConfiguredDatabase.data(environment);
+        try (ConfiguredDatabase database = ConfiguredDatabase.open(environment);
                 HikariDataSource source = RestoreBackup.source(database.owned())) {
             return new JoinInstance(data, source)
                     .join(System.getProperty("user.name", ""))

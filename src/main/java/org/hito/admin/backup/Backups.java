@@ -34,8 +34,8 @@ public class Backups {
     private final boolean wanted;
     private final LocalTime time;
     private final boolean selfContained;
-    private final ConfigurableEnvironment settings;
-    private final BackupFolder place;
+    private final ConfigurableEnvironment environment;
+    private final BackupFolder backupFolder;
     private final DatabaseOwnerCredentials database;
     private final Checkpoints checkpoints;
     private final People people;
@@ -47,8 +47,8 @@ public class Backups {
             @Value("${hito.backup.folder:}") String folder,
             @Value("${hito.backup.at:02:00}") String time,
             @Value("${hito.backup.self-contained:false}") boolean selfContained,
-            ConfigurableEnvironment settings,
-            BackupFolder place,
+            ConfigurableEnvironment environment,
+            BackupFolder backupFolder,
             DatabaseOwnerCredentials database,
             Checkpoints checkpoints,
             People people,
@@ -57,8 +57,8 @@ public class Backups {
         this.wanted = !folder.isBlank();
         this.time = LocalTime.parse(time);
         this.selfContained = selfContained;
-        this.settings = settings;
-        this.place = place;
+        this.environment = environment;
+        this.backupFolder = backupFolder;
         this.database = database;
         this.checkpoints = checkpoints;
         this.people = people;
@@ -90,14 +90,14 @@ public class Backups {
     }
 
     BackupStatus currentStatus() {
-        var all = place.all();
+        var all = backupFolder.all();
         StoredBackup last = all.isEmpty() ? null : all.get(0);
         boolean late = wanted
                 && (failure != null
                         || last != null && last.at().isBefore(clock.instant().minus(LATE)));
         return new BackupStatus(
                 wanted,
-                place.folder().toString(),
+                backupFolder.folder().toString(),
                 last == null ? null : last.at(),
                 last == null ? null : Math.max(1, last.bytes() >> 20),
                 all.size(),
@@ -113,18 +113,18 @@ public class Backups {
         }
         try {
             checkpoints.make();
-            Path file = place.at(clock.instant());
-            TakeBackup backup = new TakeBackup(database, ConfiguredDatabase.data(settings));
+            Path file = backupFolder.at(clock.instant());
+            TakeBackup backup = new TakeBackup(database, ConfiguredDatabase.data(environment));
             if (selfContained) {
                 backup.to(file);
             } else {
                 backup.sharingEvidence(file);
             }
-            Outcome check = new CheckBackup(settings).of(file);
-            for (StoredBackup old : new BackupRetentionPolicy(calendar.zone()).superfluous(place.all())) {
+            Outcome check = new CheckBackup(environment).of(file);
+            for (StoredBackup old : new BackupRetentionPolicy(calendar.zone()).superfluous(backupFolder.all())) {
                 Files.delete(old.file());
             }
-            place.deleteUnusedEvidence();
+            backupFolder.deleteUnusedEvidence();
             if (check.verified()) {
                 failure = null;
                 LOG.info("Backed up to {}, restored on trial and verified", file);
@@ -144,6 +144,6 @@ public class Backups {
     private boolean due() {
         Instant today = calendar.at(calendar.today(), time);
         Instant last = today.isAfter(clock.instant()) ? today.minus(Duration.ofDays(1)) : today;
-        return place.all().stream().noneMatch(it -> !it.at().isBefore(last));
+        return backupFolder.all().stream().noneMatch(it -> !it.at().isBefore(last));
     }
 }

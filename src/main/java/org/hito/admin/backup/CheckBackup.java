@@ -19,17 +19,17 @@ final class CheckBackup {
 
     private static final String EMPTY_FILE = Sha256.hex(new byte[0]);
 
-    private final ConfigurableEnvironment settings;
+    private final ConfigurableEnvironment environment;
 
-    CheckBackup(ConfigurableEnvironment settings) {
-        this.settings = settings;
+    CheckBackup(ConfigurableEnvironment environment) {
+        this.environment = environment;
     }
 
     Outcome of(Path path) {
         try (BackupFile file = BackupFile.open(path)) {
             BackupManifest contents = file.contents();
             AtomicReference<RestoredDataProblems> result = new AtomicReference<>();
-            TemporaryDatabase.runIn(ConfiguredDatabase.data(settings), (database, folder) -> {
+            TemporaryDatabase.runIn(ConfiguredDatabase.data(environment), (database, folder) -> {
                 file.requireDiskSpaceForTrial(folder);
                 RestoredDataProblems restoredDataProblems =
                         new RestoredDataProblems(new LoadBackup(database).onTrial(file));
@@ -37,7 +37,7 @@ final class CheckBackup {
                 try (HikariDataSource source = RestoreBackup.source(database)) {
                     restoredDataProblems.auditLog(new RestoredAuditLog(folder, source, null).broken());
                     restoredDataProblems.records(
-                            source, folder, settings, it -> contents.sharesEvidence() && leftEmpty(it));
+                            source, folder, environment, it -> contents.sharesEvidence() && leftEmpty(it));
                 }
                 result.set(restoredDataProblems);
             });

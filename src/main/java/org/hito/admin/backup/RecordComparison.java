@@ -36,9 +36,10 @@ final class RecordComparison {
     private RecordComparison() {}
 
     /** @param data the folder with the restored checkpoints */
-    static List<Difference> differences(DataSource database, Path data, ConfigurableEnvironment settings) {
+    static List<Difference> differences(
+            DataSource database, Path data, ConfigurableEnvironment configurableEnvironment) {
         StandardEnvironment environment = new StandardEnvironment();
-        environment.merge(settings);
+        environment.merge(configurableEnvironment);
         environment
                 .getPropertySources()
                 .addFirst(new MapPropertySource("restored", Map.of("hito.data-dir", data.toString())));

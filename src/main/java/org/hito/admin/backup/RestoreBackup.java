@@ -28,12 +28,12 @@ final class RestoreBackup {
     private static final String LIVE =
             "This is the live installation: once started, it sends mail, webhooks and checkpoint copies.";
 
-    private final ConfigurableEnvironment settings;
+    private final ConfigurableEnvironment environment;
     private final boolean replace;
     private final boolean live;
 
-    RestoreBackup(ConfigurableEnvironment settings, boolean replace, boolean live) {
-        this.settings = settings;
+    RestoreBackup(ConfigurableEnvironment environment, boolean replace, boolean live) {
+        this.environment = environment;
         this.replace = replace;
         this.live = live;
     }
@@ -42,14 +42,14 @@ final class RestoreBackup {
     Outcome from(Path path) {
         AtomicReference<Outcome> result = new AtomicReference<>();
         try (BackupFile file = BackupFile.open(path)) {
-            Path former = new ReplaceDatabase(settings, replace).with((database, folder) -> {
-                if (!DemoByDefault.hasExternalDatabase(settings)) {
+            Path former = new ReplaceDatabase(environment, replace).with((database, folder) -> {
+                if (!DemoByDefault.hasExternalDatabase(environment)) {
                     file.requireDiskSpace(folder);
                 }
                 RestoredDataProblems restoredDataProblems =
                         new RestoredDataProblems(new LoadBackup(database).from(file));
                 file.unpackCheckpoints(folder);
-                file.unpackErasures(ConfiguredDatabase.data(settings));
+                file.unpackErasures(ConfiguredDatabase.data(environment));
                 result.set(verifyAndRecord(file.contents(), restoredDataProblems, database, folder));
             });
             Outcome outcome = Objects.requireNonNull(result.get());
@@ -68,9 +68,9 @@ final class RestoreBackup {
             DatabaseOwnerCredentials database,
             Path folder) {
         try (HikariDataSource source = source(database)) {
-            RestoredAuditLog auditLog = new RestoredAuditLog(folder, source, ConfiguredDatabase.data(settings));
+            RestoredAuditLog auditLog = new RestoredAuditLog(folder, source, ConfiguredDatabase.data(environment));
             restoredDataProblems.auditLog(auditLog.broken());
-            restoredDataProblems.records(source, folder, settings, difference -> false);
+            restoredDataProblems.records(source, folder, environment, difference -> false);
             Lost lost = auditLog.tell(contents.at(), contents.checkpoint(), System.getProperty("user.name", ""), live);
             return restoredDataProblems.passed()
                     ? new Outcome(

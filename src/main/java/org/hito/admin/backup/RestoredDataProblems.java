@@ -49,14 +49,14 @@ final class RestoredDataProblems {
      *
      * @param expected differences that the way of restoring has caused
      */
-    void records(DataSource database, Path data, ConfigurableEnvironment settings, Predicate<Difference> expected) {
+    void records(DataSource database, Path data, ConfigurableEnvironment environment, Predicate<Difference> expected) {
         try {
             // data of the first releases have records without entries, which the first start after an upgrade adds
             boolean started = Boolean.TRUE.equals(new JdbcTemplate(database)
                     .queryForObject(
                             "SELECT EXISTS (SELECT FROM audit_entry WHERE stream = 'system' AND event = 'audit.earlier-facts-told')",
                             Boolean.class));
-            RecordComparison.differences(database, data, settings).stream()
+            RecordComparison.differences(database, data, environment).stream()
                     .filter(it -> started || it.seq() > 0)
                     .filter(expected.negate())
                     .map(RestoredDataProblems::sentence)

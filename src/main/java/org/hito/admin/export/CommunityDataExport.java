@@ -58,7 +58,7 @@ public class CommunityDataExport {
 
     private final AtomicReference<@Nullable Prepared> prepared = new AtomicReference<>();
     private final ErasureHistory erasures;
-    private final DataExportWriter write;
+    private final DataExportWriter dataExportWriter;
     private final People people;
     private final AuditLog auditLog;
     private final TransactionTemplate transaction;
@@ -70,14 +70,14 @@ public class CommunityDataExport {
     });
 
     CommunityDataExport(
-            DataExportWriter write,
+            DataExportWriter dataExportWriter,
             ErasureHistory erasures,
             People people,
             AuditLog auditLog,
             TransactionTemplate transaction,
             Clock clock) {
         this.erasures = erasures;
-        this.write = write;
+        this.dataExportWriter = dataExportWriter;
         this.people = people;
         this.auditLog = auditLog;
         this.transaction = transaction;
@@ -153,7 +153,7 @@ public class CommunityDataExport {
             Path file = Files.createTempFile("hito-all", ".zip");
             file.toFile().deleteOnExit();
             try (OutputStream out = Files.newOutputStream(file)) {
-                write.to(out, percent -> prepared.set(Prepared.without(State.MAKING, percent, since)));
+                dataExportWriter.to(out, percent -> prepared.set(Prepared.without(State.MAKING, percent, since)));
             } catch (IOException | RuntimeException half) {
                 Files.deleteIfExists(file);
                 throw half;
@@ -180,7 +180,7 @@ public class CommunityDataExport {
 
     /** Streams the export. */
     public void to(OutputStream out) throws IOException {
-        write.to(out, percent -> {});
+        dataExportWriter.to(out, percent -> {});
     }
 
     private void record(String event) {

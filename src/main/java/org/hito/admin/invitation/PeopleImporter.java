@@ -22,13 +22,14 @@ public class PeopleImporter implements Importer {
 
     private final Imports imports;
     private final PeopleSchema schema;
-    private final InvitationListValidator check;
+    private final InvitationListValidator invitationListValidator;
     private final People people;
 
-    PeopleImporter(Imports imports, PeopleSchema schema, InvitationListValidator check, People people) {
+    PeopleImporter(
+            Imports imports, PeopleSchema schema, InvitationListValidator invitationListValidator, People people) {
         this.imports = imports;
         this.schema = schema;
-        this.check = check;
+        this.invitationListValidator = invitationListValidator;
         this.people = people;
     }
 
@@ -72,6 +73,6 @@ public class PeopleImporter implements Importer {
     }
 
     public PeopleList read(Upload upload) {
-        return check.read(upload);
+        return invitationListValidator.read(upload);
     }
 }

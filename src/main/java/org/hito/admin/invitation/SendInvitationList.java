@@ -44,7 +44,7 @@ public class SendInvitationList
     public record InvitedListEntry(
             String displayName, PersonInvitations.IssuedInvitation sent, @JsonProperty("import") UUID batch) {}
 
-    private final PeopleImporter lists;
+    private final PeopleImporter peopleImporter;
     private final UploadStore uploads;
     private final ImportProgress progress;
     private final PersonInvitations invitations;
@@ -52,13 +52,13 @@ public class SendInvitationList
     private final ImportBatches batches;
 
     SendInvitationList(
-            PeopleImporter lists,
+            PeopleImporter peopleImporter,
             UploadStore uploads,
             ImportProgress progress,
             PersonInvitations invitations,
             People people,
             ImportBatches batches) {
-        this.lists = lists;
+        this.peopleImporter = peopleImporter;
         this.uploads = uploads;
         this.progress = progress;
         this.invitations = invitations;
@@ -84,11 +84,11 @@ public class SendInvitationList
 
     @Override
     public List<InvitedListEntry> execute(Mailing mailing) {
-        Upload upload = lists.open(mailing.list);
+        Upload upload = peopleImporter.open(mailing.list);
         if (!uploads.delete(upload.id())) {
             throw new NotFound("problem.import-not-found");
         }
-        List<PeopleList.ListedPerson> ready = lists.read(upload).ready();
+        List<PeopleList.ListedPerson> ready = peopleImporter.read(upload).ready();
         if (ready.isEmpty()) {
             throw StateConflict.harmless("problem.people-list-nobody");
         }

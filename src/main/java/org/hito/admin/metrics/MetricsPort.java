@@ -30,12 +30,12 @@ class MetricsPort {
     private static final int METHOD_NOT_ALLOWED = 405;
 
     private final @Nullable Integer port;
-    private final List<MeterBinder> modules;
+    private final List<MeterBinder> meterBinders;
     private @Nullable HttpServer server;
 
-    MetricsPort(@Value("${hito.metrics.port:#{null}}") @Nullable Integer port, List<MeterBinder> modules) {
+    MetricsPort(@Value("${hito.metrics.port:#{null}}") @Nullable Integer port, List<MeterBinder> meterBinders) {
         this.port = port;
-        this.modules = modules;
+        this.meterBinders = meterBinders;
     }
 
     @EventListener(ApplicationReadyEvent.class)
@@ -83,7 +83,7 @@ class MetricsPort {
     private String scrape() {
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         try {
-            for (MeterBinder module : modules) {
+            for (MeterBinder module : meterBinders) {
                 try {
                     module.bindTo(registry);
                 } catch (RuntimeException e) {

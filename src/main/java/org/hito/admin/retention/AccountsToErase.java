@@ -22,11 +22,11 @@ class AccountsToErase implements ErasablePeople {
 
     static final String KIND = "person";
 
-    private final PersonEraser people;
+    private final PersonEraser personEraser;
     private final JdbcClient jdbc;
 
-    AccountsToErase(PersonEraser people, JdbcClient jdbc) {
-        this.people = people;
+    AccountsToErase(PersonEraser personEraser, JdbcClient jdbc) {
+        this.personEraser = personEraser;
         this.jdbc = jdbc;
     }
 
@@ -37,7 +37,8 @@ class AccountsToErase implements ErasablePeople {
 
     @Override
     public Optional<PersonIdentifiers> find(UUID id) {
-        return people.personalData(id)
+        return personEraser
+                .personalData(id)
                 .map(it -> new PersonIdentifiers(
                         it.displayName(),
                         Stream.concat(Stream.of(it.email(), it.username()), loggedAddresses(id).stream())
@@ -70,7 +71,7 @@ class AccountsToErase implements ErasablePeople {
 
     @Override
     public void forget(UUID id, @Nullable String mark) {
-        people.erase(id, mark);
+        personEraser.erase(id, mark);
     }
 
     @Override

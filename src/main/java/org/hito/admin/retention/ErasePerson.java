@@ -34,13 +34,13 @@ public class ErasePerson implements InputCommand<PersonView, ErasePerson.Reason,
     /** @param ground the legal basis; by default the person's own request */
     public record Reason(@Schema(implementation = ErasureReason.class) @Nullable String ground) {}
 
-    private final PersonErasure accounts;
+    private final PersonErasure personErasure;
     private final Erasure erasure;
     private final People people;
     private final ObjectProvider<SeatsOfPerson> seats;
 
-    ErasePerson(PersonErasure accounts, Erasure erasure, People people, ObjectProvider<SeatsOfPerson> seats) {
-        this.accounts = accounts;
+    ErasePerson(PersonErasure personErasure, Erasure erasure, People people, ObjectProvider<SeatsOfPerson> seats) {
+        this.personErasure = personErasure;
         this.erasure = erasure;
         this.people = people;
         this.seats = seats;
@@ -48,7 +48,7 @@ public class ErasePerson implements InputCommand<PersonView, ErasePerson.Reason,
 
     @Override
     public PersonView find(Target target) {
-        return accounts.person(target.id("problem.person-not-found"));
+        return personErasure.person(target.id("problem.person-not-found"));
     }
 
     @Override

@@ -22,7 +22,7 @@ class StepHistoryCompactor {
 
     private static final int AT_ONCE = 50;
 
-    private final ProcessHistoryArchiver ended;
+    private final ProcessHistoryArchiver processHistoryArchiver;
     private final RetentionHolds holds;
     private final CleanupLog cleanupLog;
     private final TransactionTemplate transaction;
@@ -30,13 +30,13 @@ class StepHistoryCompactor {
     private final Duration keep;
 
     StepHistoryCompactor(
-            ProcessHistoryArchiver ended,
+            ProcessHistoryArchiver processHistoryArchiver,
             RetentionHolds holds,
             CleanupLog cleanupLog,
             TransactionTemplate transaction,
             Clock clock,
             @Value("${hito.steps.keep:730d}") Duration keep) {
-        this.ended = ended;
+        this.processHistoryArchiver = processHistoryArchiver;
         this.holds = holds;
         this.cleanupLog = cleanupLog;
         this.transaction = transaction;
@@ -65,7 +65,7 @@ class StepHistoryCompactor {
 
     private int compactBatch(Instant endedBefore) {
         Integer moved = transaction.execute(status -> {
-            int some = ended.archive(endedBefore, AT_ONCE);
+            int some = processHistoryArchiver.archive(endedBefore, AT_ONCE);
             cleanupLog.note(StorageCategory.STEPS, some);
             return some;
         });

@@ -28,35 +28,35 @@ public class SetupWarnings implements PendingActions {
     private static final Logger LOG = LoggerFactory.getLogger(SetupWarnings.class);
 
     private final UnknownSettings unknown;
-    private final BackupSetupCheck safety;
+    private final BackupSetupCheck backupSetupCheck;
     private final CheckpointCopies copies;
     private final RoleRuleProblems rules;
     private final People people;
     private final MessageFormatter messageFormatter;
     private final MessageSource messages;
-    private final RegionProblems models;
+    private final RegionProblems regionProblems;
     private final MessageHold hold;
     private final ProxySetupCheck proxyCheck;
 
     SetupWarnings(
             UnknownSettings unknown,
-            BackupSetupCheck safety,
+            BackupSetupCheck backupSetupCheck,
             CheckpointCopies copies,
             RoleRuleProblems rules,
             People people,
             MessageFormatter messageFormatter,
             MessageSource messages,
-            RegionProblems models,
+            RegionProblems regionProblems,
             MessageHold hold,
             ProxySetupCheck proxyCheck) {
         this.unknown = unknown;
-        this.safety = safety;
+        this.backupSetupCheck = backupSetupCheck;
         this.copies = copies;
         this.rules = rules;
         this.people = people;
         this.messageFormatter = messageFormatter;
         this.messages = messages;
-        this.models = models;
+        this.regionProblems = regionProblems;
         this.hold = hold;
         this.proxyCheck = proxyCheck;
     }
@@ -92,7 +92,7 @@ public class SetupWarnings implements PendingActions {
     /** The other warnings are logged where they are found. */
     @EventListener(ApplicationStartedEvent.class)
     void logDataSafety() {
-        for (Warning warning : safety.warnings()) {
+        for (Warning warning : backupSetupCheck.warnings()) {
             LOG.warn(
                     "{}. {}",
                     messages.getMessage(warning.key(), null, Locale.ENGLISH),
@@ -109,7 +109,7 @@ public class SetupWarnings implements PendingActions {
                 .forEach(it ->
                         all.add(new Warning("unknown-setting", Map.of("setting", it.name(), "nearest", it.nearest()))));
         proxyCheck.warning().ifPresent(all::add);
-        all.addAll(safety.warnings());
+        all.addAll(backupSetupCheck.warnings());
         for (CheckpointCopies.Failure it : copies.failures()) {
             all.add(new Warning("checkpoint-copy-failed", Map.of("target", it.target(), "reason", it.reason())));
         }
@@ -117,7 +117,8 @@ public class SetupWarnings implements PendingActions {
         rules.groupOverages()
                 .forEach(it -> all.add(new Warning(
                         "group-overage", Map.of("provider", it.provider(), "people", String.join(", ", it.people())))));
-        models.problems()
+        regionProblems
+                .problems()
                 .forEach(
                         it -> all.add(new Warning("regional-model", Map.of("file", it.file(), "detail", it.detail()))));
         return all;

@@ -19,12 +19,12 @@ class IncidentPages {
     private static final String PAGE = "redirect:/incidents";
 
     private final Incidents incidents;
-    private final DiskSpace room;
+    private final DiskSpace diskSpace;
     private final ExternalTasks externalTasks;
     private final Assignees assignees;
 
-    IncidentPages(Incidents incidents, DiskSpace room, ExternalTasks externalTasks, Assignees assignees) {
-        this.room = room;
+    IncidentPages(Incidents incidents, DiskSpace diskSpace, ExternalTasks externalTasks, Assignees assignees) {
+        this.diskSpace = diskSpace;
         this.externalTasks = externalTasks;
         this.incidents = incidents;
         this.assignees = assignees;
@@ -36,7 +36,7 @@ class IncidentPages {
         model.addAttribute("incidents", all);
         model.addAttribute("modelFailed", all.stream().anyMatch(Incidents.Incident::modelError));
         model.addAttribute("externalTasks", externalTasks.waiting(language));
-        model.addAttribute("room", room);
+        model.addAttribute("room", diskSpace);
         model.addAttribute("mayRetry", all.stream().anyMatch(it -> !it.may().isEmpty()));
         model.addAttribute(
                 "assignees",

@@ -23,12 +23,12 @@ class RecordTypeApi {
     record RecordTypeList(List<RecordTypeJson> items) {}
 
     private final AnnullableRecordLoader records;
-    private final RecordTypes declared;
+    private final RecordTypes recordTypes;
     private final MessageSource messages;
 
-    RecordTypeApi(AnnullableRecordLoader records, RecordTypes declared, MessageSource messages) {
+    RecordTypeApi(AnnullableRecordLoader records, RecordTypes recordTypes, MessageSource messages) {
         this.records = records;
-        this.declared = declared;
+        this.recordTypes = recordTypes;
         this.messages = messages;
     }
 
@@ -36,7 +36,7 @@ class RecordTypeApi {
     @Operation(summary = "List the types of record, and how each is corrected or annulled")
     RecordTypeList list() {
         Map<String, RecordTypeJson> types = new TreeMap<>();
-        for (RecordType<?> type : declared.all()) {
+        for (RecordType<?> type : recordTypes.all()) {
             String reason = messages.getMessage("remedy." + type.name(), null, null, LocaleContextHolder.getLocale());
             if (reason != null) {
                 types.put(type.name(), new RecordTypeJson(type.name(), false, false, reason));

@@ -40,7 +40,7 @@ import org.springframework.stereotype.Component;
 public class ProcessPerformance {
 
     private final PerformanceScope scopes;
-    private final StepDurations times;
+    private final StepDurations stepDurations;
     private final ProcessStatistics statistics;
     private final ModelBranches branches;
     private final ReleaseNumbers releaseNumbers;
@@ -50,7 +50,7 @@ public class ProcessPerformance {
 
     ProcessPerformance(
             PerformanceScope scopes,
-            StepDurations times,
+            StepDurations stepDurations,
             ProcessStatistics statistics,
             ModelBranches branches,
             ReleaseNumbers releaseNumbers,
@@ -58,7 +58,7 @@ public class ProcessPerformance {
             Clock clock,
             MessageSource messages) {
         this.scopes = scopes;
-        this.times = times;
+        this.stepDurations = stepDurations;
         this.statistics = statistics;
         this.branches = branches;
         this.releaseNumbers = releaseNumbers;
@@ -73,7 +73,7 @@ public class ProcessPerformance {
      */
     public PerformanceReport report(Query query, @Nullable Integer release, @Nullable Integer compare) {
         Scope scope = scopes.of(query.initiative());
-        String process = times.known(query);
+        String process = stepDurations.known(query);
         List<Definition> all = statistics.definitions(process);
         Map<String, Integer> numbers = releaseNumbers.byDeployment();
         Map<Integer, List<Definition>> byRelease = all.stream()

@@ -16,25 +16,25 @@ class RedFlagScheduler {
 
     private static final Duration HOUR = Duration.ofHours(1);
 
-    private final RedFlagScanner look;
+    private final RedFlagScanner scanner;
     private final CommunityCalendar calendar;
     private @Nullable LocalDate all;
 
-    RedFlagScheduler(RedFlagScanner look, CommunityCalendar calendar) {
-        this.look = look;
+    RedFlagScheduler(RedFlagScanner scanner, CommunityCalendar calendar) {
+        this.scanner = scanner;
         this.calendar = calendar;
     }
 
     @Scheduled(initialDelayString = "1m", fixedDelayString = "1h")
     void analyseNewEntries() {
-        look.scanNew(HOUR);
+        scanner.scanNew(HOUR);
     }
 
     @Scheduled(initialDelayString = "#{@fullCheckSchedule.first(0)}", fixedDelayString = "1h")
     void onceADay() {
         LocalDate today = calendar.today();
         if (!today.equals(all)) {
-            look.scanAll();
+            scanner.scanAll();
             all = today;
         }
     }

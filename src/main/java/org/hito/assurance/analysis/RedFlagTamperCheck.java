@@ -20,10 +20,10 @@ class RedFlagTamperCheck implements RecordDeclaration, AuditDerivedLists {
     /** The time limit for an immediate rescan. The daily scan covers the rest. */
     private static final Duration WHILE_WAITING = Duration.ofSeconds(5);
 
-    private final RedFlagScanner look;
+    private final RedFlagScanner scanner;
 
-    RedFlagTamperCheck(RedFlagScanner look) {
-        this.look = look;
+    RedFlagTamperCheck(RedFlagScanner scanner) {
+        this.scanner = scanner;
     }
 
     @Override
@@ -33,12 +33,12 @@ class RedFlagTamperCheck implements RecordDeclaration, AuditDerivedLists {
 
     public List<Difference> others(@Nullable String page) {
         return page == null
-                ? look.hidden().stream().map(SearchIndexCheck::hidden).toList()
+                ? scanner.hidden().stream().map(SearchIndexCheck::hidden).toList()
                 : List.of();
     }
 
     @Override
     public void rebuild() {
-        look.scanAll(WHILE_WAITING);
+        scanner.scanAll(WHILE_WAITING);
     }
 }

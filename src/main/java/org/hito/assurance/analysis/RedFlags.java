@@ -73,26 +73,26 @@ public class RedFlags {
             EntryRef place, Instant at, @Nullable EntryRef before, @Nullable String day, @Nullable Firm firm) {}
 
     private final AuditLogBrowser auditLogBrowser;
-    private final RedFlagScanner look;
+    private final RedFlagScanner scanner;
     private final JdbcClient jdbc;
     private final History history;
-    private final InitiativeHistory sentences;
+    private final InitiativeHistory initiativeHistory;
     private final CommunityCalendar calendar;
     private final EntryChanges changes;
 
     RedFlags(
             AuditLogBrowser auditLogBrowser,
-            RedFlagScanner look,
+            RedFlagScanner scanner,
             JdbcClient jdbc,
             History history,
-            InitiativeHistory sentences,
+            InitiativeHistory initiativeHistory,
             CommunityCalendar calendar,
             EntryChanges changes) {
         this.auditLogBrowser = auditLogBrowser;
-        this.look = look;
+        this.scanner = scanner;
         this.jdbc = jdbc;
         this.history = history;
-        this.sentences = sentences;
+        this.initiativeHistory = initiativeHistory;
         this.calendar = calendar;
         this.changes = changes;
     }
@@ -104,7 +104,7 @@ public class RedFlags {
      */
     public boolean scanNew(Duration atMost) {
         auditLogBrowser.requireAuditor();
-        return look.scanNew(atMost);
+        return scanner.scanNew(atMost);
     }
 
     /** The red flags found so far, newest first. */
@@ -155,7 +155,7 @@ public class RedFlags {
                 .distinct()
                 .toList();
         Map<EntryRef, DescribedEntry> describedEntries = new HashMap<>();
-        sentences
+        initiativeHistory
                 .describe(new ArrayList<>(history.at(places).values()))
                 .forEach(it -> describedEntries.put(
                         new EntryRef(it.entry().stream(), it.entry().seq()), it));

@@ -77,7 +77,7 @@ public class StepDurations {
     private final StepTimes times;
     private final Models models;
     private final TasksOfProcess tasks;
-    private final TaskCaptions things;
+    private final TaskCaptions captions;
     private final AuditNames names;
     private final Clock clock;
 
@@ -87,7 +87,7 @@ public class StepDurations {
             StepTimes times,
             Models models,
             TasksOfProcess tasks,
-            TaskCaptions things,
+            TaskCaptions captions,
             AuditNames names,
             Clock clock) {
         this.auditLogBrowser = auditLogBrowser;
@@ -95,7 +95,7 @@ public class StepDurations {
         this.times = times;
         this.models = models;
         this.tasks = tasks;
-        this.things = things;
+        this.captions = captions;
         this.names = names;
         this.clock = clock;
     }
@@ -145,7 +145,7 @@ public class StepDurations {
         Set<String> steps =
                 models.steps(process, locale()).stream().map(Models.Step::id).collect(Collectors.toSet());
         Map<Stay, String> done = tasksAt(stays);
-        Map<String, String> about = things.said(Set.copyOf(done.values()));
+        Map<String, String> about = captions.said(Set.copyOf(done.values()));
         Map<UUID, String> lives = names.all(stays.stream()
                 .map(Stay::key)
                 .filter(Objects::nonNull)

@@ -40,10 +40,10 @@ public class IntegrityCheck {
     private final InitiativeAccess access;
     private final AuditLogVerifier verifier;
     private final RecordCheck records;
-    private final PastRecordCheck earlier;
+    private final PastRecordCheck pastRecordCheck;
     private final KnownDifferences known;
     private final HistoryCheck history;
-    private final AccessAuditWriter reading;
+    private final AccessAuditWriter accessLog;
     private final ObjectProvider<AuditDerivedLists> lists;
 
     IntegrityCheck(
@@ -51,19 +51,19 @@ public class IntegrityCheck {
             InitiativeAccess access,
             AuditLogVerifier verifier,
             RecordCheck records,
-            PastRecordCheck earlier,
+            PastRecordCheck pastRecordCheck,
             KnownDifferences known,
             HistoryCheck history,
-            AccessAuditWriter reading,
+            AccessAuditWriter accessLog,
             ObjectProvider<AuditDerivedLists> lists) {
         this.auditLogBrowser = auditLogBrowser;
         this.access = access;
         this.verifier = verifier;
         this.records = records;
-        this.earlier = earlier;
+        this.pastRecordCheck = pastRecordCheck;
         this.known = known;
         this.history = history;
-        this.reading = reading;
+        this.accessLog = accessLog;
         this.lists = lists;
     }
 
@@ -81,7 +81,7 @@ public class IntegrityCheck {
         records.on(ProcessRecords.timesOf(id));
         Integrity result =
                 integrity(chain, known.all(), history.provenSince(id.toString()).orElse(null));
-        reading.verified(path, result.whole());
+        accessLog.verified(path, result.whole());
         return result;
     }
 
@@ -100,7 +100,7 @@ public class IntegrityCheck {
         List<Integrity> results = chains.values().stream()
                 .map(it -> integrity(it, differences, it.stream().equals(AuditStream.SYSTEM.name()) ? since : null))
                 .toList();
-        reading.verified("/audit", results.stream().allMatch(Integrity::whole));
+        accessLog.verified("/audit", results.stream().allMatch(Integrity::whole));
         return results;
     }
 
@@ -110,9 +110,9 @@ public class IntegrityCheck {
         records.compare();
         // a cached list must not go on saying that nothing was found
         lists.forEach(AuditDerivedLists::rebuild);
-        earlier.check(WHILE_WAITING);
+        pastRecordCheck.check(WHILE_WAITING);
         List<Difference> differences = known.all();
-        reading.verified("/audit/records", differences.isEmpty());
+        accessLog.verified("/audit/records", differences.isEmpty());
         return differences;
     }
 
@@ -121,7 +121,7 @@ public class IntegrityCheck {
         auditLogBrowser.requireAuditor();
         List<Verdict> chains = verifier.verifyAll();
         List<Difference> differences = records();
-        reading.verified("/audit", differences.isEmpty() && chains.stream().allMatch(Verdict::whole));
+        accessLog.verified("/audit", differences.isEmpty() && chains.stream().allMatch(Verdict::whole));
         return new Everything(chains, differences);
     }
 

@@ -46,7 +46,7 @@ class DecisionProofScope {
     private final InitiativeHistory history;
     private final FrozenDossiers dossiers;
     private final MinutesList minutes;
-    private final MatterEvidenceFinder files;
+    private final MatterEvidenceFinder matterEvidenceFinder;
     private final ScoreEntryFinder scores;
 
     DecisionProofScope(
@@ -57,9 +57,9 @@ class DecisionProofScope {
             InitiativeHistory history,
             FrozenDossiers dossiers,
             MinutesList minutes,
-            MatterEvidenceFinder files,
+            MatterEvidenceFinder matterEvidenceFinder,
             ScoreEntryFinder scores) {
-        this.files = files;
+        this.matterEvidenceFinder = matterEvidenceFinder;
         this.scores = scores;
         this.access = access;
         this.rounds = rounds;
@@ -80,7 +80,7 @@ class DecisionProofScope {
                 minutes.ofRounds(itemRounds.stream().map(Round::id).toList());
         Set<String> minutesIds =
                 relatedMinutes.stream().map(it -> it.id().toString()).collect(Collectors.toSet());
-        Set<String> its = files.of(item, itemRounds);
+        Set<String> its = matterEvidenceFinder.of(item, itemRounds);
         Optional<FrozenDossier> submitted = dossiers.ofItem(item.id());
 
         SortedMap<AuditStream, Predicate<HistoryEntry>> streams =

@@ -36,7 +36,7 @@ class InitiativeProofScope {
     private final InitiativeAccess access;
     private final RoundAccess roundAccess;
     private final RoundList rounds;
-    private final RoundContextLoader standings;
+    private final RoundContextLoader contextLoader;
     private final InitiativeHistory history;
     private final FrozenDossiers dossiers;
     private final MinutesList minutes;
@@ -45,14 +45,14 @@ class InitiativeProofScope {
             InitiativeAccess access,
             RoundAccess roundAccess,
             RoundList rounds,
-            RoundContextLoader standings,
+            RoundContextLoader contextLoader,
             InitiativeHistory history,
             FrozenDossiers dossiers,
             MinutesList minutes) {
         this.access = access;
         this.roundAccess = roundAccess;
         this.rounds = rounds;
-        this.standings = standings;
+        this.contextLoader = contextLoader;
         this.history = history;
         this.dossiers = dossiers;
         this.minutes = minutes;
@@ -66,7 +66,7 @@ class InitiativeProofScope {
                         after -> rounds.page(new RoundList.Filter(id, null, null), after, PageLimit.MAX))
                 .sorted(Comparator.comparing(Round::openedAt).thenComparing(Round::id))
                 .toList();
-        RoundPermissions reader = standings.of(initiativeRounds);
+        RoundPermissions reader = contextLoader.of(initiativeRounds);
         Set<UUID> read = initiativeRounds.stream()
                 .filter(reader::readsBallots)
                 .map(Round::id)

@@ -33,19 +33,19 @@ class ProofContentsLoader {
     private static final String FILE = "file";
 
     private final HashedEntries entries;
-    private final AuditedValueReader records;
+    private final AuditedValueReader auditedValueReader;
     private final ProofDocuments proofDocuments;
     private final ProofModels models;
     private final TransactionTemplate moment;
 
     ProofContentsLoader(
             HashedEntries entries,
-            AuditedValueReader records,
+            AuditedValueReader auditedValueReader,
             ProofDocuments proofDocuments,
             ProofModels models,
             PlatformTransactionManager transactions) {
         this.entries = entries;
-        this.records = records;
+        this.auditedValueReader = auditedValueReader;
         this.proofDocuments = proofDocuments;
         this.models = models;
         this.moment = new TransactionTemplate(transactions);
@@ -91,7 +91,7 @@ class ProofContentsLoader {
             List<AuditedValue> held = new ArrayList<>();
             Predicate<Comparison> kinds =
                     it -> !it.name().equals(FILE) && proofScope.kinds().test(it);
-            records.each(proofScope.streams().keySet(), kinds, it -> {
+            auditedValueReader.each(proofScope.streams().keySet(), kinds, it -> {
                 AuditStream stream = new AuditStream(it.stream());
                 if (proofScope.records().test(it) && (it.seq() == 0 || chosen.has(stream, it.seq()))) {
                     held.add(it);

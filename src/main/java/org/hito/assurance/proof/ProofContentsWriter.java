@@ -33,7 +33,7 @@ class ProofContentsWriter {
 
     private final Checkpoints checkpoints;
     private final HashedEntries entries;
-    private final ProofHtmlWriter pages;
+    private final ProofHtmlWriter proofHtmlWriter;
     private final ProofDecisionPages decisions;
     private final TransactionTemplate transaction;
     private final JsonMapper json;
@@ -41,13 +41,13 @@ class ProofContentsWriter {
     ProofContentsWriter(
             Checkpoints checkpoints,
             HashedEntries entries,
-            ProofHtmlWriter pages,
+            ProofHtmlWriter proofHtmlWriter,
             ProofDecisionPages decisions,
             TransactionTemplate transaction,
             JsonMapper json) {
         this.checkpoints = checkpoints;
         this.entries = entries;
-        this.pages = pages;
+        this.proofHtmlWriter = proofHtmlWriter;
         this.decisions = decisions;
         this.transaction = transaction;
         this.json = json;
@@ -74,7 +74,7 @@ class ProofContentsWriter {
                 for (Locale language : LANGUAGES) {
                     zip.add(
                             ProofHtmlWriter.history(stream, language),
-                            page -> pages.history(stream, proofContents, language, page));
+                            page -> proofHtmlWriter.history(stream, proofContents, language, page));
                 }
             }
         }
@@ -93,9 +93,9 @@ class ProofContentsWriter {
         }
         zip.add("records.jsonl", lines -> records(proofContents, lines));
         List<Difference> spoiled = ProofDifferenceFinder.of(proofContents, zip);
-        zip.add("README.txt", pages.readme(spoiled, LANGUAGES));
+        zip.add("README.txt", proofHtmlWriter.readme(spoiled, LANGUAGES));
         for (Locale language : LANGUAGES) {
-            zip.add(ProofHtmlWriter.index(language), pages.index(proofContents, spoiled, newest, language));
+            zip.add(ProofHtmlWriter.index(language), proofHtmlWriter.index(proofContents, spoiled, newest, language));
         }
         zip.end(BundledProofFile.PROGRAM.bytes(), checkpoints::sign);
     }

@@ -41,8 +41,8 @@ class ProofDecisionPages {
     private final ITemplateEngine templates;
     private final RoundList rounds;
     private final ProofVoteFormatter votes;
-    private final MatterEvidenceFinder files;
-    private final ProofDocumentIndex listed;
+    private final MatterEvidenceFinder matterEvidenceFinder;
+    private final ProofDocumentIndex proofDocumentIndex;
     private final ItemTitles titles;
     private final DateFormatter dateFormatter;
 
@@ -50,15 +50,15 @@ class ProofDecisionPages {
             ITemplateEngine templates,
             RoundList rounds,
             ProofVoteFormatter votes,
-            MatterEvidenceFinder files,
-            ProofDocumentIndex listed,
+            MatterEvidenceFinder matterEvidenceFinder,
+            ProofDocumentIndex proofDocumentIndex,
             ItemTitles titles,
             DateFormatter dateFormatter) {
         this.templates = templates;
         this.rounds = rounds;
         this.votes = votes;
-        this.files = files;
-        this.listed = listed;
+        this.matterEvidenceFinder = matterEvidenceFinder;
+        this.proofDocumentIndex = proofDocumentIndex;
         this.titles = titles;
         this.dateFormatter = dateFormatter;
     }
@@ -99,7 +99,9 @@ class ProofDecisionPages {
                     .toList();
             List<ProofDocument> own = documents.of(
                     decision,
-                    itemRounds.isEmpty() ? Set.of() : files.of(itemRounds.get(0).item(), itemRounds));
+                    itemRounds.isEmpty()
+                            ? Set.of()
+                            : matterEvidenceFinder.of(itemRounds.get(0).item(), itemRounds));
             for (Locale language : languages) {
                 zip.add(
                         path(decision, language),
@@ -132,7 +134,7 @@ class ProofDecisionPages {
                     path(decision, language.getLanguage().equals("es") ? Locale.ENGLISH : SPANISH)
                             .replace("decisions/", ""));
             values.put("votes", votes.of(itemRounds, it -> true, all));
-            values.put("papers", listed.of(documents, language));
+            values.put("papers", proofDocumentIndex.of(documents, language));
             values.put(
                     "entry",
                     last == null

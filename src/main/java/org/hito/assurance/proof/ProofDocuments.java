@@ -51,7 +51,7 @@ class ProofDocuments {
     private final Initiatives initiatives;
     private final FrozenDossiers dossiers;
     private final MinutesList minutesList;
-    private final ProofSubmittedDocuments given;
+    private final ProofSubmittedDocuments proofSubmittedDocuments;
     private final MessageSource messages;
 
     ProofDocuments(
@@ -63,7 +63,7 @@ class ProofDocuments {
             Initiatives initiatives,
             FrozenDossiers dossiers,
             MinutesList minutesList,
-            ProofSubmittedDocuments given,
+            ProofSubmittedDocuments proofSubmittedDocuments,
             MessageSource messages) {
         this.documents = documents;
         this.read = read;
@@ -73,7 +73,7 @@ class ProofDocuments {
         this.initiatives = initiatives;
         this.dossiers = dossiers;
         this.minutesList = minutesList;
-        this.given = given;
+        this.proofSubmittedDocuments = proofSubmittedDocuments;
         this.messages = messages;
     }
 
@@ -87,7 +87,7 @@ class ProofDocuments {
         proofScope.minutes().forEach(it -> proofDocuments.addAll(minutes(it, records)));
         proofScope.minutes().stream().filter(ProofMinutes::hasAnnex).forEach(it -> proofDocuments.add(annex(it)));
         List<ProofDocument> files = files(seals);
-        proofDocuments.addAll(given.of(seals.given, files));
+        proofDocuments.addAll(proofSubmittedDocuments.of(seals.given, files));
         proofDocuments.addAll(missingDossiers(proofScope, seals));
         proofDocuments.addAll(files);
         return proofDocuments;

@@ -39,25 +39,25 @@ class ProofSubmittedDocuments {
     private static final Logger LOG = LoggerFactory.getLogger(ProofSubmittedDocuments.class);
 
     private final List<FrozenDocuments> frozen;
-    private final List<FrozenDocumentRenderer> readable;
+    private final List<FrozenDocumentRenderer> frozenDocumentRenderers;
     private final RoundList rounds;
     private final ItemTitles titles;
     private final ITemplateEngine templates;
-    private final ApplicationContext beans;
+    private final ApplicationContext context;
 
     ProofSubmittedDocuments(
             List<FrozenDocuments> frozen,
-            List<FrozenDocumentRenderer> readable,
+            List<FrozenDocumentRenderer> frozenDocumentRenderers,
             RoundList rounds,
             ItemTitles titles,
             ITemplateEngine templates,
-            ApplicationContext beans) {
+            ApplicationContext context) {
         this.frozen = frozen;
-        this.readable = readable;
+        this.frozenDocumentRenderers = frozenDocumentRenderers;
         this.rounds = rounds;
         this.titles = titles;
         this.templates = templates;
-        this.beans = beans;
+        this.context = context;
     }
 
     /** @param address the document's URL on the server, or null if no module froze it */
@@ -156,7 +156,7 @@ class ProofSubmittedDocuments {
         try {
             return render(
                     found,
-                    readable.stream()
+                    frozenDocumentRenderers.stream()
                             .flatMap(it -> it.read(address).stream())
                             .findFirst()
                             .orElse(null),
@@ -184,7 +184,7 @@ class ProofSubmittedDocuments {
             // Hito's template fragments use beans to format dates and amounts
             values.put(
                     ThymeleafEvaluationContext.THYMELEAF_EVALUATION_CONTEXT_CONTEXT_VARIABLE_NAME,
-                    new ThymeleafEvaluationContext(beans, null));
+                    new ThymeleafEvaluationContext(context, null));
             values.put("language", language.getLanguage());
             values.put("index", ProofHtmlWriter.index(language));
             values.put("other", own + (language.getLanguage().equals("es") ? ".en.html" : ".es.html"));

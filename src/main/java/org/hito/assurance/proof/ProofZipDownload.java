@@ -14,10 +14,10 @@ import org.springframework.stereotype.Component;
 @Component
 public class ProofZipDownload {
 
-    private final AccessAuditWriter reading;
+    private final AccessAuditWriter accessLog;
 
-    ProofZipDownload(AccessAuditWriter reading) {
-        this.reading = reading;
+    ProofZipDownload(AccessAuditWriter accessLog) {
+        this.accessLog = accessLog;
     }
 
     /**
@@ -26,7 +26,7 @@ public class ProofZipDownload {
      *     would take an interrupted download for complete
      */
     public void to(HttpServletResponse response, String about, Proof proof, @Nullable Path made) throws IOException {
-        reading.exported(about, "zip");
+        accessLog.exported(about, "zip");
         if (made != null) {
             send(response, proof, made);
             return;

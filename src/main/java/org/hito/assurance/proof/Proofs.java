@@ -51,23 +51,23 @@ public class Proofs {
 
     private final DecisionProofScope decisions;
     private final InitiativeProofScope initiatives;
-    private final CommunityProofScope everything;
-    private final ProofContentsLoader gather;
-    private final ProofContentsWriter write;
+    private final CommunityProofScope communityProofScope;
+    private final ProofContentsLoader proofContentsLoader;
+    private final ProofContentsWriter proofContentsWriter;
     private final CurrentUser currentUser;
 
     Proofs(
             DecisionProofScope decisions,
             InitiativeProofScope initiatives,
-            CommunityProofScope everything,
-            ProofContentsLoader gather,
-            ProofContentsWriter write,
+            CommunityProofScope communityProofScope,
+            ProofContentsLoader proofContentsLoader,
+            ProofContentsWriter proofContentsWriter,
             CurrentUser currentUser) {
         this.decisions = decisions;
         this.initiatives = initiatives;
-        this.everything = everything;
-        this.gather = gather;
-        this.write = write;
+        this.communityProofScope = communityProofScope;
+        this.proofContentsLoader = proofContentsLoader;
+        this.proofContentsWriter = proofContentsWriter;
         this.currentUser = currentUser;
     }
 
@@ -83,18 +83,24 @@ public class Proofs {
     public Proof ofEverything() {
         ActingUser asking = currentUser.get();
         return new Proof(
-                everything.name(),
+                communityProofScope.name(),
                 CommunityProofScope.FILE,
-                (out, percent) -> write.to(out, gather.of(currentUser.as(asking, everything::all)), percent));
+                (out, percent) -> proofContentsWriter.to(
+                        out, proofContentsLoader.of(currentUser.as(asking, communityProofScope::all)), percent));
     }
 
     public Proof ofExcerpt(Excerpt excerpt) {
-        return new Proof(excerpt.name(), excerpt.file(), (out, percent) -> write.to(out, gather.of(excerpt), percent));
+        return new Proof(
+                excerpt.name(),
+                excerpt.file(),
+                (out, percent) -> proofContentsWriter.to(out, proofContentsLoader.of(excerpt), percent));
     }
 
     private Proof of(ProofScope proofScope) {
         return new Proof(
-                proofScope.name(), proofScope.file(), (out, percent) -> write.to(out, gather.of(proofScope), percent));
+                proofScope.name(),
+                proofScope.file(),
+                (out, percent) -> proofContentsWriter.to(out, proofContentsLoader.of(proofScope), percent));
     }
 
     /** The SHA-256 (hex) of the verifier program in every proof. */

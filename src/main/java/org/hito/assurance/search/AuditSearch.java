@@ -128,7 +128,7 @@ public class AuditSearch {
 
     private final AuditLogBrowser auditLogBrowser;
     private final HistorySearch search;
-    private final InitiativeHistory sentences;
+    private final InitiativeHistory initiativeHistory;
     private final AuditSearchTermResolver termResolver;
     private final VotedMatters matters;
     private final CommunityCalendar calendar;
@@ -137,14 +137,14 @@ public class AuditSearch {
     AuditSearch(
             AuditLogBrowser auditLogBrowser,
             HistorySearch search,
-            InitiativeHistory sentences,
+            InitiativeHistory initiativeHistory,
             AuditSearchTermResolver termResolver,
             VotedMatters matters,
             CommunityCalendar calendar,
             SearchableMessageSource texts) {
         this.auditLogBrowser = auditLogBrowser;
         this.search = search;
-        this.sentences = sentences;
+        this.initiativeHistory = initiativeHistory;
         this.termResolver = termResolver;
         this.matters = matters;
         this.calendar = calendar;
@@ -183,7 +183,7 @@ public class AuditSearch {
         List<Term> found = parts.stream().map(this::word).toList();
         HistorySearch.Criteria sought = sought(criteria, found);
         return after -> {
-            PageOf<DescribedEntry> page = search.page(sought, after, limit).with(sentences::describe);
+            PageOf<DescribedEntry> page = search.page(sought, after, limit).with(initiativeHistory::describe);
             return after == null && page.items().isEmpty() && parts.size() > 1
                     ? searchDescriptions(sought(criteria, List.of(termResolver.likeliest(found))), parts, limit)
                     : page;
@@ -247,7 +247,7 @@ public class AuditSearch {
         String next = null;
         for (int pages = 0; pages < TOLD && found.size() < limit && (pages == 0 || next != null); pages++) {
             PageOf<DescribedEntry> page =
-                    search.page(sought, next, PageLimit.MAX).with(sentences::describe);
+                    search.page(sought, next, PageLimit.MAX).with(initiativeHistory::describe);
             page.items().stream()
                     .filter(it -> AuditSearchTextParser.says(it.sentence(), parts))
                     .limit(limit - found.size())

@@ -75,7 +75,7 @@ public class OcelExport {
     private record LogObject(String type, String id, Instant since) {}
 
     private final AuditLogBrowser auditLogBrowser;
-    private final ChronologicalAuditReader inOrder;
+    private final ChronologicalAuditReader chronologicalAuditReader;
     private final InitiativeHistory history;
     private final AuditNames names;
     private final CommunityCalendar calendar;
@@ -83,13 +83,13 @@ public class OcelExport {
 
     OcelExport(
             AuditLogBrowser auditLogBrowser,
-            ChronologicalAuditReader inOrder,
+            ChronologicalAuditReader chronologicalAuditReader,
             InitiativeHistory history,
             AuditNames names,
             CommunityCalendar calendar,
             JsonMapper json) {
         this.auditLogBrowser = auditLogBrowser;
-        this.inOrder = inOrder;
+        this.chronologicalAuditReader = chronologicalAuditReader;
         this.history = history;
         this.names = names;
         this.calendar = calendar;
@@ -124,7 +124,8 @@ public class OcelExport {
     /** Oldest first, because pm4py orders events of the same time as the file does. */
     private Stream<HistoryEntry> entries(Query query) {
         UnaryOperator<HistoryEntry> readable = readable(query);
-        return inOrder.of(new ChronologicalAuditReader.Range(
+        return chronologicalAuditReader
+                .of(new ChronologicalAuditReader.Range(
                         query.initiative == null
                                 ? null
                                 : AuditStream.initiative(query.initiative).name(),

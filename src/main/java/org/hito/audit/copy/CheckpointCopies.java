@@ -25,7 +25,7 @@ public class CheckpointCopies {
 
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointCopies.class);
 
-    private final List<CheckpointDestination> places;
+    private final List<CheckpointDestination> checkpointDestinations;
     private final Map<CheckpointDestination, Failure> failures = new ConcurrentHashMap<>();
 
     /** @param target a folder, or only the host of a URL, whose path may contain a secret */
@@ -33,7 +33,7 @@ public class CheckpointCopies {
 
     /** @param places folders and URLs that begin with http; another listener handles email addresses */
     CheckpointCopies(@Value("${hito.checkpoints.copies:}") List<String> places) {
-        this.places = places.stream()
+        this.checkpointDestinations = places.stream()
                 .map(String::strip)
                 .filter(it -> !it.isEmpty() && !CheckpointMade.isMail(it))
                 .map(CheckpointDestination::of)
@@ -47,7 +47,7 @@ public class CheckpointCopies {
 
     @EventListener
     void on(CheckpointMade made) {
-        places.forEach(it -> send(made.files(), it));
+        checkpointDestinations.forEach(it -> send(made.files(), it));
     }
 
     /** Sends the oldest first, so that a destination with one checkpoint also has all earlier ones. */

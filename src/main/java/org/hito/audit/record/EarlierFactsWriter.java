@@ -28,15 +28,18 @@ class EarlierFactsWriter implements RecordDeclaration, SmartLifecycle {
     private static final String TOLD = "audit.earlier-facts-told";
     private static final String SINCE = "since";
 
-    private final ObjectProvider<AuditBackfill> facts;
+    private final ObjectProvider<AuditBackfill> auditBackfill;
     private final AuditLog auditLog;
     private final JdbcClient jdbc;
     private final TransactionTemplate transaction;
     private boolean running;
 
     EarlierFactsWriter(
-            ObjectProvider<AuditBackfill> facts, AuditLog auditLog, JdbcClient jdbc, TransactionTemplate transaction) {
-        this.facts = facts;
+            ObjectProvider<AuditBackfill> auditBackfill,
+            AuditLog auditLog,
+            JdbcClient jdbc,
+            TransactionTemplate transaction) {
+        this.auditBackfill = auditBackfill;
         this.auditLog = auditLog;
         this.jdbc = jdbc;
         this.transaction = transaction;
@@ -70,7 +73,7 @@ class EarlierFactsWriter implements RecordDeclaration, SmartLifecycle {
                 .query((row, n) -> n)
                 .list();
         if (!alreadyWritten()) {
-            facts.stream().flatMap(it -> it.entries().stream()).forEach(auditLog::record);
+            auditBackfill.stream().flatMap(it -> it.entries().stream()).forEach(auditLog::record);
             auditLog.record(AuditEntry.of(AuditStream.SYSTEM, TOLD).with(SINCE, since()));
         }
     }

@@ -24,22 +24,22 @@ import org.springframework.stereotype.Component;
 public class KnownDifferences {
 
     private final RecordCheck records;
-    private final PastRecordCheck earlier;
-    private final DisplayedRecordsCheck summaries;
+    private final PastRecordCheck pastRecordCheck;
+    private final DisplayedRecordsCheck displayedRecordsCheck;
     private final Checkpoints checkpoints;
     private final CommunityCalendar calendar;
     private final MessageSource texts;
 
     KnownDifferences(
             RecordCheck records,
-            PastRecordCheck earlier,
-            DisplayedRecordsCheck summaries,
+            PastRecordCheck pastRecordCheck,
+            DisplayedRecordsCheck displayedRecordsCheck,
             Checkpoints checkpoints,
             CommunityCalendar calendar,
             MessageSource texts) {
         this.records = records;
-        this.earlier = earlier;
-        this.summaries = summaries;
+        this.pastRecordCheck = pastRecordCheck;
+        this.displayedRecordsCheck = displayedRecordsCheck;
         this.checkpoints = checkpoints;
         this.calendar = calendar;
         this.texts = texts;
@@ -47,7 +47,8 @@ public class KnownDifferences {
 
     /** Those of today and of earlier days. */
     public List<Difference> all() {
-        return Stream.concat(records.last().stream(), earlier.last().stream()).toList();
+        return Stream.concat(records.last().stream(), pastRecordCheck.last().stream())
+                .toList();
     }
 
     /** Those of the day that is being read. The process history of an earlier day is computed from today's rows. */
@@ -56,7 +57,7 @@ public class KnownDifferences {
         return past == null
                 ? records.last()
                 : Stream.concat(
-                                earlier.on(calendar.dayOf(past)).stream(),
+                                pastRecordCheck.on(calendar.dayOf(past)).stream(),
                                 records.last().stream().filter(it -> Difference.PROCESS_KINDS.contains(it.kind())))
                         .toList();
     }
@@ -67,7 +68,7 @@ public class KnownDifferences {
         if (known.isEmpty()) {
             return known;
         }
-        Predicate<Difference> summary = summaries.shownOn(page);
+        Predicate<Difference> summary = displayedRecordsCheck.shownOn(page);
         return known.stream()
                 .filter(it -> page.equals(it.path()) || summary.test(it))
                 .toList();

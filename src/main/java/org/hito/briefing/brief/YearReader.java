@@ -34,14 +34,14 @@ class YearReader implements SubmissionReader {
     private final RoundAccess rounds;
     private final JsonMapper json;
     private final BriefTexts texts;
-    private final RoundList decisions;
+    private final RoundList roundList;
 
-    YearReader(VisibleYears years, RoundAccess rounds, JsonMapper json, BriefTexts texts, RoundList decisions) {
+    YearReader(VisibleYears years, RoundAccess rounds, JsonMapper json, BriefTexts texts, RoundList roundList) {
         this.years = years;
         this.rounds = rounds;
         this.json = json;
         this.texts = texts;
-        this.decisions = decisions;
+        this.roundList = roundList;
     }
 
     @Override
@@ -75,7 +75,7 @@ class YearReader implements SubmissionReader {
                 all.stream().filter(it -> it.kind() == document.kind()).toList();
         Previous previous = sameKind.stream()
                 .filter(it -> it.item() != null && it.number() < document.number())
-                .filter(it -> decisions.isDecided(Objects.requireNonNull(it.item())))
+                .filter(it -> roundList.isDecided(Objects.requireNonNull(it.item())))
                 .max(Comparator.comparingInt(YearDocument::number))
                 .map(it -> Previous.of(Objects.requireNonNull(it.item()), values(view(it)), values(year), List.of()))
                 .filter(it -> rounds.mayReadDocuments(it.item()))

@@ -48,40 +48,40 @@ class AgendaItemDocuments {
     private static final Pattern PROJECT = Pattern.compile("/projects/([^/]+)/sheets/(\\d+)");
 
     private final AgendaAttachments attachmentAccess;
-    private final AgendaDocumentTable attachments;
+    private final AgendaDocumentTable agendaDocumentTable;
     private final MinutesAccess minutesAccess;
     private final MinutesPdf minutes;
     private final VisibleDossiers dossiers;
     private final DossierPdf dossierPdf;
     private final VisibleYears years;
     private final ReadProjectSheet sheets;
-    private final ReadDocument evidence;
+    private final ReadDocument readDocument;
     private final PackPrinter printer;
     private final ItemTitles titles;
     private final JsonMapper json;
 
     AgendaItemDocuments(
             AgendaAttachments attachmentAccess,
-            AgendaDocumentTable attachments,
+            AgendaDocumentTable agendaDocumentTable,
             MinutesAccess minutesAccess,
             MinutesPdf minutes,
             VisibleDossiers dossiers,
             DossierPdf dossierPdf,
             VisibleYears years,
             ReadProjectSheet sheets,
-            ReadDocument evidence,
+            ReadDocument readDocument,
             PackPrinter printer,
             ItemTitles titles,
             JsonMapper json) {
         this.attachmentAccess = attachmentAccess;
-        this.attachments = attachments;
+        this.agendaDocumentTable = agendaDocumentTable;
         this.minutesAccess = minutesAccess;
         this.minutes = minutes;
         this.dossiers = dossiers;
         this.dossierPdf = dossierPdf;
         this.years = years;
         this.sheets = sheets;
-        this.evidence = evidence;
+        this.readDocument = readDocument;
         this.printer = printer;
         this.titles = titles;
         this.json = json;
@@ -114,7 +114,7 @@ class AgendaItemDocuments {
         Matcher path = ATTACHMENT.matcher(request.path());
         if (path.matches()) {
             AgendaDocument file = attachmentAccess.readable(request.session(), Ids.of(path.group(1)));
-            return List.of(request.files().attach(attachments.download(file), request.path()));
+            return List.of(request.files().attach(agendaDocumentTable.download(file), request.path()));
         }
         if (path.usePattern(MINUTES).matches()) {
             return request.included(minutes.of(
@@ -175,9 +175,9 @@ class AgendaItemDocuments {
     private List<PackDocument> withAnnexes(Request request, byte[] pdf, List<String> annexes) throws IOException {
         List<PackDocument> documents = new ArrayList<>(request.included(pdf));
         for (String id : annexes) {
-            Optional<DocumentView> annex = IfPermitted.read(() -> evidence.view(id));
+            Optional<DocumentView> annex = IfPermitted.read(() -> readDocument.view(id));
             if (annex.isPresent()) {
-                documents.add(request.files().attach(evidence.download(annex.get()), "/documents/" + id));
+                documents.add(request.files().attach(readDocument.download(annex.get()), "/documents/" + id));
             }
         }
         return documents;

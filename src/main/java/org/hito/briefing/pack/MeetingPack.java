@@ -41,8 +41,8 @@ public class MeetingPack {
 
     private final Semaphore slots = new Semaphore(CONCURRENT_PACKS, true);
     private final Bodies bodies;
-    private final AgendaVoteTransfers items;
-    private final AgendaItemChapters points;
+    private final AgendaVoteTransfers voteTransfers;
+    private final AgendaItemChapters agendaItemChapters;
     private final AdvisoryChapter advisory;
     private final PackPrinter printer;
     private final PackBinder binder;
@@ -51,16 +51,16 @@ public class MeetingPack {
 
     MeetingPack(
             Bodies bodies,
-            AgendaVoteTransfers items,
-            AgendaItemChapters points,
+            AgendaVoteTransfers voteTransfers,
+            AgendaItemChapters agendaItemChapters,
             AdvisoryChapter advisory,
             PackPrinter printer,
             PackBinder binder,
             PackProgress progress,
             BriefTexts texts) {
         this.bodies = bodies;
-        this.items = items;
-        this.points = points;
+        this.voteTransfers = voteTransfers;
+        this.agendaItemChapters = agendaItemChapters;
         this.advisory = advisory;
         this.printer = printer;
         this.binder = binder;
@@ -70,7 +70,9 @@ public class MeetingPack {
 
     /** Whether the pack takes long enough to need a progress page. */
     public boolean isLarge(Session session) {
-        return items.all(session.agenda().stream().map(AgendaPoint::item).toList()).stream()
+        return voteTransfers
+                        .all(session.agenda().stream().map(AgendaPoint::item).toList())
+                        .stream()
                         .mapToInt(it -> it.papers().size())
                         .sum()
                 > FEW_DOCUMENTS;
@@ -96,10 +98,10 @@ public class MeetingPack {
         List<List<PdfPart>> chapters = new ArrayList<>();
         for (AgendaPoint point : session.agenda()) {
             Optional<String> note = noteInsteadOfPages(point);
-            String title = points.isRecused(point) ? texts.get("pack.recused") : point.title();
+            String title = agendaItemChapters.isRecused(point) ? texts.get("pack.recused") : point.title();
             entries.add(new Entry(point, title, note.orElse(""), note.isPresent() ? null : pages(chapters)));
             if (note.isEmpty()) {
-                chapters.add(points.print(session, point, files));
+                chapters.add(agendaItemChapters.print(session, point, files));
             }
             progress.set(session, 100 * entries.size() / (session.agenda().size() + 1));
         }
@@ -118,12 +120,12 @@ public class MeetingPack {
     }
 
     private Optional<String> noteInsteadOfPages(AgendaPoint point) {
-        if (points.isRecused(point)) {
+        if (agendaItemChapters.isRecused(point)) {
             return Optional.of(texts.get("pack.recused.note"));
         }
         return point.status() == AgendaStatus.LEFT_OUT
                 ? Optional.of(texts.get("status.LEFT_OUT"))
-                : points.agendaText(point);
+                : agendaItemChapters.agendaText(point);
     }
 
     private PdfPart cover(Cover cover, PackFiles files) throws IOException {

@@ -22,10 +22,10 @@ class PackPrinter {
     private final PdfPrinter printer;
     private final CommunityProfile community;
     private final String publicUrl;
-    private final ApplicationContext beans;
+    private final ApplicationContext context;
 
-    PackPrinter(PdfPrinter printer, CommunityProfile community, PublicUrl publicUrl, ApplicationContext beans) {
-        this.beans = beans;
+    PackPrinter(PdfPrinter printer, CommunityProfile community, PublicUrl publicUrl, ApplicationContext context) {
+        this.context = context;
         this.printer = printer;
         this.community = community;
         this.publicUrl = publicUrl.of("");
@@ -49,7 +49,7 @@ class PackPrinter {
                 community.place(),
                 // The fragments shared with web pages call beans such as @moments.
                 ThymeleafEvaluationContext.THYMELEAF_EVALUATION_CONTEXT_CONTEXT_VARIABLE_NAME,
-                new ThymeleafEvaluationContext(beans, null));
+                new ThymeleafEvaluationContext(context, null));
         return printer.print(new PdfSheet("briefing/pack-paper", values, language, session.id(), session.convenedAt()));
     }
 }

@@ -34,7 +34,7 @@ class VotesWithoutQuorum implements PendingActions {
     private final JdbcClient jdbc;
     private final Bodies bodies;
     private final RoundList rounds;
-    private final RoundContextLoader standings;
+    private final RoundContextLoader contextLoader;
     private final ItemTitles titles;
     private final CurrentUser currentUser;
     private final Commands commands;
@@ -43,14 +43,14 @@ class VotesWithoutQuorum implements PendingActions {
             JdbcClient jdbc,
             Bodies bodies,
             RoundList rounds,
-            RoundContextLoader standings,
+            RoundContextLoader contextLoader,
             ItemTitles titles,
             CurrentUser currentUser,
             Commands commands) {
         this.jdbc = jdbc;
         this.bodies = bodies;
         this.rounds = rounds;
-        this.standings = standings;
+        this.contextLoader = contextLoader;
         this.titles = titles;
         this.currentUser = currentUser;
         this.commands = commands;
@@ -76,6 +76,6 @@ class VotesWithoutQuorum implements PendingActions {
     }
 
     private boolean mayClose(Round round) {
-        return commands.permits(CloseRound.class, standings.context(round));
+        return commands.permits(CloseRound.class, contextLoader.context(round));
     }
 }

@@ -44,7 +44,7 @@ public class GiveSubstitute
     private final SeatLoader seatLoader;
     private final BodyTable table;
     private final BodyAuditWriter auditLog;
-    private final EndSubstitute previous;
+    private final EndSubstitute endSubstitute;
     private final BodyAdminPermission bodyAdminPermission;
     private final ApplicationEventPublisher events;
     private final Bodies bodies;
@@ -53,14 +53,14 @@ public class GiveSubstitute
             SeatLoader seatLoader,
             BodyTable table,
             BodyAuditWriter auditLog,
-            EndSubstitute previous,
+            EndSubstitute endSubstitute,
             BodyAdminPermission bodyAdminPermission,
             ApplicationEventPublisher events,
             Bodies bodies) {
         this.seatLoader = seatLoader;
         this.table = table;
         this.auditLog = auditLog;
-        this.previous = previous;
+        this.endSubstitute = endSubstitute;
         this.bodyAdminPermission = bodyAdminPermission;
         this.events = events;
         this.bodies = bodies;
@@ -118,7 +118,7 @@ public class GiveSubstitute
         }
         Seat seat = context.seat();
         seatLoader.mustHaveNoSeat(person, context, seat.heldBy(person));
-        previous.end(seat, since.minusDays(1));
+        endSubstitute.end(seat, since.minusDays(1));
         Seat.Substitute substitute = new Seat.Substitute(person, since, until);
         table.substitute(seat.id(), substitute);
         auditLog.substituteGiven(seat, substitute);

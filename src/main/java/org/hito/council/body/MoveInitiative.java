@@ -43,7 +43,7 @@ public class MoveInitiative
     private final InitiativeAccess access;
     private final Bodies bodies;
     private final BodyTable table;
-    private final InitiativeCouncilAssigner assignment;
+    private final InitiativeCouncilAssigner initiativeCouncilAssigner;
     private final CommunityCalendar calendar;
 
     MoveInitiative(
@@ -51,13 +51,13 @@ public class MoveInitiative
             InitiativeAccess access,
             Bodies bodies,
             BodyTable table,
-            InitiativeCouncilAssigner assignment,
+            InitiativeCouncilAssigner initiativeCouncilAssigner,
             CommunityCalendar calendar) {
         this.bodyAdminPermission = bodyAdminPermission;
         this.access = access;
         this.bodies = bodies;
         this.table = table;
-        this.assignment = assignment;
+        this.initiativeCouncilAssigner = initiativeCouncilAssigner;
         this.calendar = calendar;
     }
 
@@ -80,7 +80,7 @@ public class MoveInitiative
 
     @Override
     public Permission precondition(Movable subject) {
-        return assignment.movable(subject.initiative());
+        return initiativeCouncilAssigner.movable(subject.initiative());
     }
 
     /** The councils to which the initiative can move. */
@@ -110,7 +110,7 @@ public class MoveInitiative
         if (initiative.directors().stream().anyMatch(it -> bodies.chairedBy(it).contains(council.id()))) {
             throw new StateConflict("problem.chair-directs");
         }
-        assignment.assign(initiative.id(), council, grounds);
+        initiativeCouncilAssigner.assign(initiative.id(), council, grounds);
         return None.NONE;
     }
 }

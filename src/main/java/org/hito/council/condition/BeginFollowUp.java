@@ -13,11 +13,11 @@ import org.springframework.transaction.annotation.Transactional;
 class BeginFollowUp {
 
     private final ConditionTable table;
-    private final ConditionProcess token;
+    private final ConditionProcess process;
 
-    BeginFollowUp(ConditionTable table, ConditionProcess token) {
+    BeginFollowUp(ConditionTable table, ConditionProcess process) {
         this.table = table;
-        this.token = token;
+        this.process = process;
     }
 
     @EventListener
@@ -26,7 +26,7 @@ class BeginFollowUp {
         for (Condition condition : event.conditions()) {
             UUID id = UUID.randomUUID();
             table.add(id, event.round(), event.item(), condition, event.at());
-            token.begin(id, event.initiative());
+            process.begin(id, event.initiative());
         }
     }
 }

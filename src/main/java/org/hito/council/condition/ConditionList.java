@@ -32,7 +32,7 @@ public class ConditionList implements SubjectLoader<ConditionContext> {
     private final ConditionTable table;
     private final ConditionAccess conditionAccess;
     private final People people;
-    private final ItemVisibilitySql scope;
+    private final ItemVisibilitySql visibility;
     private final AsOfReader asOfReader;
 
     ConditionList(
@@ -40,13 +40,13 @@ public class ConditionList implements SubjectLoader<ConditionContext> {
             ConditionTable table,
             ConditionAccess conditionAccess,
             People people,
-            ItemVisibilitySql scope,
+            ItemVisibilitySql visibility,
             AsOfReader asOfReader) {
         this.jdbc = jdbc;
         this.table = table;
         this.conditionAccess = conditionAccess;
         this.people = people;
-        this.scope = scope;
+        this.visibility = visibility;
         this.asOfReader = asOfReader;
     }
 
@@ -68,7 +68,7 @@ public class ConditionList implements SubjectLoader<ConditionContext> {
                 + (filter.body() == null ? "" : " AND i.body = :body")
                 + (filter.pending() ? " AND " + ConditionTable.ASKED : "");
         return SqlSource.of(jdbc, select, ConditionTable.ROW)
-                .bind(scope::bind)
+                .bind(visibility::bind)
                 .param("initiative", filter.initiative())
                 .param("body", filter.body())
                 .ascending(SortKey.date("due"));
@@ -76,7 +76,8 @@ public class ConditionList implements SubjectLoader<ConditionContext> {
 
     /** The conditions of these initiatives that need action by that day and that the current user can see. */
     public List<TrackedCondition> pending(Collection<UUID> initiatives, LocalDate until) {
-        return scope.bind(jdbc.sql(ConditionTable.CONDITIONS + VISIBLE + " AND i.initiative = ANY (:initiatives) AND "
+        return visibility
+                .bind(jdbc.sql(ConditionTable.CONDITIONS + VISIBLE + " AND i.initiative = ANY (:initiatives) AND "
                         + ConditionTable.ASKED + " AND c.due <= :until ORDER BY c.due, c.id"))
                 .param("initiatives", initiatives.toArray(UUID[]::new))
                 .param("until", until)
@@ -92,7 +93,8 @@ public class ConditionList implements SubjectLoader<ConditionContext> {
      * @param most the limit per period
      */
     public List<TrackedCondition> pending(List<LocalDate> firsts, List<LocalDate> lasts, int most) {
-        return scope.bind(jdbc.sql("SELECT found.* FROM unnest(:firsts::date[], :lasts::date[]) AS span (first, last)"
+        return visibility
+                .bind(jdbc.sql("SELECT found.* FROM unnest(:firsts::date[], :lasts::date[]) AS span (first, last)"
                         + " CROSS JOIN LATERAL (" + ConditionTable.CONDITIONS + VISIBLE + " AND " + ConditionTable.ASKED
                         + " AND c.due BETWEEN span.first AND span.last ORDER BY c.due, c.id LIMIT :most) found"))
                 .param("firsts", firsts.stream().map(LocalDate::toString).toArray(String[]::new))
@@ -168,7 +170,7 @@ public class ConditionList implements SubjectLoader<ConditionContext> {
 
     /** The SQL condition that the user sees the condition {@code it} and is not recused from its item. */
     String searchCondition(SearchScope search) {
-        search.bind(scope::bind);
+        search.bind(visibility::bind);
         return "(:related OR it.owner = :person) AND (SELECT %s AND NOT %s FROM council_item i WHERE i.id = it.item)"
                 .formatted(
                         ItemVisibilitySql.visibleCondition("it.round", "OR it.owner = :person"),

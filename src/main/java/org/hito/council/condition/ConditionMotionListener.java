@@ -18,7 +18,7 @@ class ConditionMotionListener {
 
     private final ConditionTable table;
     private final ConditionMotions motions;
-    private final ConditionProcess token;
+    private final ConditionProcess process;
     private final ConditionAuditWriter auditLog;
     private final ConditionDates dates;
     private final LapseCleanup lapseCleanup;
@@ -26,13 +26,13 @@ class ConditionMotionListener {
     ConditionMotionListener(
             ConditionTable table,
             ConditionMotions motions,
-            ConditionProcess token,
+            ConditionProcess process,
             ConditionAuditWriter auditLog,
             ConditionDates dates,
             LapseCleanup lapseCleanup) {
         this.table = table;
         this.motions = motions;
-        this.token = token;
+        this.process = process;
         this.auditLog = auditLog;
         this.dates = dates;
         this.lapseCleanup = lapseCleanup;
@@ -61,13 +61,13 @@ class ConditionMotionListener {
             table.settle(condition.id(), ConditionStatus.WAIVED, null, motion.grounds(), event.at());
             auditLog.waivedByBody(condition, event.round(), motion.grounds(), event.at());
             lapseCleanup.clear(condition);
-            token.settled(condition.id());
+            process.settled(condition.id());
         } else if (dates.extendsDeadline(condition, until)) {
             table.extended(condition.id(), motion.grounds(), until);
             table.revived(condition.id());
             auditLog.extendedByBody(condition, event.round(), motion.grounds(), until);
             lapseCleanup.clear(condition);
-            token.dueMoved(condition.id(), until);
+            process.dueMoved(condition.id(), until);
         }
     }
 }

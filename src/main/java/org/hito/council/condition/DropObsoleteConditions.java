@@ -16,13 +16,13 @@ import org.springframework.transaction.annotation.Transactional;
 public class DropObsoleteConditions {
 
     private final ConditionTable table;
-    private final ConditionProcess token;
+    private final ConditionProcess process;
     private final ConditionAuditWriter auditLog;
     private final Clock clock;
 
-    DropObsoleteConditions(ConditionTable table, ConditionProcess token, ConditionAuditWriter auditLog, Clock clock) {
+    DropObsoleteConditions(ConditionTable table, ConditionProcess process, ConditionAuditWriter auditLog, Clock clock) {
         this.table = table;
-        this.token = token;
+        this.process = process;
         this.auditLog = auditLog;
         this.clock = clock;
     }
@@ -45,6 +45,6 @@ public class DropObsoleteConditions {
         Instant now = clock.instant();
         table.settle(condition.id(), ConditionStatus.DROPPED, null, null, now);
         auditLog.overtaken(condition, now);
-        token.settled(condition.id());
+        process.settled(condition.id());
     }
 }

@@ -28,12 +28,12 @@ import org.springframework.core.annotation.Order;
 public class ExtendCondition implements InputCommand<ConditionContext, ReasonAndDateRequest, None> {
 
     private final ConditionTable table;
-    private final ConditionProcess token;
+    private final ConditionProcess process;
     private final ConditionAuditWriter auditLog;
 
-    ExtendCondition(ConditionTable table, ConditionProcess token, ConditionAuditWriter auditLog) {
+    ExtendCondition(ConditionTable table, ConditionProcess process, ConditionAuditWriter auditLog) {
         this.table = table;
-        this.token = token;
+        this.process = process;
         this.auditLog = auditLog;
     }
 
@@ -67,7 +67,7 @@ public class ExtendCondition implements InputCommand<ConditionContext, ReasonAnd
         table.extended(condition.id(), grounds, until);
         table.extendedByChair(condition.id());
         auditLog.extended(condition, grounds, until);
-        token.dueMoved(condition.id(), until);
+        process.dueMoved(condition.id(), until);
         return None.NONE;
     }
 }

@@ -26,19 +26,19 @@ import org.springframework.transaction.annotation.Transactional;
 class InitiativeConditionsListener {
 
     private final ConditionTable table;
-    private final ConditionProcess token;
+    private final ConditionProcess process;
     private final ConditionAuditWriter auditLog;
     private final Initiatives initiatives;
     private final Clock clock;
 
     InitiativeConditionsListener(
             ConditionTable table,
-            ConditionProcess token,
+            ConditionProcess process,
             ConditionAuditWriter auditLog,
             Initiatives initiatives,
             Clock clock) {
         this.table = table;
-        this.token = token;
+        this.process = process;
         this.auditLog = auditLog;
         this.initiatives = initiatives;
         this.clock = clock;
@@ -47,7 +47,7 @@ class InitiativeConditionsListener {
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(InitiativeHeld event) {
-        table.lockOutstanding(event.initiative()).forEach(it -> token.suspendTimers(it.id()));
+        table.lockOutstanding(event.initiative()).forEach(it -> process.suspendTimers(it.id()));
     }
 
     @EventListener
@@ -60,7 +60,7 @@ class InitiativeConditionsListener {
             LocalDate due = condition.due().plusDays(days(event.heldFor()));
             table.due(condition.id(), due);
             auditLog.moved(condition, due);
-            token.dueMoved(condition.id(), due);
+            process.dueMoved(condition.id(), due);
         }
     }
 
@@ -88,7 +88,7 @@ class InitiativeConditionsListener {
         for (TrackedCondition condition : table.lockOutstanding(initiative)) {
             table.settle(condition.id(), ConditionStatus.DROPPED, null, null, now);
             auditLog.dropped(condition, now);
-            token.settled(condition.id());
+            process.settled(condition.id());
         }
     }
 

@@ -42,7 +42,7 @@ public class ProposeConditionMotion implements InputCommand<ConditionContext, Re
     private final ConditionMotions motions;
     private final ConditionAuditWriter auditLog;
     private final OpenItem openItem;
-    private final AgendaVoteTransfers items;
+    private final AgendaVoteTransfers voteTransfers;
     private final RoundList rounds;
     private final ConditionDates dates;
     private final DateFormatter dateFormatter;
@@ -52,7 +52,7 @@ public class ProposeConditionMotion implements InputCommand<ConditionContext, Re
             ConditionMotions motions,
             ConditionAuditWriter auditLog,
             OpenItem openItem,
-            AgendaVoteTransfers items,
+            AgendaVoteTransfers voteTransfers,
             RoundList rounds,
             ConditionDates dates,
             DateFormatter dateFormatter,
@@ -60,7 +60,7 @@ public class ProposeConditionMotion implements InputCommand<ConditionContext, Re
         this.motions = motions;
         this.auditLog = auditLog;
         this.openItem = openItem;
-        this.items = items;
+        this.voteTransfers = voteTransfers;
         this.rounds = rounds;
         this.dates = dates;
         this.dateFormatter = dateFormatter;
@@ -96,7 +96,7 @@ public class ProposeConditionMotion implements InputCommand<ConditionContext, Re
             throw StateConflict.harmless("problem.condition-before-body");
         }
         auditLog.motionRequested(condition, item, until, grounds);
-        items.toWrittenVote(List.of(item));
+        voteTransfers.toWrittenVote(List.of(item));
         return None.NONE;
     }
 

@@ -16,17 +16,17 @@ import org.springframework.transaction.annotation.Transactional;
 public class ReassignConditions {
 
     private final ConditionTable table;
-    private final ConditionProcess token;
+    private final ConditionProcess process;
     private final ConditionAuditWriter auditLog;
     private final SuccessorFinder successorFinder;
 
     ReassignConditions(
             ConditionTable table,
-            ConditionProcess token,
+            ConditionProcess process,
             ConditionAuditWriter auditLog,
             SuccessorFinder successorFinder) {
         this.table = table;
-        this.token = token;
+        this.process = process;
         this.auditLog = auditLog;
         this.successorFinder = successorFinder;
     }
@@ -48,7 +48,7 @@ public class ReassignConditions {
                 .forEach(it -> {
                     table.updateOwner(it.id(), to);
                     auditLog.reassigned(it, to);
-                    token.reassign(it.id(), from, to);
+                    process.reassign(it.id(), from, to);
                 });
     }
 }

@@ -14,14 +14,14 @@ import org.springframework.transaction.annotation.Transactional;
 public class ReinstateConditions {
 
     private final ConditionTable table;
-    private final ConditionProcess token;
+    private final ConditionProcess process;
     private final ConditionAuditWriter auditLog;
     private final Initiatives initiatives;
 
     ReinstateConditions(
-            ConditionTable table, ConditionProcess token, ConditionAuditWriter auditLog, Initiatives initiatives) {
+            ConditionTable table, ConditionProcess process, ConditionAuditWriter auditLog, Initiatives initiatives) {
         this.table = table;
-        this.token = token;
+        this.process = process;
         this.auditLog = auditLog;
         this.initiatives = initiatives;
     }
@@ -39,7 +39,7 @@ public class ReinstateConditions {
                 table.updateOwner(condition.id(), director);
                 auditLog.reassigned(condition, director);
             }
-            token.begin(condition.id(), condition.initiative());
+            process.begin(condition.id(), condition.initiative());
         }
     }
 }

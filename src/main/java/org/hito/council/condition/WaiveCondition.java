@@ -27,7 +27,7 @@ import org.springframework.core.annotation.Order;
 class WaiveCondition implements InputCommand<ConditionContext, ReasonRequest, None> {
 
     private final ConditionTable table;
-    private final ConditionProcess token;
+    private final ConditionProcess process;
     private final ConditionAuditWriter auditLog;
     private final LapseCleanup lapseCleanup;
     private final CurrentUser currentUser;
@@ -35,13 +35,13 @@ class WaiveCondition implements InputCommand<ConditionContext, ReasonRequest, No
 
     WaiveCondition(
             ConditionTable table,
-            ConditionProcess token,
+            ConditionProcess process,
             ConditionAuditWriter auditLog,
             LapseCleanup lapseCleanup,
             CurrentUser currentUser,
             Clock clock) {
         this.table = table;
-        this.token = token;
+        this.process = process;
         this.auditLog = auditLog;
         this.lapseCleanup = lapseCleanup;
         this.currentUser = currentUser;
@@ -70,7 +70,7 @@ class WaiveCondition implements InputCommand<ConditionContext, ReasonRequest, No
         table.settle(condition.id(), ConditionStatus.WAIVED, currentUser.person(), grounds, now);
         auditLog.waived(condition, grounds, now);
         lapseCleanup.clear(condition);
-        token.settled(condition.id());
+        process.settled(condition.id());
         return None.NONE;
     }
 }

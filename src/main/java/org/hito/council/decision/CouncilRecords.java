@@ -151,13 +151,13 @@ class CouncilRecords implements RecordDeclaration {
     private final AuditedRows rows;
     private final RoundList roundList;
     private final RoundAccess access;
-    private final ItemVisibilitySql readers;
+    private final ItemVisibilitySql visibility;
 
-    CouncilRecords(AuditedRows rows, RoundList roundList, RoundAccess access, ItemVisibilitySql readers) {
+    CouncilRecords(AuditedRows rows, RoundList roundList, RoundAccess access, ItemVisibilitySql visibility) {
         this.rows = rows;
         this.roundList = roundList;
         this.access = access;
-        this.readers = readers;
+        this.visibility = visibility;
     }
 
     @Override
@@ -201,7 +201,7 @@ class CouncilRecords implements RecordDeclaration {
                                 "council.vote-phoned")
                         .retainedAs(DECISIONS),
                 RecordType.of("round", "council_round")
-                        .liveTable(DecisionLiveTable.of(readers))
+                        .liveTable(DecisionLiveTable.of(visibility))
                         .notSearchable("Finder adds decisions to the results from RoundList.find")
                         .parts("council_vote_asked")
                         .readableBy(READERS)
@@ -260,7 +260,7 @@ class CouncilRecords implements RecordDeclaration {
                         "council.round-withdrawn",
                         "council.question-taken-back")
                 .visibleIf("council_round", scope -> {
-                    scope.bind(readers::bind);
+                    scope.bind(visibility::bind);
                     return "(SELECT %s FROM council_item i WHERE i.id = it.item)"
                             .formatted(ItemVisibilitySql.visibleCondition("it.id", ""));
                 });

@@ -12,13 +12,13 @@ final class DecisionLiveTable {
 
     private DecisionLiveTable() {}
 
-    static LiveTable of(ItemVisibilitySql readers) {
+    static LiveTable of(ItemVisibilitySql visibility) {
         return LiveTable.of(
                         "decisions",
                         "(" + DecisionRows.DECISIONS + ") it JOIN council_item i ON i.id = it.item",
                         "/rounds/{it.id}")
                 .visibleIf(scope -> {
-                    scope.bind(readers::bind);
+                    scope.bind(visibility::bind);
                     return ItemVisibilitySql.visibleCondition("it.id", "");
                 })
                 .initiative("i.initiative")

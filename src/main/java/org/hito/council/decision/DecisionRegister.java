@@ -56,22 +56,22 @@ public class DecisionRegister {
     private static final String REVIEW_DUE = " AND w.due <= :today AND newer.outcome IS NULL";
 
     private final JdbcClient jdbc;
-    private final ItemVisibilitySql scope;
-    private final ItemSearchPrefilter byWords;
+    private final ItemVisibilitySql visibility;
+    private final ItemSearchPrefilter itemSearchPrefilter;
     private final CommunityCalendar calendar;
     private final DecisionAuditWriter auditLog;
     private final AsOfReader asOfReader;
 
     DecisionRegister(
             JdbcClient jdbc,
-            ItemVisibilitySql scope,
-            ItemSearchPrefilter byWords,
+            ItemVisibilitySql visibility,
+            ItemSearchPrefilter itemSearchPrefilter,
             CommunityCalendar calendar,
             DecisionAuditWriter auditLog,
             AsOfReader asOfReader) {
         this.jdbc = jdbc;
-        this.scope = scope;
-        this.byWords = byWords;
+        this.visibility = visibility;
+        this.itemSearchPrefilter = itemSearchPrefilter;
         this.calendar = calendar;
         this.auditLog = auditLog;
         this.asOfReader = asOfReader;
@@ -87,14 +87,14 @@ public class DecisionRegister {
     }
 
     private SqlSource<UUID> rounds(DecisionFilter filter) {
-        Candidates items = byWords.byFullText(filter.text() == null ? "" : filter.text());
+        Candidates items = itemSearchPrefilter.byFullText(filter.text() == null ? "" : filter.text());
         String select = (filter.review() == null ? ROUNDS : DecisionRows.DECISIONS)
                 + SEEN
                 + where(filter)
                 + (filter.text() == null ? "" : searchCondition(items));
         return SqlSource.of(jdbc, select, (row, n) -> row.getObject("id", UUID.class))
                 .descending(SortKey.time("decided_at"))
-                .bind(it -> scope.bind(items.bind(it)))
+                .bind(it -> visibility.bind(items.bind(it)))
                 .param("body", filter.body())
                 .param("initiative", filter.initiative())
                 .param(
@@ -115,7 +115,7 @@ public class DecisionRegister {
      * in a subquery and PostgreSQL reuses one plan for all users and filters.
      */
     private List<Decision> loadDecisions(List<UUID> seen) {
-        Map<UUID, Decision> byId = scope
+        Map<UUID, Decision> byId = visibility
                 .bind(jdbc.sql(DecisionRows.DECISIONS + " AND r.id = ANY (CAST((SELECT :rounds) AS uuid[]))"))
                 .param("rounds", seen.toArray(UUID[]::new))
                 .query(DecisionRows.ROW)
@@ -213,6 +213,6 @@ public class DecisionRegister {
     }
 
     private JdbcClient.StatementSpec ofReader(String rest) {
-        return scope.bind(jdbc.sql(DecisionRows.DECISIONS + SEEN + rest));
+        return visibility.bind(jdbc.sql(DecisionRows.DECISIONS + SEEN + rest));
     }
 }

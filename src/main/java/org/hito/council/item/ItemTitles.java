@@ -20,7 +20,7 @@ public class ItemTitles {
     private static final String COLON = ": ";
     private static final List<Locale> KEPT = List.of(Locale.forLanguageTag("es"), Locale.ENGLISH);
 
-    private final List<TitleTemplates> composed;
+    private final List<TitleTemplates> titleTemplates;
 
     /** A cache; the templates do not change at runtime. */
     private final Map<Locale, Templates> templatesByLocale = new ConcurrentHashMap<>();
@@ -32,8 +32,8 @@ public class ItemTitles {
             List<String> earlierBeginnings,
             List<TextTemplate> lines) {}
 
-    ItemTitles(List<TitleTemplates> composed) {
-        this.composed = composed;
+    ItemTitles(List<TitleTemplates> titleTemplates) {
+        this.titleTemplates = titleTemplates;
     }
 
     public String say(String title) {
@@ -127,17 +127,17 @@ public class ItemTitles {
         return templatesByLocale.computeIfAbsent(
                 language,
                 it -> new Templates(
-                        composed.stream()
+                        titleTemplates.stream()
                                 .flatMap(titles -> titles.nameTemplates(it).stream())
                                 .map(TextTemplate::aroundReferences)
                                 .toList(),
-                        composed.stream()
+                        titleTemplates.stream()
                                 .flatMap(titles -> titles.prefixes(it).stream())
                                 .toList(),
-                        composed.stream()
+                        titleTemplates.stream()
                                 .flatMap(titles -> titles.earlierPrefixes(it).stream())
                                 .toList(),
-                        composed.stream()
+                        titleTemplates.stream()
                                 .flatMap(titles -> titles.lines(it).stream())
                                 .map(TextTemplate::aroundWords)
                                 .toList()));

@@ -24,7 +24,7 @@ class ActionItemAssignees {
 
     private final DraftReaders readers;
     private final SessionReader sessions;
-    private final SyncActionItems agreed;
+    private final SyncActionItems syncActionItems;
     private final Team team;
     private final People people;
     private final Bodies bodies;
@@ -32,13 +32,13 @@ class ActionItemAssignees {
     ActionItemAssignees(
             DraftReaders readers,
             SessionReader sessions,
-            SyncActionItems agreed,
+            SyncActionItems syncActionItems,
             Team team,
             People people,
             Bodies bodies) {
         this.readers = readers;
         this.sessions = sessions;
-        this.agreed = agreed;
+        this.syncActionItems = syncActionItems;
         this.team = team;
         this.people = people;
         this.bodies = bodies;
@@ -62,7 +62,7 @@ class ActionItemAssignees {
             team.of(body.initiative()).forEach(it -> all.add(it.person()));
         }
         Set<UUID> named = new HashSet<>();
-        agreed.of(minutes.id()).stream()
+        syncActionItems.of(minutes.id()).stream()
                 .map(it -> it.what().person())
                 .filter(Objects::nonNull)
                 .forEach(named::add);

@@ -38,34 +38,34 @@ import org.springframework.transaction.annotation.Transactional;
 public class ApproveMinutes implements ButtonCommand<MinutesContext, None> {
 
     private final MinutesTable table;
-    private final MinutesOnAgenda session;
+    private final MinutesOnAgenda minutesOnAgenda;
     private final Bodies bodies;
     private final MinutesAuditWriter auditLog;
     private final ApplicationEventPublisher events;
     private final CurrentUser currentUser;
     private final Clock clock;
     private final MinutesDraftService draftService;
-    private final SessionLookup rooms;
+    private final SessionLookup sessionLookup;
 
     ApproveMinutes(
             MinutesTable table,
-            MinutesOnAgenda session,
+            MinutesOnAgenda minutesOnAgenda,
             Bodies bodies,
             MinutesAuditWriter auditLog,
             ApplicationEventPublisher events,
             CurrentUser currentUser,
             Clock clock,
             MinutesDraftService draftService,
-            SessionLookup rooms) {
+            SessionLookup sessionLookup) {
         this.table = table;
-        this.session = session;
+        this.minutesOnAgenda = minutesOnAgenda;
         this.bodies = bodies;
         this.auditLog = auditLog;
         this.events = events;
         this.currentUser = currentUser;
         this.clock = clock;
         this.draftService = draftService;
-        this.rooms = rooms;
+        this.sessionLookup = sessionLookup;
     }
 
     @Override
@@ -76,7 +76,7 @@ public class ApproveMinutes implements ButtonCommand<MinutesContext, None> {
                 .and(context.statusIs(MinutesStatus.DRAFT));
         // The start page checks every draft, so the remaining queries run only for the chair.
         return ready.isGranted()
-                ? ready.and(session.alone(minutes)).and(draftService.commentsSettled(minutes, false))
+                ? ready.and(minutesOnAgenda.alone(minutes)).and(draftService.commentsSettled(minutes, false))
                 : ready;
     }
 
@@ -94,7 +94,8 @@ public class ApproveMinutes implements ButtonCommand<MinutesContext, None> {
     @Transactional(propagation = Propagation.MANDATORY)
     public void byBody(UUID id, UUID round) {
         Minutes minutes = table.lock(id);
-        UUID chair = rooms.room(round)
+        UUID chair = sessionLookup
+                .room(round)
                 .map(SessionPresence::chair)
                 .or(() -> bodies.seats(minutes.body()).stream()
                         .filter(it -> it.position() == Position.CHAIR)

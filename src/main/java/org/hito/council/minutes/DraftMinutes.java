@@ -36,7 +36,7 @@ class DraftMinutes {
     static final Locale SPANISH = Locale.forLanguageTag("es");
 
     private final SessionReader sessions;
-    private final MinutesSourceLoader gather;
+    private final MinutesSourceLoader minutesSourceLoader;
     private final MinutesTable table;
     private final CanonicalMinutesText canonical;
     private final MinutesAuditWriter auditLog;
@@ -49,7 +49,7 @@ class DraftMinutes {
 
     DraftMinutes(
             SessionReader sessions,
-            MinutesSourceLoader gather,
+            MinutesSourceLoader minutesSourceLoader,
             MinutesTable table,
             CanonicalMinutesText canonical,
             MinutesAuditWriter auditLog,
@@ -60,7 +60,7 @@ class DraftMinutes {
             ApplicationEventPublisher events,
             Clock clock) {
         this.sessions = sessions;
-        this.gather = gather;
+        this.minutesSourceLoader = minutesSourceLoader;
         this.table = table;
         this.canonical = canonical;
         this.auditLog = auditLog;
@@ -76,7 +76,7 @@ class DraftMinutes {
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(SessionClosed event) {
         Session session = sessions.of(event.session());
-        MinutesSources sources = gather.of(session);
+        MinutesSources sources = minutesSourceLoader.of(session);
         int number = table.nextNumber(session.body());
         MinutesText spanish = write(sources, number, SPANISH);
         MinutesText english = write(sources, number, Locale.ENGLISH);
@@ -107,7 +107,7 @@ class DraftMinutes {
     /** Generates the text again after the attendance was corrected. */
     CanonicalMinutesText.Bilingual rewrite(UUID id, int number) {
         Session session = sessions.of(id);
-        MinutesSources sources = gather.of(session);
+        MinutesSources sources = minutesSourceLoader.of(session);
         sources.rounds().values().forEach(it -> AttendanceConsistencyCheck.recount(it, session.seats()));
         return new CanonicalMinutesText.Bilingual(
                 write(sources, number, SPANISH), write(sources, number, Locale.ENGLISH));

@@ -50,7 +50,7 @@ public class DraftWrittenVoteMinutes
     private final RoundAccess rounds;
     private final WrittenVotes votes;
     private final Bodies bodies;
-    private final MinutesSourceLoader gather;
+    private final MinutesSourceLoader minutesSourceLoader;
     private final MinutesTable table;
     private final CanonicalMinutesText canonical;
     private final MinutesAuditWriter auditLog;
@@ -64,7 +64,7 @@ public class DraftWrittenVoteMinutes
             RoundAccess rounds,
             WrittenVotes votes,
             Bodies bodies,
-            MinutesSourceLoader gather,
+            MinutesSourceLoader minutesSourceLoader,
             MinutesTable table,
             CanonicalMinutesText canonical,
             MinutesAuditWriter auditLog,
@@ -76,7 +76,7 @@ public class DraftWrittenVoteMinutes
         this.rounds = rounds;
         this.votes = votes;
         this.bodies = bodies;
-        this.gather = gather;
+        this.minutesSourceLoader = minutesSourceLoader;
         this.table = table;
         this.canonical = canonical;
         this.auditLog = auditLog;
@@ -113,7 +113,7 @@ public class DraftWrittenVoteMinutes
             throw new StateConflict("problem.minutes-without-chair");
         }
         UUID secretary = secretary(round, chair, input.secretary());
-        MinutesSources sources = gather.of(asSession(round, chair, secretary));
+        MinutesSources sources = minutesSourceLoader.of(asSession(round, chair, secretary));
         int number = table.nextNumber(round.item().body());
         MinutesText spanish = write(sources, number, DraftMinutes.SPANISH);
         MinutesText english = write(sources, number, Locale.ENGLISH);

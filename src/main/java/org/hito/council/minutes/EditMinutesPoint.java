@@ -65,8 +65,8 @@ public class EditMinutesPoint
     private final StartDrafts drafts;
     private final MinutesDraftService draftService;
     private final DraftTable table;
-    private final SyncActionItems agree;
-    private final ActionItemAssignees people;
+    private final SyncActionItems syncActionItems;
+    private final ActionItemAssignees assignees;
     private final People accounts;
     private final JsonMapper json;
     private final MinutesContext.Loader loader;
@@ -80,8 +80,8 @@ public class EditMinutesPoint
             StartDrafts drafts,
             MinutesDraftService draftService,
             DraftTable table,
-            SyncActionItems agree,
-            ActionItemAssignees people,
+            SyncActionItems syncActionItems,
+            ActionItemAssignees assignees,
             People accounts,
             JsonMapper json,
             MinutesContext.Loader loader,
@@ -93,8 +93,8 @@ public class EditMinutesPoint
         this.drafts = drafts;
         this.draftService = draftService;
         this.table = table;
-        this.agree = agree;
-        this.people = people;
+        this.syncActionItems = syncActionItems;
+        this.assignees = assignees;
         this.accounts = accounts;
         this.json = json;
         this.loader = loader;
@@ -168,10 +168,10 @@ public class EditMinutesPoint
                 data.put(RECOMMENDATIONS, point.wording().recommendations());
             }
         }
-        List<PersonView> all = people.of(context.minutes());
+        List<PersonView> all = assignees.of(context.minutes());
         Map<UUID, String> usernames = all.stream().collect(Collectors.toMap(PersonView::id, PersonView::username));
         ArrayNode tasks = data.putArray("tasks");
-        agree.of(point.minutes()).stream()
+        syncActionItems.of(point.minutes()).stream()
                 .filter(it -> it.point() == point.number())
                 .map(ActionItem::what)
                 .forEach(it -> tasks.add(row(it, usernames)));
@@ -251,7 +251,7 @@ public class EditMinutesPoint
                 .filter(line -> !line.isEmpty())
                 .collect(Collectors.joining("\n"));
         List<WordPointForm.Row> rows = Objects.requireNonNullElse(form.tasks(), List.of());
-        boolean tasksChanged = agree.execute(
+        boolean tasksChanged = syncActionItems.execute(
                 minutes, point.number(), rows.stream().map(this::agreed).toList());
         DraftPoint.Wording last = point.wording();
         boolean same = title.equals(draftService.title(point))

@@ -34,7 +34,7 @@ public class MinutesAccess {
     private final SessionAccess sessions;
     private final People people;
     private final AsOfReader asOfReader;
-    private final SessionReader records;
+    private final SessionReader sessionReader;
 
     MinutesAccess(
             MinutesTable table,
@@ -43,14 +43,14 @@ public class MinutesAccess {
             SessionAccess sessions,
             People people,
             AsOfReader asOfReader,
-            SessionReader records) {
+            SessionReader sessionReader) {
         this.asOfReader = asOfReader;
         this.table = table;
         this.bodies = bodies;
         this.access = access;
         this.sessions = sessions;
         this.people = people;
-        this.records = records;
+        this.sessionReader = sessionReader;
     }
 
     public Minutes visible(UUID id) {
@@ -125,7 +125,7 @@ public class MinutesAccess {
     /** The first active member, starting with the chair. Those who attended come before those who did not. */
     private Optional<UUID> replacementChair(Minutes minutes) {
         Set<UUID> attended = Stream.ofNullable(minutes.session())
-                .flatMap(it -> records.of(it).seats().stream())
+                .flatMap(it -> sessionReader.of(it).seats().stream())
                 .flatMap(it -> it.attendancePeriods().stream())
                 .map(it -> it.person())
                 .collect(Collectors.toSet());

@@ -9,14 +9,14 @@ import org.springframework.stereotype.Component;
 @Component
 class MinutesAllowedVotes implements AllowedVotes {
 
-    private final MinutesApprovalTable points;
+    private final MinutesApprovalTable approvalTable;
 
-    MinutesAllowedVotes(MinutesApprovalTable points) {
-        this.points = points;
+    MinutesAllowedVotes(MinutesApprovalTable approvalTable) {
+        this.approvalTable = approvalTable;
     }
 
     @Override
     public boolean isPlain(UUID item) {
-        return !points.among(List.of(item)).isEmpty();
+        return !approvalTable.among(List.of(item)).isEmpty();
     }
 }

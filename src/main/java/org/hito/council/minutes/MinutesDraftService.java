@@ -26,10 +26,10 @@ public class MinutesDraftService {
     private final CommentTable comments;
     private final ComposeDraft compose;
     private final ItemTitles titles;
-    private final SyncActionItems agree;
+    private final SyncActionItems syncActionItems;
     private final CanonicalMinutesText canonical;
     private final RewordMinutes reword;
-    private final MinutesOnAgenda session;
+    private final MinutesOnAgenda minutesOnAgenda;
     private final CommunityCalendar calendar;
     private final DateFormatter dateFormatter;
 
@@ -39,10 +39,10 @@ public class MinutesDraftService {
             CommentTable comments,
             ComposeDraft compose,
             ItemTitles titles,
-            SyncActionItems agree,
+            SyncActionItems syncActionItems,
             CanonicalMinutesText canonical,
             RewordMinutes reword,
-            MinutesOnAgenda session,
+            MinutesOnAgenda minutesOnAgenda,
             CommunityCalendar calendar,
             DateFormatter dateFormatter) {
         this.access = access;
@@ -50,10 +50,10 @@ public class MinutesDraftService {
         this.comments = comments;
         this.compose = compose;
         this.titles = titles;
-        this.agree = agree;
+        this.syncActionItems = syncActionItems;
         this.canonical = canonical;
         this.reword = reword;
-        this.session = session;
+        this.minutesOnAgenda = minutesOnAgenda;
         this.calendar = calendar;
         this.dateFormatter = dateFormatter;
     }
@@ -64,7 +64,7 @@ public class MinutesDraftService {
         Permission draft = context.statusIs(MinutesStatus.DRAFT);
         return draft.isGranted()
                 ? draft.unless(!table.has(minutes.id()), () -> new StateConflict("problem.minutes-without-words"))
-                        .and(session.wording(minutes))
+                        .and(minutesOnAgenda.wording(minutes))
                 : draft;
     }
 
@@ -97,7 +97,7 @@ public class MinutesDraftService {
     public boolean acceptsComments(Minutes minutes) {
         return minutes.status() == MinutesStatus.DRAFT
                 && sharing(minutes).filter(it -> !calendar.past(it.until())).isPresent()
-                && session.wording(minutes).isGranted();
+                && minutesOnAgenda.wording(minutes).isGranted();
     }
 
     /**
@@ -155,7 +155,7 @@ public class MinutesDraftService {
     void rebuild(Minutes minutes, RewordMinutes.Change change, Map<String, @Nullable Object> details) {
         reword.execute(
                 minutes,
-                compose.compose(record(minutes.id()), table.points(minutes.id()), agree.of(minutes.id())),
+                compose.compose(record(minutes.id()), table.points(minutes.id()), syncActionItems.of(minutes.id())),
                 change,
                 details);
     }

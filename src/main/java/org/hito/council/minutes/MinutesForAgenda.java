@@ -29,7 +29,7 @@ import org.springframework.transaction.annotation.Transactional;
 class MinutesForAgenda implements MinutesAwaitingApproval {
 
     private final JdbcClient jdbc;
-    private final MinutesApprovalTable points;
+    private final MinutesApprovalTable approvalTable;
     private final MinutesList minutes;
     private final MinutesDraftService drafts;
     private final OpenItem openItem;
@@ -37,13 +37,13 @@ class MinutesForAgenda implements MinutesAwaitingApproval {
 
     MinutesForAgenda(
             JdbcClient jdbc,
-            MinutesApprovalTable points,
+            MinutesApprovalTable approvalTable,
             MinutesList minutes,
             MinutesDraftService drafts,
             OpenItem openItem,
             MinutesApprovalTexts approvalTexts) {
         this.jdbc = jdbc;
-        this.points = points;
+        this.approvalTable = approvalTable;
         this.minutes = minutes;
         this.drafts = drafts;
         this.openItem = openItem;
@@ -103,13 +103,14 @@ class MinutesForAgenda implements MinutesAwaitingApproval {
                         List.of(),
                         secretary)
                 .atSessions());
-        points.add(item.id(), drafted.id());
+        approvalTable.add(item.id(), drafted.id());
         return item.id();
     }
 
     @Override
     public Permission vote(UUID item) {
-        return points.minutes(item)
+        return approvalTable
+                .minutes(item)
                 .flatMap(minutes::find)
                 .map(it -> drafts.commentsSettled(it, true))
                 .orElse(Permission.granted());
@@ -117,6 +118,6 @@ class MinutesForAgenda implements MinutesAwaitingApproval {
 
     @Override
     public Set<UUID> among(Collection<UUID> itemIds) {
-        return points.among(itemIds);
+        return approvalTable.among(itemIds);
     }
 }

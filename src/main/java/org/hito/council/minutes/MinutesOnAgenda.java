@@ -13,11 +13,11 @@ import org.springframework.stereotype.Component;
 @Component
 class MinutesOnAgenda {
 
-    private final MinutesApprovalTable points;
+    private final MinutesApprovalTable approvalTable;
     private final DateFormatter dateFormatter;
 
-    MinutesOnAgenda(MinutesApprovalTable points, DateFormatter dateFormatter) {
-        this.points = points;
+    MinutesOnAgenda(MinutesApprovalTable approvalTable, DateFormatter dateFormatter) {
+        this.approvalTable = approvalTable;
         this.dateFormatter = dateFormatter;
     }
 
@@ -43,6 +43,8 @@ class MinutesOnAgenda {
     }
 
     private Optional<MinutesApprovalTable.ScheduledApproval> ahead(Minutes minutes) {
-        return minutes.status() == MinutesStatus.DRAFT ? points.scheduledApproval(minutes.id()) : Optional.empty();
+        return minutes.status() == MinutesStatus.DRAFT
+                ? approvalTable.scheduledApproval(minutes.id())
+                : Optional.empty();
     }
 }

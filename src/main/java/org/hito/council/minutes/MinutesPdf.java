@@ -34,7 +34,7 @@ public class MinutesPdf {
     private final MinutesTable table;
     private final SignedMinutesVerifier signed;
     private final MinutesProofs proofs;
-    private final MinutesOnAgenda session;
+    private final MinutesOnAgenda minutesOnAgenda;
     private final PdfPrinter printer;
     private final People people;
     private final MessageSource texts;
@@ -46,7 +46,7 @@ public class MinutesPdf {
             MinutesTable table,
             SignedMinutesVerifier signed,
             MinutesProofs proofs,
-            MinutesOnAgenda session,
+            MinutesOnAgenda minutesOnAgenda,
             PdfPrinter printer,
             People people,
             MessageSource texts,
@@ -57,7 +57,7 @@ public class MinutesPdf {
         this.table = table;
         this.signed = signed;
         this.proofs = proofs;
-        this.session = session;
+        this.minutesOnAgenda = minutesOnAgenda;
         this.printer = printer;
         this.people = people;
         this.texts = texts;
@@ -213,7 +213,7 @@ public class MinutesPdf {
                 people.all(ids).values().stream().collect(Collectors.toMap(PersonView::id, PersonView::displayName));
         return MinutesSignatureBlock.of(
                 minutes,
-                session.isAhead(minutes),
+                minutesOnAgenda.isAhead(minutes),
                 proofs.entryHash(minutes),
                 checkpoint,
                 new MinutesFormatter(texts, language, calendar, names));

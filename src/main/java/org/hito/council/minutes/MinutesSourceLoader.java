@@ -45,7 +45,7 @@ class MinutesSourceLoader {
     private final RoundStepReader steps;
     private final GuestsAndApologies guestsAndApologies;
     private final ItemTitles titles;
-    private final SessionTexts own;
+    private final SessionTexts sessionTexts;
     private final PhonedVotes phonedVotes;
     private final JdbcClient jdbc;
     private final FilledSeatHistory filledSeatHistory;
@@ -58,7 +58,7 @@ class MinutesSourceLoader {
             RoundStepReader steps,
             GuestsAndApologies guestsAndApologies,
             ItemTitles titles,
-            SessionTexts own,
+            SessionTexts sessionTexts,
             PhonedVotes phonedVotes,
             JdbcClient jdbc,
             FilledSeatHistory filledSeatHistory) {
@@ -69,7 +69,7 @@ class MinutesSourceLoader {
         this.steps = steps;
         this.guestsAndApologies = guestsAndApologies;
         this.titles = titles;
-        this.own = own;
+        this.sessionTexts = sessionTexts;
         this.phonedVotes = phonedVotes;
         this.jdbc = jdbc;
         this.filledSeatHistory = filledSeatHistory;
@@ -106,7 +106,7 @@ class MinutesSourceLoader {
                 phoned,
                 filledSeatHistory.of(session),
                 titles,
-                own);
+                sessionTexts);
     }
 
     /** With the due dates that were voted, because the stored ones move with each extension. */

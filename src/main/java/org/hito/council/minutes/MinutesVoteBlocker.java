@@ -16,14 +16,14 @@ public class MinutesVoteBlocker {
     /** @param path the URL of the draft with its comments */
     public record Blocker(String sentence, String path) {}
 
-    private final MinutesApprovalTable points;
+    private final MinutesApprovalTable approvalTable;
     private final MinutesList minutes;
     private final MinutesDraftService drafts;
     private final MessageSource texts;
 
     MinutesVoteBlocker(
-            MinutesApprovalTable points, MinutesList minutes, MinutesDraftService drafts, MessageSource texts) {
-        this.points = points;
+            MinutesApprovalTable approvalTable, MinutesList minutes, MinutesDraftService drafts, MessageSource texts) {
+        this.approvalTable = approvalTable;
         this.minutes = minutes;
         this.drafts = drafts;
         this.texts = texts;
@@ -31,7 +31,8 @@ public class MinutesVoteBlocker {
 
     /** Returns null if the matter is not about minutes, or if they are ready for a vote. */
     public @Nullable Blocker of(UUID item) {
-        return points.minutes(item)
+        return approvalTable
+                .minutes(item)
                 .flatMap(minutes::find)
                 .flatMap(it -> drafts.commentsSettled(it, true)
                         .denial()

@@ -19,31 +19,31 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 class MinutesVoteListener {
 
-    private final MinutesApprovalTable points;
+    private final MinutesApprovalTable approvalTable;
     private final ApproveMinutes approve;
     private final VoteRemarksAsComments remarks;
     private final RoundList rounds;
-    private final AgendaVoteTransfers items;
+    private final AgendaVoteTransfers voteTransfers;
 
     MinutesVoteListener(
-            MinutesApprovalTable points,
+            MinutesApprovalTable approvalTable,
             ApproveMinutes approve,
             VoteRemarksAsComments remarks,
             RoundList rounds,
-            AgendaVoteTransfers items) {
-        this.points = points;
+            AgendaVoteTransfers voteTransfers) {
+        this.approvalTable = approvalTable;
         this.approve = approve;
         this.remarks = remarks;
         this.rounds = rounds;
-        this.items = items;
+        this.voteTransfers = voteTransfers;
     }
 
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(RoundClosed event) {
-        points.minutes(event.item()).ifPresent(minutes -> {
+        approvalTable.minutes(event.item()).ifPresent(minutes -> {
             boolean carried = event.outcome() == Outcome.APPROVED;
-            points.end(event.item(), carried ? event.round() : null);
+            approvalTable.end(event.item(), carried ? event.round() : null);
             if (carried) {
                 approve.byBody(minutes, event.round());
             } else {
@@ -63,9 +63,9 @@ class MinutesVoteListener {
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(MinutesApproved event) {
-        points.item(event.minutes()).ifPresent(item -> {
-            points.end(item, null);
-            items.markNoted(item);
+        approvalTable.item(event.minutes()).ifPresent(item -> {
+            approvalTable.end(item, null);
+            voteTransfers.markNoted(item);
         });
     }
 }

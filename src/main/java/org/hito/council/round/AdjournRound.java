@@ -26,14 +26,14 @@ import org.springframework.context.ApplicationEventPublisher;
 public class AdjournRound implements InputCommand<RoundContext, ReasonAndDateRequest, None> {
 
     private final RoundWriter writer;
-    private final RoundProcess token;
+    private final RoundProcess process;
     private final CouncilAuditWriter auditLog;
     private final ApplicationEventPublisher events;
 
     AdjournRound(
-            RoundWriter writer, RoundProcess token, CouncilAuditWriter auditLog, ApplicationEventPublisher events) {
+            RoundWriter writer, RoundProcess process, CouncilAuditWriter auditLog, ApplicationEventPublisher events) {
         this.writer = writer;
-        this.token = token;
+        this.process = process;
         this.auditLog = auditLog;
         this.events = events;
     }
@@ -60,7 +60,7 @@ public class AdjournRound implements InputCommand<RoundContext, ReasonAndDateReq
         auditLog.adjourned(round, null);
         Item item = round.item();
         events.publishEvent(new RoundAdjourned(round.id(), item.id(), item.initiative(), item.phase(), until));
-        token.roundClosed(item.id());
+        process.roundClosed(item.id());
         return None.NONE;
     }
 }

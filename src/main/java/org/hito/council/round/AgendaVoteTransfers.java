@@ -56,8 +56,8 @@ public class AgendaVoteTransfers {
     private final RoundTable rounds;
     private final RoundWriter writer;
     private final RoundAccess access;
-    private final RoundProcess token;
-    private final PostponedVotes putOff;
+    private final RoundProcess process;
+    private final PostponedVotes postponedVotes;
     private final Initiatives initiatives;
     private final Bodies bodies;
     private final CouncilAuditWriter auditLog;
@@ -71,8 +71,8 @@ public class AgendaVoteTransfers {
             RoundTable rounds,
             RoundWriter writer,
             RoundAccess access,
-            RoundProcess token,
-            PostponedVotes putOff,
+            RoundProcess process,
+            PostponedVotes postponedVotes,
             Initiatives initiatives,
             Bodies bodies,
             CouncilAuditWriter auditLog,
@@ -84,8 +84,8 @@ public class AgendaVoteTransfers {
         this.rounds = rounds;
         this.writer = writer;
         this.access = access;
-        this.token = token;
-        this.putOff = putOff;
+        this.process = process;
+        this.postponedVotes = postponedVotes;
         this.initiatives = initiatives;
         this.bodies = bodies;
         this.auditLog = auditLog;
@@ -230,15 +230,15 @@ public class AgendaVoteTransfers {
             if (round.held()) {
                 round.holdForSession();
                 writer.end(round);
-                token.waitsForSession(item.id());
+                process.waitsForSession(item.id());
             } else if (round.open() && !round.call().inSession()) {
                 requireImpartial(round);
                 round.adjourn(grounds, null, now);
                 writer.end(round);
-                putOff.add(round, to);
+                postponedVotes.add(round, to);
                 auditLog.adjourned(round, to);
                 events.publishEvent(new RoundAdjourned(round.id(), item.id(), item.initiative(), item.phase(), null));
-                token.roundClosed(item.id());
+                process.roundClosed(item.id());
             } else {
                 throw new StateConflict("problem.item-not-waiting");
             }
@@ -256,12 +256,12 @@ public class AgendaVoteTransfers {
 
     /** Updates the reason of the postponed votes after their session was rescheduled. */
     public void updatePostponementReason(UUID to, String grounds) {
-        putOff.updateReason(to, grounds);
+        postponedVotes.updateReason(to, grounds);
     }
 
     /** Resumes the written votes that were postponed to a session that does not take place. Opens no other votes. */
     public void resumePostponed(UUID session, Collection<UUID> items) {
-        toWrittenVote(putOff.to(session, items));
+        toWrittenVote(postponedVotes.to(session, items));
     }
 
     /**
@@ -279,9 +279,9 @@ public class AgendaVoteTransfers {
             }
             Optional<Round> last = rounds.last(id);
             if (last.isEmpty()) {
-                token.begin(id, initiative);
+                process.begin(id, initiative);
             } else if (last.get().held()) {
-                putOff.resume(last.get());
+                postponedVotes.resume(last.get());
             }
         }
     }

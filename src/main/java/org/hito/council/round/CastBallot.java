@@ -27,34 +27,34 @@ public class CastBallot {
     private final RoundWriter writer;
     private final EndRound endRound;
     private final Consent consent;
-    private final RoundProcess token;
+    private final RoundProcess process;
     private final RoundAccess access;
     private final SessionLookup session;
     private final CouncilAuditWriter auditLog;
     private final ApplicationEventPublisher events;
-    private final RoundContextLoader standings;
+    private final RoundContextLoader contextLoader;
 
     CastBallot(
             RoundTable rounds,
             RoundWriter writer,
             EndRound endRound,
             Consent consent,
-            RoundProcess token,
+            RoundProcess process,
             RoundAccess access,
             SessionLookup session,
             CouncilAuditWriter auditLog,
             ApplicationEventPublisher events,
-            RoundContextLoader standings) {
+            RoundContextLoader contextLoader) {
         this.rounds = rounds;
         this.writer = writer;
         this.endRound = endRound;
         this.consent = consent;
-        this.token = token;
+        this.process = process;
         this.access = access;
         this.session = session;
         this.auditLog = auditLog;
         this.events = events;
-        this.standings = standings;
+        this.contextLoader = contextLoader;
     }
 
     /**
@@ -117,9 +117,9 @@ public class CastBallot {
         Round locked = context.round();
         Round.Cast cast = cast(context, ballotContent);
         if (cast.first()) {
-            token.seatDone(locked.item().id(), cast.seat().seat());
+            process.seatDone(locked.item().id(), cast.seat().seat());
         } else if (!locked.open()) {
-            token.roundClosed(locked.item().id());
+            process.roundClosed(locked.item().id());
         }
     }
 
@@ -132,7 +132,7 @@ public class CastBallot {
     }
 
     private RoundContext permitted(Round locked) {
-        RoundContext context = standings.context(locked);
+        RoundContext context = contextLoader.context(locked);
         permission(context).require();
         return context;
     }

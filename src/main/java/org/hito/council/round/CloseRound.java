@@ -48,14 +48,14 @@ public class CloseRound implements InputCommand<RoundContext, ReasonRequest, Non
     private final RoundTable rounds;
     private final EndRound endRound;
     private final Consent consent;
-    private final RoundProcess token;
+    private final RoundProcess process;
     private final Clock clock;
 
-    CloseRound(RoundTable rounds, EndRound endRound, Consent consent, RoundProcess token, Clock clock) {
+    CloseRound(RoundTable rounds, EndRound endRound, Consent consent, RoundProcess process, Clock clock) {
         this.rounds = rounds;
         this.endRound = endRound;
         this.consent = consent;
-        this.token = token;
+        this.process = process;
         this.clock = clock;
     }
 
@@ -82,7 +82,7 @@ public class CloseRound implements InputCommand<RoundContext, ReasonRequest, Non
         check.validate();
         Round round = context.round();
         endRound.close(round, EndedBy.CHAIR, grounds, clock.instant());
-        token.roundClosed(round.item().id());
+        process.roundClosed(round.item().id());
         return None.NONE;
     }
 

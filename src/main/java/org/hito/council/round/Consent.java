@@ -26,19 +26,19 @@ public class Consent {
     public static final Duration TIME = Duration.ofMinutes(2);
 
     private final RoundWriter writer;
-    private final RoundProcess token;
+    private final RoundProcess process;
     private final CouncilAuditWriter auditLog;
     private final SessionLookup session;
     private final WorkingDays days;
 
     Consent(
             RoundWriter writer,
-            RoundProcess token,
+            RoundProcess process,
             CouncilAuditWriter auditLog,
             SessionLookup session,
             WorkingDays days) {
         this.writer = writer;
-        this.token = token;
+        this.process = process;
         this.auditLog = auditLog;
         this.session = session;
         this.days = days;
@@ -60,7 +60,7 @@ public class Consent {
 
     private void move(Round round, Instant deadline) {
         writer.moveDeadline(round.id(), deadline);
-        token.deadlineMoved(round.item().id(), deadline);
+        process.deadlineMoved(round.item().id(), deadline);
     }
 
     /**

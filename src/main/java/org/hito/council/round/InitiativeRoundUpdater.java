@@ -19,7 +19,7 @@ public class InitiativeRoundUpdater {
 
     private final RoundTable rounds;
     private final RoundWriter writer;
-    private final RoundProcess token;
+    private final RoundProcess process;
     private final WorkingDays days;
     private final CouncilAuditWriter auditLog;
     private final Clock clock;
@@ -28,14 +28,14 @@ public class InitiativeRoundUpdater {
     InitiativeRoundUpdater(
             RoundTable rounds,
             RoundWriter writer,
-            RoundProcess token,
+            RoundProcess process,
             WorkingDays days,
             CouncilAuditWriter auditLog,
             Clock clock,
             SessionLookup sessions) {
         this.rounds = rounds;
         this.writer = writer;
-        this.token = token;
+        this.process = process;
         this.days = days;
         this.auditLog = auditLog;
         this.clock = clock;
@@ -71,7 +71,7 @@ public class InitiativeRoundUpdater {
             writer.end(round);
             auditLog.withdrawn(round);
         }
-        token.withdrawn(rounds.itemsOf(initiative));
+        process.withdrawn(rounds.itemsOf(initiative));
     }
 
     /** Whether a written vote is open on the matter, so that its submitter can still withdraw it. */
@@ -88,13 +88,13 @@ public class InitiativeRoundUpdater {
         round.withdraw(grounds, clock.instant());
         writer.end(round);
         auditLog.takenBack(round);
-        token.withdrawn(List.of(item));
+        process.withdrawn(List.of(item));
     }
 
     /** Ends the process of a matter that has no open round. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void endProcess(UUID item) {
-        token.withdrawn(List.of(item));
+        process.withdrawn(List.of(item));
     }
 
     /** Whether an annual plan or report of the initiative was ever submitted to a body. */
@@ -110,7 +110,7 @@ public class InitiativeRoundUpdater {
             Instant deadline = days.endOfDayFrom(round.deadline().plus(event.heldFor()));
             writer.moveDeadline(round.id(), deadline);
             auditLog.deadlineMoved(round, deadline);
-            token.deadlineMoved(round.item().id(), deadline);
+            process.deadlineMoved(round.item().id(), deadline);
         }
     }
 

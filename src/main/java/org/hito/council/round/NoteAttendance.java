@@ -18,7 +18,7 @@ public class NoteAttendance {
     private final RoundTable rounds;
     private final RoundWriter writer;
     private final EndRound endRound;
-    private final RoundProcess token;
+    private final RoundProcess process;
     private final CouncilAuditWriter auditLog;
     private final Clock clock;
 
@@ -26,13 +26,13 @@ public class NoteAttendance {
             RoundTable rounds,
             RoundWriter writer,
             EndRound endRound,
-            RoundProcess token,
+            RoundProcess process,
             CouncilAuditWriter auditLog,
             Clock clock) {
         this.rounds = rounds;
         this.writer = writer;
         this.endRound = endRound;
-        this.token = token;
+        this.process = process;
         this.auditLog = auditLog;
         this.clock = clock;
     }
@@ -46,7 +46,7 @@ public class NoteAttendance {
         writer.attend(round);
         auditLog.attended(round);
         if (endRound.closeIfSettled(round, now)) {
-            token.roundClosed(round.item().id());
+            process.roundClosed(round.item().id());
         }
     }
 }

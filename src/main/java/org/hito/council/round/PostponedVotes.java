@@ -41,7 +41,7 @@ class PostponedVotes {
 
     private final JdbcClient jdbc;
     private final RoundTable rounds;
-    private final RoundProcess token;
+    private final RoundProcess process;
     private final EndRound endRound;
     private final CouncilAuditWriter auditLog;
     private final Clock clock;
@@ -49,13 +49,13 @@ class PostponedVotes {
     PostponedVotes(
             JdbcClient jdbc,
             RoundTable rounds,
-            RoundProcess token,
+            RoundProcess process,
             EndRound endRound,
             CouncilAuditWriter auditLog,
             Clock clock) {
         this.jdbc = jdbc;
         this.rounds = rounds;
-        this.token = token;
+        this.process = process;
         this.endRound = endRound;
         this.auditLog = auditLog;
         this.clock = clock;
@@ -88,7 +88,7 @@ class PostponedVotes {
 
     void resume(Round before) {
         UUID item = before.item().id();
-        if (!token.roundResumed(item)) {
+        if (!process.roundResumed(item)) {
             return;
         }
         UUID now = rounds.lockLast(item).orElseThrow().id();
@@ -104,6 +104,6 @@ class PostponedVotes {
         Round round = rounds.lock(now);
         auditLog.ballotsCarriedOver(round, before, seats);
         endRound.closeIfSettled(round, clock.instant());
-        seats.forEach(seat -> token.seatDone(item, seat));
+        seats.forEach(seat -> process.seatDone(item, seat));
     }
 }

@@ -11,18 +11,18 @@ import org.springframework.transaction.annotation.Transactional;
 public class PutToVote {
 
     private final OpenItem openItem;
-    private final RoundProcess token;
+    private final RoundProcess process;
 
-    PutToVote(OpenItem openItem, RoundProcess token) {
+    PutToVote(OpenItem openItem, RoundProcess process) {
         this.openItem = openItem;
-        this.token = token;
+        this.process = process;
     }
 
     /** @return the matter's id; {@link RoundClosed} reports the decision */
     @Transactional(propagation = Propagation.MANDATORY)
     public UUID execute(Question question) {
         UUID item = openItem.execute(question);
-        token.begin(item, question.initiative());
+        process.begin(item, question.initiative());
         return item;
     }
 }

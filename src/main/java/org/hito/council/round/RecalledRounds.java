@@ -16,7 +16,7 @@ public class RecalledRounds {
 
     private final JdbcClient jdbc;
     private final RoundWriter writer;
-    private final RoundProcess token;
+    private final RoundProcess process;
     private final CouncilAuditWriter auditLog;
     private final Clock clock;
     private final RoundTable rounds;
@@ -24,13 +24,13 @@ public class RecalledRounds {
     RecalledRounds(
             JdbcClient jdbc,
             RoundWriter writer,
-            RoundProcess token,
+            RoundProcess process,
             CouncilAuditWriter auditLog,
             Clock clock,
             RoundTable rounds) {
         this.jdbc = jdbc;
         this.writer = writer;
-        this.token = token;
+        this.process = process;
         this.auditLog = auditLog;
         this.clock = clock;
         this.rounds = rounds;
@@ -58,13 +58,13 @@ public class RecalledRounds {
         kind.recalled(round.item(), grounds);
         Optional<String> form = kind.reopenedForm();
         if (form.isPresent()) {
-            if (!token.returnToTask(round.item().id(), form.get())) {
+            if (!process.returnToTask(round.item().id(), form.get())) {
                 throw new StateConflict("problem.recall-not-possible");
             }
         } else if (adjourned) {
-            token.roundResumed(round.item().id());
+            process.roundResumed(round.item().id());
         } else {
-            token.roundClosed(round.item().id());
+            process.roundClosed(round.item().id());
         }
     }
 

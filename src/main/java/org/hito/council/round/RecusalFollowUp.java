@@ -8,19 +8,19 @@ import org.springframework.stereotype.Component;
 class RecusalFollowUp {
 
     private final EndRound endRound;
-    private final RoundProcess token;
+    private final RoundProcess process;
 
-    RecusalFollowUp(EndRound endRound, RoundProcess token) {
+    RecusalFollowUp(EndRound endRound, RoundProcess process) {
         this.endRound = endRound;
-        this.token = token;
+        this.process = process;
     }
 
     void afterRecusal(Round round, RollSeat seat, Instant now) {
         boolean closed = endRound.closeIfSettled(round, now);
         if (!seat.hasCast()) {
-            token.seatDone(round.item().id(), seat.seat());
+            process.seatDone(round.item().id(), seat.seat());
         } else if (closed) {
-            token.roundClosed(round.item().id());
+            process.roundClosed(round.item().id());
         }
     }
 }

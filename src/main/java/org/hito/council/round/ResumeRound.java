@@ -19,11 +19,11 @@ import org.hito.platform.StateConflict;
         notice = "council.round.resumed")
 public class ResumeRound implements ButtonCommand<RoundContext, None> {
 
-    private final RoundProcess token;
+    private final RoundProcess process;
     private final SessionLookup session;
 
-    ResumeRound(RoundProcess token, SessionLookup session) {
-        this.token = token;
+    ResumeRound(RoundProcess process, SessionLookup session) {
+        this.process = process;
         this.session = session;
     }
 
@@ -44,7 +44,7 @@ public class ResumeRound implements ButtonCommand<RoundContext, None> {
 
     @Override
     public None execute(RoundContext context) {
-        if (!token.roundResumed(context.round().item().id())) {
+        if (!process.roundResumed(context.round().item().id())) {
             throw new StateConflict("problem.round-not-adjourned");
         }
         return None.NONE;

@@ -44,14 +44,15 @@ public class RoundList {
 
     private final JdbcClient jdbc;
     private final RoundTable rounds;
-    private final ItemVisibilitySql scope;
-    private final ItemSearchPrefilter byWords;
+    private final ItemVisibilitySql visibility;
+    private final ItemSearchPrefilter itemSearchPrefilter;
 
-    RoundList(JdbcClient jdbc, RoundTable rounds, ItemVisibilitySql scope, ItemSearchPrefilter byWords) {
+    RoundList(
+            JdbcClient jdbc, RoundTable rounds, ItemVisibilitySql visibility, ItemSearchPrefilter itemSearchPrefilter) {
         this.jdbc = jdbc;
         this.rounds = rounds;
-        this.scope = scope;
-        this.byWords = byWords;
+        this.visibility = visibility;
+        this.itemSearchPrefilter = itemSearchPrefilter;
     }
 
     /** A null component does not filter. */
@@ -59,7 +60,8 @@ public class RoundList {
 
     public PageOf<Round> page(Filter filter, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 2);
-        var query = scope.bind(jdbc.sql(VISIBLE
+        var query = visibility
+                .bind(jdbc.sql(VISIBLE
                         + (filter.initiative() == null ? "" : " AND i.initiative = :initiative")
                         + (filter.body() == null ? "" : " AND i.body = :body")
                         + (filter.status() == null ? "" : " AND r.status = :status")
@@ -83,7 +85,8 @@ public class RoundList {
 
     /** Returns the open rounds of these initiatives. */
     public List<Open> openIn(Collection<UUID> initiatives) {
-        return scope.bind(jdbc.sql("SELECT r.id, r.item, i.initiative, i.phase, r.deadline" + SEEN
+        return visibility
+                .bind(jdbc.sql("SELECT r.id, r.item, i.initiative, i.phase, r.deadline" + SEEN
                         + " AND r.status = 'OPEN' AND i.initiative = ANY (:initiatives)"))
                 .param("initiatives", initiatives.toArray(UUID[]::new))
                 .query(Rows.of(Open.class))
@@ -92,7 +95,8 @@ public class RoundList {
 
     /** Those of the initiatives in which the current user sees at least one round. */
     public Set<UUID> initiativesWithVisibleRounds(Collection<UUID> initiatives) {
-        return scope.bind(jdbc.sql("SELECT DISTINCT i.initiative" + SEEN + " AND i.initiative = ANY (:initiatives)"))
+        return visibility
+                .bind(jdbc.sql("SELECT DISTINCT i.initiative" + SEEN + " AND i.initiative = ANY (:initiatives)"))
                 .param("initiatives", initiatives.toArray(UUID[]::new))
                 .query(UUID.class)
                 .set();
@@ -100,7 +104,8 @@ public class RoundList {
 
     /** Those of the matters that the current user sees. */
     public Set<UUID> visibleAmong(Collection<UUID> items) {
-        return scope.bind(jdbc.sql("SELECT i.id" + SEEN + " AND i.id = ANY (:items)"))
+        return visibility
+                .bind(jdbc.sql("SELECT i.id" + SEEN + " AND i.id = ANY (:items)"))
                 .param("items", items.toArray(UUID[]::new))
                 .query(UUID.class)
                 .set();
@@ -108,7 +113,8 @@ public class RoundList {
 
     /** Returns the latest rounds closed since this time, in the initiatives on whose teams the current user is. */
     public List<Round> decidedInMine(Instant since, int limit) {
-        return rounds.all(scope.bind(jdbc.sql(VISIBLE
+        return rounds.all(visibility
+                .bind(jdbc.sql(VISIBLE
                         + " AND r.status = 'CLOSED' AND r.closed_at > :since AND EXISTS (SELECT 1 FROM " + Team.TODAY
                         + " m WHERE m.initiative = i.initiative AND m.person = :person)"
                         + " ORDER BY r.closed_at DESC, r.id DESC LIMIT :limit"))
@@ -136,16 +142,16 @@ public class RoundList {
      * are scanned from the newest until enough are found.
      */
     public List<Round> find(String text, int limit) {
-        Candidates items = byWords.byTitle(text);
+        Candidates items = itemSearchPrefilter.byTitle(text);
         if (items.few().filter(List::isEmpty).isPresent()) {
             return List.of();
         }
-        List<UUID> found = scope.bind(
-                        items.bind(jdbc.sql("SELECT r.id FROM council_round r WHERE " + ItemVisibilitySql.ANY
-                                + " AND "
-                                + items.among() + " AND "
-                                + FOUND.formatted(items.mayFit(), ItemVisibilitySql.visibleCondition("r.id", ""))
-                                + " ORDER BY r.opened_at DESC, r.id DESC LIMIT :limit")))
+        List<UUID> found = visibility
+                .bind(items.bind(jdbc.sql("SELECT r.id FROM council_round r WHERE " + ItemVisibilitySql.ANY
+                        + " AND "
+                        + items.among() + " AND "
+                        + FOUND.formatted(items.mayFit(), ItemVisibilitySql.visibleCondition("r.id", ""))
+                        + " ORDER BY r.opened_at DESC, r.id DESC LIMIT :limit")))
                 .param("words", SearchPatterns.all(text))
                 .param("limit", limit)
                 .query(UUID.class)

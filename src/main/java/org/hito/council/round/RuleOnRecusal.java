@@ -35,17 +35,17 @@ public class RuleOnRecusal
     private final RoundWriter writer;
     private final RecusalFollowUp recusalFollowUp;
     private final CouncilAuditWriter auditLog;
-    private final RoundContextLoader standings;
+    private final RoundContextLoader contextLoader;
 
     RuleOnRecusal(
             RoundWriter writer,
             RecusalFollowUp recusalFollowUp,
             CouncilAuditWriter auditLog,
-            RoundContextLoader standings) {
+            RoundContextLoader contextLoader) {
         this.writer = writer;
         this.recusalFollowUp = recusalFollowUp;
         this.auditLog = auditLog;
-        this.standings = standings;
+        this.contextLoader = contextLoader;
     }
 
     private record Claimed(RollSeat seat, RecusalClaim claim) {}
@@ -63,22 +63,22 @@ public class RuleOnRecusal
 
     @Override
     public ClaimOnRound find(Target target) {
-        return new ClaimOnRound(standings.find(target), Ids.of(target.text("claim")));
+        return new ClaimOnRound(contextLoader.find(target), Ids.of(target.text("claim")));
     }
 
     @Override
     public ClaimOnRound lock(Target target) {
-        return new ClaimOnRound(standings.lock(target), Ids.of(target.text("claim")));
+        return new ClaimOnRound(contextLoader.lock(target), Ids.of(target.text("claim")));
     }
 
     @Override
     public @Nullable String title(ClaimOnRound subject) {
-        return standings.title(subject.context());
+        return contextLoader.title(subject.context());
     }
 
     @Override
     public String page(ClaimOnRound subject) {
-        return standings.page(subject.context());
+        return contextLoader.page(subject.context());
     }
 
     @Override

@@ -31,7 +31,7 @@ public class SessionRounds {
     private final RoundAccess access;
     private final EndRound endRound;
     private final Consent consent;
-    private final RoundProcess token;
+    private final RoundProcess process;
     private final CouncilAuditWriter auditLog;
     private final ApplicationEventPublisher events;
     private final Clock clock;
@@ -42,7 +42,7 @@ public class SessionRounds {
             RoundAccess access,
             EndRound endRound,
             Consent consent,
-            RoundProcess token,
+            RoundProcess process,
             CouncilAuditWriter auditLog,
             ApplicationEventPublisher events,
             Clock clock) {
@@ -51,7 +51,7 @@ public class SessionRounds {
         this.access = access;
         this.endRound = endRound;
         this.consent = consent;
-        this.token = token;
+        this.process = process;
         this.auditLog = auditLog;
         this.events = events;
         this.clock = clock;
@@ -76,8 +76,8 @@ public class SessionRounds {
     public Round open(UUID itemId, Map<UUID, UUID> sitting) {
         Item item = rounds.item(itemId).orElseThrow();
         if (rounds.last(itemId).isEmpty()) {
-            token.begin(itemId, item.initiative());
-        } else if (!token.roundResumed(itemId)) {
+            process.begin(itemId, item.initiative());
+        } else if (!process.roundResumed(itemId)) {
             throw new StateConflict("problem.item-not-waiting");
         }
         Round round = rounds.lockLast(itemId).orElseThrow();
@@ -88,7 +88,7 @@ public class SessionRounds {
             Tally tally = round.tally();
             if (tally.present() < tally.quorumNeeded()) {
                 endRound.close(round, EndedBy.SESSION, null, now());
-                token.roundClosed(itemId);
+                process.roundClosed(itemId);
             }
         }
         return round;
@@ -107,7 +107,7 @@ public class SessionRounds {
         }
         EndedBy by = consent.recordSilentBallots(round, now()) ? EndedBy.CONSENT : EndedBy.SESSION;
         endRound.close(round, by, null, now());
-        token.roundClosed(round.item().id());
+        process.roundClosed(round.item().id());
     }
 
     /** Records a person's vote by show of hands. The seat's task stays open, so that its holder can still vote differently. */

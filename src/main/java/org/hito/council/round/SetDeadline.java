@@ -46,7 +46,7 @@ public class SetDeadline implements InputCommand<RoundContext, VoteDeadlineReque
 
     private final RoundTable rounds;
     private final RoundWriter writer;
-    private final RoundProcess token;
+    private final RoundProcess process;
     private final CouncilAuditWriter auditLog;
     private final CommunityCalendar calendar;
     private final WorkingDays days;
@@ -56,7 +56,7 @@ public class SetDeadline implements InputCommand<RoundContext, VoteDeadlineReque
     SetDeadline(
             RoundTable rounds,
             RoundWriter writer,
-            RoundProcess token,
+            RoundProcess process,
             CouncilAuditWriter auditLog,
             CommunityCalendar calendar,
             WorkingDays days,
@@ -64,7 +64,7 @@ public class SetDeadline implements InputCommand<RoundContext, VoteDeadlineReque
             Clock clock) {
         this.rounds = rounds;
         this.writer = writer;
-        this.token = token;
+        this.process = process;
         this.auditLog = auditLog;
         this.calendar = calendar;
         this.days = days;
@@ -142,7 +142,7 @@ public class SetDeadline implements InputCommand<RoundContext, VoteDeadlineReque
     private void move(Round round, Instant deadline, @Nullable String grounds) {
         writer.moveDeadline(round.id(), deadline);
         auditLog.deadlineSet(round, deadline, grounds);
-        token.deadlineMoved(round.item().id(), deadline);
+        process.deadlineMoved(round.item().id(), deadline);
     }
 
     /** The last day of a written vote that opens now. */

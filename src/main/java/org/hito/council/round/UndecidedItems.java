@@ -38,16 +38,17 @@ public class UndecidedItems {
                     + ItemVisibilitySql.visibleCondition("r.id", "");
 
     private final JdbcClient jdbc;
-    private final ItemVisibilitySql scope;
+    private final ItemVisibilitySql visibility;
 
-    UndecidedItems(JdbcClient jdbc, ItemVisibilitySql scope) {
+    UndecidedItems(JdbcClient jdbc, ItemVisibilitySql visibility) {
         this.jdbc = jdbc;
-        this.scope = scope;
+        this.visibility = visibility;
     }
 
     /** Returns those that the current user may see. */
     public List<UndecidedItem> of(Collection<UUID> initiatives) {
-        return scope.bind(jdbc.sql(UNDECIDED))
+        return visibility
+                .bind(jdbc.sql(UNDECIDED))
                 .param("initiatives", initiatives.toArray(UUID[]::new))
                 .query(Rows.of(UndecidedItem.class))
                 .list();

@@ -27,7 +27,7 @@ class UpdateRolls {
     private final RoundWriter writer;
     private final ItemAuthors authors;
     private final WithdrawCandidates withdrawCandidates;
-    private final RoundProcess token;
+    private final RoundProcess process;
     private final CouncilAuditWriter auditLog;
     private final InAppNotifications inAppNotifications;
     private final ApplicationEventPublisher events;
@@ -37,7 +37,7 @@ class UpdateRolls {
             RoundWriter writer,
             ItemAuthors authors,
             WithdrawCandidates withdrawCandidates,
-            RoundProcess token,
+            RoundProcess process,
             CouncilAuditWriter auditLog,
             InAppNotifications inAppNotifications,
             ApplicationEventPublisher events) {
@@ -45,7 +45,7 @@ class UpdateRolls {
         this.writer = writer;
         this.authors = authors;
         this.withdrawCandidates = withdrawCandidates;
-        this.token = token;
+        this.process = process;
         this.auditLog = auditLog;
         this.inAppNotifications = inAppNotifications;
         this.events = events;
@@ -99,7 +99,7 @@ class UpdateRolls {
         round.put(after);
         writer.pass(round, after);
         auditLog.rollChanged(round, after);
-        token.seatPassed(round.item().id(), after);
+        process.seatPassed(round.item().id(), after);
         List<UUID> newVoters = after.representatives().stream()
                 .filter(it -> !before.representatives().contains(it))
                 .toList();

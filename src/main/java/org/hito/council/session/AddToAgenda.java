@@ -39,7 +39,7 @@ class AddToAgenda implements InputCommand<SessionContext, AgendaPointRequest, No
 
     private final SessionWriter writer;
     private final SessionAuditWriter auditLog;
-    private final AgendaBuilder points;
+    private final AgendaBuilder agendaBuilder;
     private final NoticePeriod noticePeriod;
     private final Bodies bodies;
     private final InAppNotifications inAppNotifications;
@@ -48,14 +48,14 @@ class AddToAgenda implements InputCommand<SessionContext, AgendaPointRequest, No
     AddToAgenda(
             SessionWriter writer,
             SessionAuditWriter auditLog,
-            AgendaBuilder points,
+            AgendaBuilder agendaBuilder,
             NoticePeriod noticePeriod,
             Bodies bodies,
             InAppNotifications inAppNotifications,
             ApplicationEventPublisher events) {
         this.writer = writer;
         this.auditLog = auditLog;
-        this.points = points;
+        this.agendaBuilder = agendaBuilder;
         this.noticePeriod = noticePeriod;
         this.bodies = bodies;
         this.inAppNotifications = inAppNotifications;
@@ -90,14 +90,14 @@ class AddToAgenda implements InputCommand<SessionContext, AgendaPointRequest, No
         UUID id = session.id();
         Body body = bodies.get(session.body());
         noticePeriod.enforce(body.rule(), session.planned(), context.standing().chairs(), urgency);
-        List<UUID> itemIds = points.submitMinutesApprovals(session.body(), session.secretary(), items);
-        List<Item> waiting = points.waiting(session.body(), itemIds);
-        points.postpone(itemIds, id, session.planned(), session.place());
+        List<UUID> itemIds = agendaBuilder.submitMinutesApprovals(session.body(), session.secretary(), items);
+        List<Item> waiting = agendaBuilder.waiting(session.body(), itemIds);
+        agendaBuilder.postpone(itemIds, id, session.planned(), session.place());
         List<AgendaBuilder.Entry> all = Stream.concat(
                         AgendaBuilder.entries(waiting).stream(),
-                        points.added(session.body(), session.secretary(), others).stream())
+                        agendaBuilder.added(session.body(), session.secretary(), others).stream())
                 .toList();
-        List<AgendaPoint> added = points.from(session.agenda().size() + 1, all);
+        List<AgendaPoint> added = agendaBuilder.from(session.agenda().size() + 1, all);
         try {
             writer.add(id, added);
         } catch (DuplicateKeyException taken) {

@@ -20,19 +20,19 @@ public class AgendaAttachments {
     private final SessionAccess access;
     private final SessionAuditWriter auditLog;
     private final AgendaDocumentTable documentTable;
-    private final AgendaVoteTransfers items;
+    private final AgendaVoteTransfers voteTransfers;
     private final RoundAccess rounds;
 
     AgendaAttachments(
             SessionAccess access,
             SessionAuditWriter auditLog,
             AgendaDocumentTable documentTable,
-            AgendaVoteTransfers items,
+            AgendaVoteTransfers voteTransfers,
             RoundAccess rounds) {
         this.access = access;
         this.auditLog = auditLog;
         this.documentTable = documentTable;
-        this.items = items;
+        this.voteTransfers = voteTransfers;
         this.rounds = rounds;
     }
 
@@ -47,7 +47,8 @@ public class AgendaAttachments {
         permission(context).require();
         AgendaPoint point = context.point();
         AgendaDocument document = documentTable.add(point.item(), fileName, content);
-        items.addDocument(point.item(), new ItemDocument(document.name(), href(id, document), document.sha256()));
+        voteTransfers.addDocument(
+                point.item(), new ItemDocument(document.name(), href(id, document), document.sha256()));
         auditLog.document(context.session(), point, document, "council.paper-added");
     }
 

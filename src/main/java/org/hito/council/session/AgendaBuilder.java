@@ -23,7 +23,7 @@ import org.springframework.stereotype.Component;
 @Component
 class AgendaBuilder {
 
-    private final AgendaVoteTransfers items;
+    private final AgendaVoteTransfers voteTransfers;
     private final AgendaProposals agendaProposals;
     private final MinutesAwaitingApproval minutesAwaitingApproval;
     private final SessionTexts sessionTexts;
@@ -33,7 +33,7 @@ class AgendaBuilder {
     private final Bodies bodies;
 
     AgendaBuilder(
-            AgendaVoteTransfers items,
+            AgendaVoteTransfers voteTransfers,
             AgendaProposals agendaProposals,
             MinutesAwaitingApproval minutesAwaitingApproval,
             SessionTexts sessionTexts,
@@ -41,7 +41,7 @@ class AgendaBuilder {
             DateFormatter dateFormatter,
             MessageSource texts,
             Bodies bodies) {
-        this.items = items;
+        this.voteTransfers = voteTransfers;
         this.agendaProposals = agendaProposals;
         this.minutesAwaitingApproval = minutesAwaitingApproval;
         this.sessionTexts = sessionTexts;
@@ -71,7 +71,7 @@ class AgendaBuilder {
 
     /** Returns the body's pending matters in the order of the ids; fails for any other id. */
     List<Item> waiting(UUID body, List<UUID> ids) {
-        List<Item> waiting = items.waiting(body);
+        List<Item> waiting = voteTransfers.waiting(body);
         return ids.stream()
                 .map(id -> waiting.stream()
                         .filter(it -> it.id().equals(id))
@@ -83,12 +83,12 @@ class AgendaBuilder {
     /** Postpones the written votes on these matters to the session, and clears their agenda proposals. */
     void postpone(List<UUID> ids, UUID session, Instant planned, String place) {
         agendaProposals.remove(ids);
-        items.postpone(ids, session, to(planned, place));
+        voteTransfers.postpone(ids, session, to(planned, place));
     }
 
     /** Updates the session's time in the votes that were postponed to it. */
     void updatePostponementReason(Session session, Instant planned) {
-        items.updatePostponementReason(session.id(), to(planned, session.place()));
+        voteTransfers.updatePostponementReason(session.id(), to(planned, session.place()));
     }
 
     private String to(Instant planned, String place) {
@@ -122,9 +122,9 @@ class AgendaBuilder {
         Question question = new Question(
                 body, ItemKind.STRATEGIC, null, null, 1, other.title(), other.text(), List.of(), List.of(), secretary);
         Item item = openItem.added(other.heard() || other.onlyInSession() ? question.atSessions() : question);
-        items.changeSecrecy(item.id(), other.secret() && !other.heard());
+        voteTransfers.changeSecrecy(item.id(), other.secret() && !other.heard());
         if (other.heard()) {
-            items.markInformational(item.id(), !other.last());
+            voteTransfers.markInformational(item.id(), !other.last());
         }
         return item;
     }
@@ -132,8 +132,8 @@ class AgendaBuilder {
     List<AgendaPoint> from(int first, List<Entry> agenda) {
         List<AgendaPoint> points = new ArrayList<>();
         List<UUID> ids = agenda.stream().map(it -> it.item().id()).toList();
-        Set<UUID> met = items.onlyInSession(ids);
-        Set<UUID> heard = items.informational(ids);
+        Set<UUID> met = voteTransfers.onlyInSession(ids);
+        Set<UUID> heard = voteTransfers.informational(ids);
         for (Entry entry : agenda) {
             Item item = entry.item();
             NewMatter other = entry.other();

@@ -53,19 +53,19 @@ public class ArrangeAgenda
 
     private final SessionWriter writer;
     private final SessionAuditWriter auditLog;
-    private final AgendaVoteTransfers items;
+    private final AgendaVoteTransfers voteTransfers;
     private final ItemTitles titles;
     private final MessageSource messages;
 
     ArrangeAgenda(
             SessionWriter writer,
             SessionAuditWriter auditLog,
-            AgendaVoteTransfers items,
+            AgendaVoteTransfers voteTransfers,
             ItemTitles titles,
             MessageSource messages) {
         this.writer = writer;
         this.auditLog = auditLog;
-        this.items = items;
+        this.voteTransfers = voteTransfers;
         this.titles = titles;
         this.messages = messages;
     }
@@ -78,7 +78,8 @@ public class ArrangeAgenda
     @Override
     public List<EditField> fields(SessionContext context, Target posted) {
         List<AgendaPoint> agenda = context.session().agenda();
-        Set<UUID> secret = items.secret(agenda.stream().map(AgendaPoint::item).toList());
+        Set<UUID> secret =
+                voteTransfers.secret(agenda.stream().map(AgendaPoint::item).toList());
         Map<String, String> names = new LinkedHashMap<>();
         Set<Integer> secretPoints = new TreeSet<>();
         List<EditField> fields = new ArrayList<>();
@@ -161,7 +162,7 @@ public class ArrangeAgenda
 
     private void vote(AgendaPoint point, @Nullable Boolean secret) {
         if (secret != null && !point.heard() && point.status() == AgendaStatus.WAITING) {
-            items.changeSecrecy(point.item(), secret);
+            voteTransfers.changeSecrecy(point.item(), secret);
         }
     }
 

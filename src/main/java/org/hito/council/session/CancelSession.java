@@ -33,9 +33,9 @@ import org.springframework.core.annotation.Order;
 public class CancelSession implements InputCommand<SessionContext, SessionTextRequest, None> {
 
     private final SessionWriter writer;
-    private final SessionProcess token;
+    private final SessionProcess process;
     private final SessionAuditWriter auditLog;
-    private final AgendaVoteTransfers items;
+    private final AgendaVoteTransfers voteTransfers;
     private final Bodies bodies;
     private final InAppNotifications inAppNotifications;
     private final ApplicationEventPublisher events;
@@ -44,18 +44,18 @@ public class CancelSession implements InputCommand<SessionContext, SessionTextRe
 
     CancelSession(
             SessionWriter writer,
-            SessionProcess token,
+            SessionProcess process,
             SessionAuditWriter auditLog,
-            AgendaVoteTransfers items,
+            AgendaVoteTransfers voteTransfers,
             Bodies bodies,
             InAppNotifications inAppNotifications,
             ApplicationEventPublisher events,
             CurrentUser currentUser,
             Clock clock) {
         this.writer = writer;
-        this.token = token;
+        this.process = process;
         this.auditLog = auditLog;
-        this.items = items;
+        this.voteTransfers = voteTransfers;
         this.bodies = bodies;
         this.inAppNotifications = inAppNotifications;
         this.events = events;
@@ -83,12 +83,12 @@ public class CancelSession implements InputCommand<SessionContext, SessionTextRe
         writer.end(id, SessionStatus.CANCELLED, currentUser.person(), grounds, now);
         auditLog.cancelled(session, grounds, now);
         session.waiting().forEach(it -> writer.leftOut(id, it.number(), null));
-        items.resumePostponed(
+        voteTransfers.resumePostponed(
                 id, session.waiting().stream().map(AgendaPoint::item).toList());
         SessionNotifications.put(
                 inAppNotifications, session, bodies.get(session.body()).name(), "council.session-cancelled");
         events.publishEvent(new SessionCancelled(id, session.body()));
-        token.cancelled(id);
+        process.cancelled(id);
         return None.NONE;
     }
 }

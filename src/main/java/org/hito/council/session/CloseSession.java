@@ -42,9 +42,9 @@ public class CloseSession
     private final SessionTable table;
     private final SessionWriter writer;
     private final CountPoint countPoint;
-    private final SessionProcess token;
+    private final SessionProcess process;
     private final SessionAuditWriter auditLog;
-    private final AgendaVoteTransfers items;
+    private final AgendaVoteTransfers voteTransfers;
     private final InAppNotifications inAppNotifications;
     private final ApplicationEventPublisher events;
     private final CurrentUser currentUser;
@@ -56,9 +56,9 @@ public class CloseSession
             SessionTable table,
             SessionWriter writer,
             CountPoint countPoint,
-            SessionProcess token,
+            SessionProcess process,
             SessionAuditWriter auditLog,
-            AgendaVoteTransfers items,
+            AgendaVoteTransfers voteTransfers,
             InAppNotifications inAppNotifications,
             ApplicationEventPublisher events,
             CurrentUser currentUser,
@@ -68,9 +68,9 @@ public class CloseSession
         this.table = table;
         this.writer = writer;
         this.countPoint = countPoint;
-        this.token = token;
+        this.process = process;
         this.auditLog = auditLog;
-        this.items = items;
+        this.voteTransfers = voteTransfers;
         this.inAppNotifications = inAppNotifications;
         this.events = events;
         this.currentUser = currentUser;
@@ -91,7 +91,7 @@ public class CloseSession
             return context;
         }
         Session session = context.session();
-        items.lock(Stream.concat(session.openPoint().stream(), session.waiting().stream())
+        voteTransfers.lock(Stream.concat(session.openPoint().stream(), session.waiting().stream())
                 .map(AgendaPoint::item)
                 .toList());
         return access.context(table.get(session.id()));
@@ -127,7 +127,7 @@ public class CloseSession
         input.unwrap(check);
         check.validate();
         close(context.session());
-        token.closed(context.session().id());
+        process.closed(context.session().id());
         return None.NONE;
     }
 
@@ -144,7 +144,7 @@ public class CloseSession
         List<AgendaPoint> waiting = session.waiting();
         session.openPoint().ifPresent(it -> countPoint.count(session, it));
         waiting.forEach(it -> writer.leftOut(id, it.number(), null));
-        items.toWrittenVote(waiting.stream().map(AgendaPoint::item).toList());
+        voteTransfers.toWrittenVote(waiting.stream().map(AgendaPoint::item).toList());
         Instant now = clock.instant();
         writer.end(id, SessionStatus.CLOSED, currentUser.person(), null, now);
         auditLog.closed(table.get(id));

@@ -28,12 +28,12 @@ public class ConveneSession {
 
     private final SessionWriter writer;
     private final SessionAccess access;
-    private final SessionProcess token;
+    private final SessionProcess process;
     private final SessionAuditWriter auditLog;
     private final Bodies bodies;
     private final NoticePeriod noticePeriod;
-    private final AgendaVoteTransfers items;
-    private final AgendaBuilder points;
+    private final AgendaVoteTransfers voteTransfers;
+    private final AgendaBuilder agendaBuilder;
     private final InAppNotifications inAppNotifications;
     private final SessionTexts sessionTexts;
     private final ApplicationEventPublisher events;
@@ -43,12 +43,12 @@ public class ConveneSession {
     ConveneSession(
             SessionWriter writer,
             SessionAccess access,
-            SessionProcess token,
+            SessionProcess process,
             SessionAuditWriter auditLog,
             Bodies bodies,
             NoticePeriod noticePeriod,
-            AgendaVoteTransfers items,
-            AgendaBuilder points,
+            AgendaVoteTransfers voteTransfers,
+            AgendaBuilder agendaBuilder,
             InAppNotifications inAppNotifications,
             SessionTexts sessionTexts,
             ApplicationEventPublisher events,
@@ -56,12 +56,12 @@ public class ConveneSession {
             Clock clock) {
         this.writer = writer;
         this.access = access;
-        this.token = token;
+        this.process = process;
         this.auditLog = auditLog;
         this.bodies = bodies;
         this.noticePeriod = noticePeriod;
-        this.items = items;
-        this.points = points;
+        this.voteTransfers = voteTransfers;
+        this.agendaBuilder = agendaBuilder;
         this.inAppNotifications = inAppNotifications;
         this.sessionTexts = sessionTexts;
         this.events = events;
@@ -175,15 +175,15 @@ public class ConveneSession {
         }
         noticePeriod.enforce(body.rule(), plan.planned(), access.chairs(body.id()), plan.urgency());
         UUID id = UUID.randomUUID();
-        List<UUID> itemIds = points.submitMinutesApprovals(plan.body(), plan.secretary(), plan.items());
-        List<Item> waiting = points.waiting(plan.body(), itemIds);
-        List<Item> minutes = points.minutes(waiting);
+        List<UUID> itemIds = agendaBuilder.submitMinutesApprovals(plan.body(), plan.secretary(), plan.items());
+        List<Item> waiting = agendaBuilder.waiting(plan.body(), itemIds);
+        List<Item> minutes = agendaBuilder.minutes(waiting);
         List<Item> matters =
                 waiting.stream().filter(it -> !minutes.contains(it)).toList();
         boolean secondCall = plan.others().stream().allMatch(Plan.NewMatter::heard)
                 && !matters.isEmpty()
-                && matters.stream().allMatch(it -> items.isSecondCall(it.id()));
-        points.postpone(itemIds, id, plan.planned(), plan.place());
+                && matters.stream().allMatch(it -> voteTransfers.isSecondCall(it.id()));
+        agendaBuilder.postpone(itemIds, id, plan.planned(), plan.place());
         List<Entry> agenda = agenda(plan, minutes, matters);
         Session session = session(id, plan, noticePeriod.isLate(body.rule(), plan.planned()), secondCall, agenda);
         try {
@@ -194,7 +194,7 @@ public class ConveneSession {
         auditLog.convened(session);
         SessionNotifications.put(inAppNotifications, session, body.name(), "council.session-convened");
         events.publishEvent(new SessionConvened(session.id(), session.body()));
-        token.convened(session.id());
+        process.convened(session.id());
         return session.id();
     }
 
@@ -205,12 +205,12 @@ public class ConveneSession {
         List<Plan.NewMatter> then = new ArrayList<>(plan.others());
         then.removeAll(first);
         if (plan.anyOther()) {
-            then.add(points.anyOther());
+            then.add(agendaBuilder.anyOther());
         }
         List<Entry> agenda = new ArrayList<>(AgendaBuilder.entries(minutes));
-        agenda.addAll(points.added(plan.body(), plan.secretary(), first));
+        agenda.addAll(agendaBuilder.added(plan.body(), plan.secretary(), first));
         agenda.addAll(AgendaBuilder.entries(matters));
-        agenda.addAll(points.added(plan.body(), plan.secretary(), then));
+        agenda.addAll(agendaBuilder.added(plan.body(), plan.secretary(), then));
         return agenda;
     }
 
@@ -233,7 +233,7 @@ public class ConveneSession {
                 null,
                 null,
                 List.of(),
-                points.from(1, agenda),
+                agendaBuilder.from(1, agenda),
                 List.of(),
                 0,
                 Officers.NONE,

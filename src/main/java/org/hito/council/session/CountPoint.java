@@ -37,9 +37,9 @@ public class CountPoint implements ButtonCommand<PointContext, None>, SubjectLoa
     private final SessionAccess access;
     private final SessionRounds rounds;
     private final SessionWriter writer;
-    private final SessionProcess token;
+    private final SessionProcess process;
     private final SessionAuditWriter auditLog;
-    private final AgendaVoteTransfers items;
+    private final AgendaVoteTransfers voteTransfers;
     private final PointContext.Loader points;
     private final ItemTitles titles;
 
@@ -47,17 +47,17 @@ public class CountPoint implements ButtonCommand<PointContext, None>, SubjectLoa
             SessionAccess access,
             SessionRounds rounds,
             SessionWriter writer,
-            SessionProcess token,
+            SessionProcess process,
             SessionAuditWriter auditLog,
-            AgendaVoteTransfers items,
+            AgendaVoteTransfers voteTransfers,
             PointContext.Loader points,
             ItemTitles titles) {
         this.access = access;
         this.rounds = rounds;
         this.writer = writer;
-        this.token = token;
+        this.process = process;
         this.auditLog = auditLog;
-        this.items = items;
+        this.voteTransfers = voteTransfers;
         this.points = points;
         this.titles = titles;
     }
@@ -117,9 +117,9 @@ public class CountPoint implements ButtonCommand<PointContext, None>, SubjectLoa
     void count(Session session, AgendaPoint point) {
         if (point.heard()) {
             writer.ended(point.item(), AgendaStatus.DECIDED);
-            items.markNoted(point.item());
+            voteTransfers.markNoted(point.item());
             auditLog.noted(session, point);
-            token.itemSettled(session.id());
+            process.itemSettled(session.id());
         } else {
             rounds.count(Objects.requireNonNull(point.round()));
         }

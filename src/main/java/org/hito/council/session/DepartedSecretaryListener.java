@@ -26,7 +26,7 @@ class DepartedSecretaryListener {
 
     private final SessionTable table;
     private final SessionAccess access;
-    private final SessionProcess token;
+    private final SessionProcess process;
     private final Bodies bodies;
     private final Initiatives initiatives;
     private final People people;
@@ -35,14 +35,14 @@ class DepartedSecretaryListener {
     DepartedSecretaryListener(
             SessionTable table,
             SessionAccess access,
-            SessionProcess token,
+            SessionProcess process,
             Bodies bodies,
             Initiatives initiatives,
             People people,
             InAppNotifications inAppNotifications) {
         this.table = table;
         this.access = access;
-        this.token = token;
+        this.process = process;
         this.bodies = bodies;
         this.initiatives = initiatives;
         this.people = people;
@@ -78,7 +78,7 @@ class DepartedSecretaryListener {
         for (Session session : table.lockConvenedWithSecretary(id)) {
             if (lost.test(people.find(id).orElseThrow(), session)) {
                 table.markSecretaryLeft(session.id());
-                token.secretaryLeft(session);
+                process.secretaryLeft(session);
                 inAppNotifications.put(
                         List.of(InAppNotifications.key("chair", session.body())),
                         "council.session-without-secretary",

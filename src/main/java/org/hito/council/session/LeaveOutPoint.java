@@ -39,9 +39,9 @@ public class LeaveOutPoint implements InputCommand<PointContext, SessionTextRequ
 
     private final SessionAccess access;
     private final SessionWriter writer;
-    private final AgendaVoteTransfers items;
+    private final AgendaVoteTransfers voteTransfers;
     private final SetDeadline deadline;
-    private final SessionProcess token;
+    private final SessionProcess process;
     private final SessionAuditWriter auditLog;
     private final Bodies bodies;
     private final InAppNotifications inAppNotifications;
@@ -51,9 +51,9 @@ public class LeaveOutPoint implements InputCommand<PointContext, SessionTextRequ
     LeaveOutPoint(
             SessionAccess access,
             SessionWriter writer,
-            AgendaVoteTransfers items,
+            AgendaVoteTransfers voteTransfers,
             SetDeadline deadline,
-            SessionProcess token,
+            SessionProcess process,
             SessionAuditWriter auditLog,
             Bodies bodies,
             InAppNotifications inAppNotifications,
@@ -61,9 +61,9 @@ public class LeaveOutPoint implements InputCommand<PointContext, SessionTextRequ
             CommunityCalendar calendar) {
         this.access = access;
         this.writer = writer;
-        this.items = items;
+        this.voteTransfers = voteTransfers;
         this.deadline = deadline;
-        this.token = token;
+        this.process = process;
         this.auditLog = auditLog;
         this.bodies = bodies;
         this.inAppNotifications = inAppNotifications;
@@ -105,7 +105,7 @@ public class LeaveOutPoint implements InputCommand<PointContext, SessionTextRequ
                 grounds,
                 writtenVote,
                 closes == null ? null : calendar.endOf(closes))) {
-            token.pointTaken(context.session().id());
+            process.pointTaken(context.session().id());
         }
         return None.NONE;
     }
@@ -116,13 +116,13 @@ public class LeaveOutPoint implements InputCommand<PointContext, SessionTextRequ
         PointContext context = access.lockContext(id).point(number);
         permission(context).and(precondition(context)).require();
         leaveOut(context.session(), context.point(), grounds, writtenVote, null);
-        return token.facts(id);
+        return process.facts(id);
     }
 
     /** Removes a waiting point from a locked session, because there is nothing to decide any more. */
     void remove(Session session, AgendaPoint point, String grounds) {
         if (leaveOut(session, point, grounds, false, null)) {
-            token.pointTaken(session.id());
+            process.pointTaken(session.id());
         }
     }
 
@@ -135,7 +135,7 @@ public class LeaveOutPoint implements InputCommand<PointContext, SessionTextRequ
         writer.leftOut(id, point.number(), grounds);
         auditLog.leftOut(session, point, grounds, writtenVoteRequested);
         if (writtenVoteRequested) {
-            items.toWrittenVote(List.of(point.item()));
+            voteTransfers.toWrittenVote(List.of(point.item()));
             if (closes != null) {
                 deadline.ofLeftOut(point.item(), closes);
             }

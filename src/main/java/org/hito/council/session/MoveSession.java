@@ -47,9 +47,9 @@ public class MoveSession implements InputCommand<SessionContext, MoveSessionRequ
 
     private final SessionTable table;
     private final SessionWriter writer;
-    private final SessionProcess token;
+    private final SessionProcess process;
     private final SessionAuditWriter auditLog;
-    private final AgendaBuilder points;
+    private final AgendaBuilder agendaBuilder;
     private final NoticePeriod noticePeriod;
     private final Bodies bodies;
     private final InAppNotifications inAppNotifications;
@@ -61,9 +61,9 @@ public class MoveSession implements InputCommand<SessionContext, MoveSessionRequ
     MoveSession(
             SessionTable table,
             SessionWriter writer,
-            SessionProcess token,
+            SessionProcess process,
             SessionAuditWriter auditLog,
-            AgendaBuilder points,
+            AgendaBuilder agendaBuilder,
             NoticePeriod noticePeriod,
             Bodies bodies,
             InAppNotifications inAppNotifications,
@@ -73,9 +73,9 @@ public class MoveSession implements InputCommand<SessionContext, MoveSessionRequ
             CommunityCalendar calendar) {
         this.table = table;
         this.writer = writer;
-        this.token = token;
+        this.process = process;
         this.auditLog = auditLog;
-        this.points = points;
+        this.agendaBuilder = agendaBuilder;
         this.noticePeriod = noticePeriod;
         this.bodies = bodies;
         this.inAppNotifications = inAppNotifications;
@@ -151,7 +151,7 @@ public class MoveSession implements InputCommand<SessionContext, MoveSessionRequ
         }
         writer.revised(id);
         Session after = table.get(id);
-        points.updatePostponementReason(after, planned);
+        agendaBuilder.updatePostponementReason(after, planned);
         if (rescheduled) {
             auditLog.moved(before, after, urgency);
         }
@@ -178,6 +178,6 @@ public class MoveSession implements InputCommand<SessionContext, MoveSessionRequ
                 noticePeriod.isLate(body.rule(), planned)
                         ? sessionTexts.lateNotice(notice, String.valueOf(urgency))
                         : notice);
-        token.moved(before.id(), planned);
+        process.moved(before.id(), planned);
     }
 }

@@ -34,7 +34,7 @@ public class OpenPoint implements InputCommand<PointContext, SessionTextRequest,
     private final SessionAccess access;
     private final SessionWriter writer;
     private final SessionRounds rounds;
-    private final SessionProcess token;
+    private final SessionProcess process;
     private final SessionAuditWriter auditLog;
     private final MinutesAwaitingApproval minutesAwaitingApproval;
 
@@ -42,13 +42,13 @@ public class OpenPoint implements InputCommand<PointContext, SessionTextRequest,
             SessionAccess access,
             SessionWriter writer,
             SessionRounds rounds,
-            SessionProcess token,
+            SessionProcess process,
             SessionAuditWriter auditLog,
             MinutesAwaitingApproval minutesAwaitingApproval) {
         this.access = access;
         this.writer = writer;
         this.rounds = rounds;
-        this.token = token;
+        this.process = process;
         this.auditLog = auditLog;
         this.minutesAwaitingApproval = minutesAwaitingApproval;
     }
@@ -70,7 +70,7 @@ public class OpenPoint implements InputCommand<PointContext, SessionTextRequest,
     @Override
     public None execute(PointContext context, SessionTextRequest input, InputCheck check) {
         open(context.session(), context.point());
-        token.pointTaken(context.session().id());
+        process.pointTaken(context.session().id());
         return None.NONE;
     }
 
@@ -90,7 +90,7 @@ public class OpenPoint implements InputCommand<PointContext, SessionTextRequest,
         PointContext context = access.lockContext(id).point(number);
         permission(context).require();
         open(context.session(), context.point());
-        return token.facts(id);
+        return process.facts(id);
     }
 
     private void open(Session session, AgendaPoint point) {

@@ -44,15 +44,15 @@ public class PhonedVotesOfRound {
 
     private final PhonedVotes votes;
     private final RoundAccess access;
-    private final RoundContextLoader standings;
+    private final RoundContextLoader contextLoader;
     private final People people;
     private final Commands commands;
 
     PhonedVotesOfRound(
-            PhonedVotes votes, RoundAccess access, RoundContextLoader standings, People people, Commands commands) {
+            PhonedVotes votes, RoundAccess access, RoundContextLoader contextLoader, People people, Commands commands) {
         this.votes = votes;
         this.access = access;
-        this.standings = standings;
+        this.contextLoader = contextLoader;
         this.people = people;
         this.commands = commands;
     }
@@ -80,7 +80,7 @@ public class PhonedVotesOfRound {
         if (all.isEmpty()) {
             return List.of();
         }
-        RoundPermissions reader = standings.of(round);
+        RoundPermissions reader = contextLoader.of(round);
         Map<UUID, PersonView> names = people.all(all.stream()
                 .flatMap(it -> Stream.of(it.person(), it.writtenBy()))
                 .collect(Collectors.toSet()));

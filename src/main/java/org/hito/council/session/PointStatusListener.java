@@ -20,7 +20,7 @@ class PointStatusListener {
 
     private final SessionTable table;
     private final SessionWriter writer;
-    private final SessionProcess token;
+    private final SessionProcess process;
     private final SessionAuditWriter auditLog;
     private final RoundList rounds;
     private final JdbcClient jdbc;
@@ -28,13 +28,13 @@ class PointStatusListener {
     PointStatusListener(
             SessionTable table,
             SessionWriter writer,
-            SessionProcess token,
+            SessionProcess process,
             SessionAuditWriter auditLog,
             RoundList rounds,
             JdbcClient jdbc) {
         this.table = table;
         this.writer = writer;
-        this.token = token;
+        this.process = process;
         this.auditLog = auditLog;
         this.rounds = rounds;
         this.jdbc = jdbc;
@@ -99,6 +99,6 @@ class PointStatusListener {
         if (point.round() != null) {
             auditLog.pointEnded(session, point, status);
         }
-        token.itemSettled(session.id());
+        process.itemSettled(session.id());
     }
 }

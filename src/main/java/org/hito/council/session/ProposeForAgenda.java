@@ -55,7 +55,7 @@ public class ProposeForAgenda
     /** A matter, with the other candidates for its body's agenda. */
     public record Candidate(Item item, AgendaCandidates standing) {}
 
-    private final AgendaVoteTransfers items;
+    private final AgendaVoteTransfers voteTransfers;
     private final RoundAccess access;
     private final AgendaProposals agendaProposals;
     private final Team team;
@@ -64,14 +64,14 @@ public class ProposeForAgenda
     private final Clock clock;
 
     ProposeForAgenda(
-            AgendaVoteTransfers items,
+            AgendaVoteTransfers voteTransfers,
             RoundAccess access,
             AgendaProposals agendaProposals,
             Team team,
             AuditLog auditLog,
             CurrentUser currentUser,
             Clock clock) {
-        this.items = items;
+        this.voteTransfers = voteTransfers;
         this.access = access;
         this.agendaProposals = agendaProposals;
         this.team = team;
@@ -81,12 +81,12 @@ public class ProposeForAgenda
     }
 
     public AgendaCandidates candidates(UUID body) {
-        return candidates(items.waiting(body));
+        return candidates(voteTransfers.waiting(body));
     }
 
     /** The same, limited to matters about these initiatives. */
     public AgendaCandidates candidates(UUID body, Collection<UUID> about) {
-        return candidates(items.waiting(body, about));
+        return candidates(voteTransfers.waiting(body, about));
     }
 
     private AgendaCandidates candidates(List<Item> waiting) {

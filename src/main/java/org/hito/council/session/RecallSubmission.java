@@ -46,8 +46,8 @@ public class RecallSubmission
 
     private final RoundAccess access;
     private final RecalledRounds rounds;
-    private final ObjectProvider<Recallable> kinds;
-    private final ObsoleteAgendaItemRemover points;
+    private final ObjectProvider<Recallable> recallables;
+    private final ObsoleteAgendaItemRemover obsoleteAgendaItemRemover;
     private final Initiatives initiatives;
     private final InAppNotifications inAppNotifications;
     private final CurrentUser currentUser;
@@ -56,16 +56,16 @@ public class RecallSubmission
     RecallSubmission(
             RoundAccess access,
             RecalledRounds rounds,
-            ObjectProvider<Recallable> kinds,
-            ObsoleteAgendaItemRemover points,
+            ObjectProvider<Recallable> recallables,
+            ObsoleteAgendaItemRemover obsoleteAgendaItemRemover,
             Initiatives initiatives,
             InAppNotifications inAppNotifications,
             CurrentUser currentUser,
             ApplicationEventPublisher events) {
         this.access = access;
         this.rounds = rounds;
-        this.kinds = kinds;
-        this.points = points;
+        this.recallables = recallables;
+        this.obsoleteAgendaItemRemover = obsoleteAgendaItemRemover;
         this.initiatives = initiatives;
         this.inAppNotifications = inAppNotifications;
         this.currentUser = currentUser;
@@ -106,7 +106,7 @@ public class RecallSubmission
         Round round = submission.round();
         Item item = round.item();
         rounds.recall(round, kind(item).orElseThrow(), grounds);
-        points.removeWithdrawn(item.id());
+        obsoleteAgendaItemRemover.removeWithdrawn(item.id());
         events.publishEvent(new RoundRecalled(round.id(), item.id()));
         inAppNotifications.put(
                 Stream.of("chair", "member", "substitute")
@@ -119,7 +119,7 @@ public class RecallSubmission
     }
 
     private Optional<Recallable> kind(Item item) {
-        return kinds.stream().filter(it -> it.covers(item)).findFirst();
+        return recallables.stream().filter(it -> it.covers(item)).findFirst();
     }
 
     @Override
@@ -130,7 +130,7 @@ public class RecallSubmission
     @Override
     public Submission lock(Target target) {
         Round round = find(target).round();
-        points.lock(round.item().id());
+        obsoleteAgendaItemRemover.lock(round.item().id());
         return new Submission(access.lock(round.id()));
     }
 

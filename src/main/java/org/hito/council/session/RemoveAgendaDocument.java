@@ -22,27 +22,27 @@ class RemoveAgendaDocument
     public record Attachment(PointContext at, AgendaDocument paper) {}
 
     private final SessionContext.Loader sessions;
-    private final AgendaAttachments files;
+    private final AgendaAttachments attachments;
     private final AgendaDocumentTable documentTable;
-    private final AgendaVoteTransfers items;
+    private final AgendaVoteTransfers voteTransfers;
     private final SessionAuditWriter auditLog;
 
     RemoveAgendaDocument(
             SessionContext.Loader sessions,
-            AgendaAttachments files,
+            AgendaAttachments attachments,
             AgendaDocumentTable documentTable,
-            AgendaVoteTransfers items,
+            AgendaVoteTransfers voteTransfers,
             SessionAuditWriter auditLog) {
         this.sessions = sessions;
-        this.files = files;
+        this.attachments = attachments;
         this.documentTable = documentTable;
-        this.items = items;
+        this.voteTransfers = voteTransfers;
         this.auditLog = auditLog;
     }
 
     @Override
     public Permission permission(Attachment attachment) {
-        return files.permission(attachment.at());
+        return attachments.permission(attachment.at());
     }
 
     @Override
@@ -50,7 +50,7 @@ class RemoveAgendaDocument
         Session session = attachment.at().session();
         AgendaDocument document = attachment.paper();
         documentTable.remove(document);
-        items.removeDocument(document.item(), document.id());
+        voteTransfers.removeDocument(document.item(), document.id());
         auditLog.document(session, attachment.at().point(), document, "council.paper-removed");
         return new SessionId(session.id());
     }
@@ -71,7 +71,7 @@ class RemoveAgendaDocument
     }
 
     private Attachment load(SessionContext context, Target target) {
-        AgendaDocument document = files.of(context.session(), target.id("paper", "problem.not-found"));
+        AgendaDocument document = attachments.of(context.session(), target.id("paper", "problem.not-found"));
         AgendaPoint point = context.session().agenda().stream()
                 .filter(it -> it.item().equals(document.item()))
                 .findFirst()

@@ -23,19 +23,19 @@ public class SessionOfficers {
     private final SessionAccess access;
     private final SessionWriter writer;
     private final SessionAuditWriter auditLog;
-    private final SessionProcess token;
+    private final SessionProcess process;
     private final People people;
 
     SessionOfficers(
             SessionAccess access,
             SessionWriter writer,
             SessionAuditWriter auditLog,
-            SessionProcess token,
+            SessionProcess process,
             People people) {
         this.access = access;
         this.writer = writer;
         this.auditLog = auditLog;
-        this.token = token;
+        this.process = process;
         this.people = people;
     }
 
@@ -79,7 +79,7 @@ public class SessionOfficers {
             }
         }
         if (session.status() == SessionStatus.OPEN) {
-            token.officersChanged(session.id());
+            process.officersChanged(session.id());
         }
     }
 

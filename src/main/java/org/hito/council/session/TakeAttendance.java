@@ -26,9 +26,9 @@ public class TakeAttendance {
 
     private final SessionAccess access;
     private final SessionWriter writer;
-    private final SessionProcess token;
+    private final SessionProcess process;
     private final SessionAuditWriter auditLog;
-    private final SessionSeatUpdater roll;
+    private final SessionSeatUpdater sessionSeatUpdater;
     private final NoteAttendance noteAttendance;
     private final SessionOfficers officers;
     private final DateFormatter dateFormatter;
@@ -38,9 +38,9 @@ public class TakeAttendance {
     TakeAttendance(
             SessionAccess access,
             SessionWriter writer,
-            SessionProcess token,
+            SessionProcess process,
             SessionAuditWriter auditLog,
-            SessionSeatUpdater roll,
+            SessionSeatUpdater sessionSeatUpdater,
             NoteAttendance noteAttendance,
             SessionOfficers officers,
             DateFormatter dateFormatter,
@@ -48,9 +48,9 @@ public class TakeAttendance {
             RequestOfItem requests) {
         this.access = access;
         this.writer = writer;
-        this.token = token;
+        this.process = process;
         this.auditLog = auditLog;
-        this.roll = roll;
+        this.sessionSeatUpdater = sessionSeatUpdater;
         this.noteAttendance = noteAttendance;
         this.officers = officers;
         this.dateFormatter = dateFormatter;
@@ -83,7 +83,7 @@ public class TakeAttendance {
     @Transactional(propagation = Propagation.MANDATORY)
     public void record(Session session, Map<UUID, AttendanceChoice> modes) {
         if (note(session, modes)) {
-            token.attended(session.id());
+            process.attended(session.id());
         }
     }
 
@@ -91,7 +91,7 @@ public class TakeAttendance {
     @Transactional(propagation = Propagation.MANDATORY)
     public Map<String, Object> byTask(UUID id, Map<UUID, AttendanceChoice> modes) {
         note(permitted(id), modes);
-        return token.facts(id);
+        return process.facts(id);
     }
 
     private Session permitted(UUID id) {
@@ -102,7 +102,7 @@ public class TakeAttendance {
 
     /** Returns the seats with today's holders and substitutes, as the form lists them. */
     public List<SessionSeat> seats(Session session) {
-        return session.seats().isEmpty() ? roll.today(session.body()) : session.seats();
+        return session.seats().isEmpty() ? sessionSeatUpdater.today(session.body()) : session.seats();
     }
 
     /** Records the attendance and returns true if that begins the session. */

@@ -18,19 +18,19 @@ public class WaitingMatters {
     /** Hito's own limit: more than any session takes up. */
     private static final int ON_PAGE = 100;
 
-    private final AgendaVoteTransfers items;
+    private final AgendaVoteTransfers voteTransfers;
     private final AgendaProposals agendaProposals;
     private final MessageSource texts;
 
-    WaitingMatters(AgendaVoteTransfers items, AgendaProposals agendaProposals, MessageSource texts) {
-        this.items = items;
+    WaitingMatters(AgendaVoteTransfers voteTransfers, AgendaProposals agendaProposals, MessageSource texts) {
+        this.voteTransfers = voteTransfers;
         this.agendaProposals = agendaProposals;
         this.texts = texts;
     }
 
     /** Oldest first. */
     public List<Titled> of(UUID body) {
-        return items.titles(body);
+        return voteTransfers.titles(body);
     }
 
     /** Each option names who proposed the matter for the agenda, if anyone did. */

@@ -16,18 +16,18 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 public class CheckFoundations {
 
-    private final List<MissingBodiesAndPosts> designed;
+    private final List<MissingBodiesAndPosts> missingBodiesAndPosts;
     private final PhaseChecks checks;
 
-    CheckFoundations(List<MissingBodiesAndPosts> designed, PhaseChecks checks) {
-        this.designed = designed;
+    CheckFoundations(List<MissingBodiesAndPosts> missingBodiesAndPosts, PhaseChecks checks) {
+        this.missingBodiesAndPosts = missingBodiesAndPosts;
         this.checks = checks;
     }
 
     /** Returns true if nothing is missing. */
     @Transactional(propagation = Propagation.MANDATORY)
     public boolean execute(UUID initiative, int round) {
-        List<RuleMessage> missing = designed.stream()
+        List<RuleMessage> missing = missingBodiesAndPosts.stream()
                 .flatMap(it -> it.missing(initiative).stream())
                 .map(it -> new RuleMessage(it, List.of()))
                 .toList();

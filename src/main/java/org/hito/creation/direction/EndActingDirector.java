@@ -26,19 +26,19 @@ class EndActingDirector implements InputCommand<DirectedInitiative, ReasonReques
 
     private final DirectorChangeAccess directorChangeAccess;
     private final HandOverInitiative handOverInitiative;
-    private final DirectorHandover direction;
+    private final DirectorHandover handover;
     private final Initiatives initiatives;
     private final TransactionTemplate transaction;
 
     EndActingDirector(
             DirectorChangeAccess directorChangeAccess,
             HandOverInitiative handOverInitiative,
-            DirectorHandover direction,
+            DirectorHandover handover,
             Initiatives initiatives,
             TransactionTemplate transaction) {
         this.directorChangeAccess = directorChangeAccess;
         this.handOverInitiative = handOverInitiative;
-        this.direction = direction;
+        this.handover = handover;
         this.initiatives = initiatives;
         this.transaction = transaction;
     }
@@ -63,8 +63,7 @@ class EndActingDirector implements InputCommand<DirectedInitiative, ReasonReques
 
     /** Ends all expired terms, each in its own transaction. */
     public void endExpired() {
-        direction
-                .withExpiredActingDirector()
+        handover.withExpiredActingDirector()
                 .forEach(id -> transaction.executeWithoutResult(
                         status -> handOverInitiative.returnToDirector(initiatives.get(id), null)));
     }

@@ -25,14 +25,14 @@ class HandOverInitiative {
     private final RecuseDirector recuse;
     private final ReassignConditions conditions;
     private final TaskOperations tasks;
-    private final DirectorHandover direction;
+    private final DirectorHandover handover;
 
     HandOverInitiative(
-            RecuseDirector recuse, ReassignConditions conditions, TaskOperations tasks, DirectorHandover direction) {
+            RecuseDirector recuse, ReassignConditions conditions, TaskOperations tasks, DirectorHandover handover) {
         this.recuse = recuse;
         this.conditions = conditions;
         this.tasks = tasks;
-        this.direction = direction;
+        this.handover = handover;
     }
 
     /** @param until the last day of an acting director, or null for a successor */
@@ -40,16 +40,16 @@ class HandOverInitiative {
         recuse.execute(initiative.id(), person);
         reassignWork(initiative, person);
         if (until == null) {
-            direction.nameSuccessor(initiative.id(), person, grounds);
+            handover.nameSuccessor(initiative.id(), person, grounds);
         } else {
-            direction.nameActingDirector(initiative.id(), person, until, grounds);
+            handover.nameActingDirector(initiative.id(), person, until, grounds);
         }
     }
 
     /** @param grounds the reason for ending early, or null if the term has expired */
     void returnToDirector(Initiative initiative, @Nullable String grounds) {
         reassignWork(initiative, initiative.director());
-        direction.returnToDirector(initiative.id(), grounds);
+        handover.returnToDirector(initiative.id(), grounds);
     }
 
     private void reassignWork(Initiative initiative, UUID to) {

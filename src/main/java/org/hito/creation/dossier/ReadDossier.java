@@ -39,9 +39,9 @@ import tools.jackson.databind.node.ObjectNode;
 public class ReadDossier {
 
     private final DossierContent content;
-    private final DossierVerifier seal;
+    private final DossierVerifier dossierVerifier;
     private final FormTitles forms;
-    private final DossierCharts pictures;
+    private final DossierCharts dossierCharts;
     private final DossierOpinions opinions;
     private final Documents documents;
     private final People people;
@@ -53,9 +53,9 @@ public class ReadDossier {
 
     ReadDossier(
             DossierContent content,
-            DossierVerifier seal,
+            DossierVerifier dossierVerifier,
             FormTitles forms,
-            DossierCharts pictures,
+            DossierCharts dossierCharts,
             DossierOpinions opinions,
             Documents documents,
             People people,
@@ -65,9 +65,9 @@ public class ReadDossier {
             JsonMapper json,
             AnswerDifferences differences) {
         this.content = content;
-        this.seal = seal;
+        this.dossierVerifier = dossierVerifier;
         this.forms = forms;
-        this.pictures = pictures;
+        this.dossierCharts = dossierCharts;
         this.opinions = opinions;
         this.documents = documents;
         this.people = people;
@@ -83,18 +83,21 @@ public class ReadDossier {
         int submitted = initiative.milestone(phase).round();
         int round = initiative.milestone(phase).status().open() ? submitted + 1 : submitted;
         JsonNode work = content.of(initiative, phase, round);
-        return view(initiative.id(), phase, round, null, work, seal.changed(initiative.id(), work));
+        return view(initiative.id(), phase, round, null, work, dossierVerifier.changed(initiative.id(), work));
     }
 
     public DossierView frozen(FrozenDossier dossier) {
         JsonNode submitted = json.readTree(dossier.content());
-        Set<String> changed = seal.changed(dossier.initiative(), submitted);
+        Set<String> changed = dossierVerifier.changed(dossier.initiative(), submitted);
         return view(
                 dossier.initiative(),
                 dossier.phase(),
                 dossier.round(),
                 new DossierView.Submitted(
-                        dossier.at(), dossier.item().toString(), dossier.sha256(), seal.intact(dossier, changed)),
+                        dossier.at(),
+                        dossier.item().toString(),
+                        dossier.sha256(),
+                        dossierVerifier.intact(dossier, changed)),
                 submitted,
                 changed);
     }
@@ -162,7 +165,7 @@ public class ReadDossier {
                         messages,
                         locale()),
                 data,
-                pictures.of(schema, data),
+                dossierCharts.of(schema, data),
                 List.of(),
                 null,
                 entry.has("changedSince"),

@@ -33,33 +33,33 @@ class CorrectImportedPhase {
 
     private final InitiativeRoundUpdater rounds;
     private final InitiativeImportTable importTable;
-    private final InitiativeDataImporter has;
-    private final PastMilestoneDates days;
+    private final InitiativeDataImporter initiativeDataImporter;
+    private final PastMilestoneDates pastMilestoneDates;
     private final Processes processes;
-    private final LifecycleTransition turn;
-    private final NotifyDelay delays;
+    private final LifecycleTransition transition;
+    private final NotifyDelay notifyDelay;
     private final AuditLog auditLog;
-    private final ImportedWorkbooks imports;
+    private final ImportedWorkbooks workbooks;
 
     CorrectImportedPhase(
             InitiativeRoundUpdater rounds,
             InitiativeImportTable importTable,
-            InitiativeDataImporter has,
-            PastMilestoneDates days,
+            InitiativeDataImporter initiativeDataImporter,
+            PastMilestoneDates pastMilestoneDates,
             Processes processes,
-            LifecycleTransition turn,
-            NotifyDelay delays,
+            LifecycleTransition transition,
+            NotifyDelay notifyDelay,
             AuditLog auditLog,
-            ImportedWorkbooks imports) {
+            ImportedWorkbooks workbooks) {
         this.rounds = rounds;
         this.importTable = importTable;
-        this.has = has;
-        this.days = days;
+        this.initiativeDataImporter = initiativeDataImporter;
+        this.pastMilestoneDates = pastMilestoneDates;
         this.processes = processes;
-        this.turn = turn;
-        this.delays = delays;
+        this.transition = transition;
+        this.notifyDelay = notifyDelay;
         this.auditLog = auditLog;
-        this.imports = imports;
+        this.workbooks = workbooks;
     }
 
     /** Granted only while no matter that depends on the phase has been submitted to a council. */
@@ -71,7 +71,7 @@ class CorrectImportedPhase {
                                 || rounds.askedAboutYears(initiative.id()),
                         () -> new StateConflict("problem.arrival-decided-here"))
                 .unless(
-                        imports.of(initiative.id()).stream()
+                        workbooks.of(initiative.id()).stream()
                                 .anyMatch(it -> !it.summary().isEmpty()),
                         () -> new StateConflict("problem.arrival-has-past"));
     }
@@ -83,7 +83,8 @@ class CorrectImportedPhase {
     void change(
             Initiative initiative, List<LocalDate> all, List<PassedMilestone> passed, @Nullable LocalDate launched) {
         permission(initiative).require();
-        List<Instant> moments = passed.stream().map(it -> days.moment(it.day())).toList();
+        List<Instant> moments =
+                passed.stream().map(it -> pastMilestoneDates.moment(it.day())).toList();
         initiative.correctImportedProgress(all, moments, launched);
     }
 
@@ -101,15 +102,15 @@ class CorrectImportedPhase {
                         form.launchedOn() == null ? null : form.launchedOn().toString())
                 .with("grounds", form.grounds()));
         processes.end(PhaseModels.LIFECYCLE, List.of(id.toString()));
-        turn.announce(new InitiativeImportCorrected(id));
-        form.passed().forEach(it -> delays.submitted(id, it.phase()));
+        transition.announce(new InitiativeImportCorrected(id));
+        form.passed().forEach(it -> notifyDelay.submitted(id, it.phase()));
         if (now == Standing.OPERATING) {
-            has.scheduleAsPlanned(id);
+            initiativeDataImporter.scheduleAsPlanned(id);
         }
         processes.startAt(
                 PhaseModels.entry(phase), PhaseModels.LIFECYCLE, id.toString(), Map.of("initiativeId", id.toString()));
         if (phase == null || phase == Phase.IMPLEMENTATION) {
-            turn.announce(new InitiativeFormalised(id));
+            transition.announce(new InitiativeFormalised(id));
         }
     }
 }

@@ -55,12 +55,12 @@ public class CorrectInitiativeImport
 
     private final InitiativeImportTable importTable;
     private final InitiativeAccess access;
-    private final CorrectImportedPhase place;
+    private final CorrectImportedPhase correctImportedPhase;
     private final ImportCorrections corrections;
-    private final RequestImportConfirmation ask;
+    private final RequestImportConfirmation requestImportConfirmation;
     private final InitiativeRoundUpdater rounds;
-    private final LifecycleTransition turn;
-    private final PastMilestoneDates days;
+    private final LifecycleTransition transition;
+    private final PastMilestoneDates pastMilestoneDates;
     private final MilestoneDateValidator dates;
     private final MessageSource texts;
     private final JsonMapper json;
@@ -68,23 +68,23 @@ public class CorrectInitiativeImport
     CorrectInitiativeImport(
             InitiativeImportTable importTable,
             InitiativeAccess access,
-            CorrectImportedPhase place,
+            CorrectImportedPhase correctImportedPhase,
             ImportCorrections corrections,
-            RequestImportConfirmation ask,
+            RequestImportConfirmation requestImportConfirmation,
             InitiativeRoundUpdater rounds,
-            LifecycleTransition turn,
-            PastMilestoneDates days,
+            LifecycleTransition transition,
+            PastMilestoneDates pastMilestoneDates,
             MilestoneDateValidator dates,
             MessageSource texts,
             JsonMapper json) {
         this.importTable = importTable;
         this.access = access;
-        this.place = place;
+        this.correctImportedPhase = correctImportedPhase;
         this.corrections = corrections;
-        this.ask = ask;
+        this.requestImportConfirmation = requestImportConfirmation;
         this.rounds = rounds;
-        this.turn = turn;
-        this.days = days;
+        this.transition = transition;
+        this.pastMilestoneDates = pastMilestoneDates;
         this.dates = dates;
         this.texts = texts;
         this.json = json;
@@ -128,7 +128,8 @@ public class CorrectInitiativeImport
                 Stream.of(Phase.values())
                         .filter(it -> !initiative.milestone(it).broughtIn())
                         .collect(Collectors.toMap(CorrectInitiativeImport::planned, it -> "=true")),
-                place.permission(initiative)
+                correctImportedPhase
+                        .permission(initiative)
                         .denial()
                         .map(it -> Map.of(
                                 PHASE,
@@ -151,7 +152,7 @@ public class CorrectInitiativeImport
                         () -> new StateConflict("problem.arrival-confirmed"))
                 .unless(
                         initiativeImport.passed().isEmpty()
-                                && !place.permission(initiative).isGranted(),
+                                && !correctImportedPhase.permission(initiative).isGranted(),
                         () -> new StateConflict("problem.arrival-nothing-passed"))
                 // The correction opens the vote again.
                 .and(
@@ -171,14 +172,15 @@ public class CorrectInitiativeImport
         }
         CorrectArrivalForm form = input.validate(CorrectArrivalForm.class, it -> wrongDays(it, was));
         boolean moves = form.phase().phase() != before.phase();
-        turn.change(id, it -> {
+        transition.change(id, it -> {
             // Checked again under the lock, because the council may have been asked in the meantime.
             precondition(new InitiativeImportContext(it, arrival(id))).require();
             if (moves) {
-                place.change(it, form.days(it), form.passed(), form.launchedOn());
+                correctImportedPhase.change(it, form.days(it), form.passed(), form.launchedOn());
             } else {
                 form.passed()
-                        .forEach(now -> it.correctImportedMilestone(now.phase(), now.day(), days.moment(now.day())));
+                        .forEach(now -> it.correctImportedMilestone(
+                                now.phase(), now.day(), pastMilestoneDates.moment(now.day())));
                 if (form.launchedOn() != null) {
                     it.correctImportedLaunch(form.launchedOn());
                 }
@@ -187,13 +189,13 @@ public class CorrectInitiativeImport
         });
         boolean changed = corrections.record(id, before.passed(), form, moves ? null : was.launchedOn());
         if (moves) {
-            place.execute(id, before, form);
+            correctImportedPhase.execute(id, before, form);
         } else if (!changed) {
             throw new BadInput("problem.nothing-corrected");
         }
         if (before.confirmation() == InitiativeImport.Confirmation.ASKED) {
             rounds.takeBack(Objects.requireNonNull(before.item()), form.grounds());
-            ask.ask(id);
+            requestImportConfirmation.ask(id);
         }
         return arrival(id);
     }

@@ -21,7 +21,7 @@ import org.springframework.stereotype.Component;
 public class ImportConfirmationJob {
 
     private final InitiativeImportTable importTable;
-    private final RequestImportConfirmation ask;
+    private final RequestImportConfirmation requestImportConfirmation;
     private final Initiatives initiatives;
     private final Bodies bodies;
     private final CurrentUser currentUser;
@@ -29,12 +29,12 @@ public class ImportConfirmationJob {
 
     ImportConfirmationJob(
             InitiativeImportTable importTable,
-            RequestImportConfirmation ask,
+            RequestImportConfirmation requestImportConfirmation,
             Initiatives initiatives,
             Bodies bodies,
             CurrentUser currentUser) {
         this.importTable = importTable;
-        this.ask = ask;
+        this.requestImportConfirmation = requestImportConfirmation;
         this.initiatives = initiatives;
         this.bodies = bodies;
         this.currentUser = currentUser;
@@ -45,7 +45,7 @@ public class ImportConfirmationJob {
         Map<UUID, List<Seat>> now = new HashMap<>();
         List<UUID> ready = importTable.neverAsked().stream()
                 .filter(it -> {
-                    UUID council = ask.council(initiatives.get(it));
+                    UUID council = requestImportConfirmation.council(initiatives.get(it));
                     return council != null
                             && bodies.canDecide(council)
                             && now.computeIfAbsent(council, bodies::seats).equals(before.get(council));
@@ -53,7 +53,7 @@ public class ImportConfirmationJob {
                 .toList();
         before = now;
         currentUser.as(ActingUser.PROCESS, () -> {
-            ready.forEach(ask::askAutomatically);
+            ready.forEach(requestImportConfirmation::askAutomatically);
             return ready;
         });
     }

@@ -29,29 +29,29 @@ class ImportInitiative {
 
     private final Initiatives initiatives;
     private final InitiativeImportTable importTable;
-    private final InitiativeDataImporter has;
+    private final InitiativeDataImporter initiativeDataImporter;
     private final Processes processes;
-    private final LifecycleTransition turn;
+    private final LifecycleTransition transition;
     private final AuditLog auditLog;
-    private final PastMilestoneDates days;
+    private final PastMilestoneDates pastMilestoneDates;
     private final Clock clock;
 
     ImportInitiative(
             Initiatives initiatives,
             InitiativeImportTable importTable,
-            InitiativeDataImporter has,
+            InitiativeDataImporter initiativeDataImporter,
             Processes processes,
-            LifecycleTransition turn,
+            LifecycleTransition transition,
             AuditLog auditLog,
-            PastMilestoneDates days,
+            PastMilestoneDates pastMilestoneDates,
             Clock clock) {
         this.initiatives = initiatives;
         this.importTable = importTable;
-        this.has = has;
+        this.initiativeDataImporter = initiativeDataImporter;
         this.processes = processes;
-        this.turn = turn;
+        this.transition = transition;
         this.auditLog = auditLog;
-        this.days = days;
+        this.pastMilestoneDates = pastMilestoneDates;
         this.clock = clock;
     }
 
@@ -63,7 +63,9 @@ class ImportInitiative {
         UUID id = initiatives
                 .importExisting(
                         registration,
-                        passed.stream().map(it -> days.moment(it.day())).toList(),
+                        passed.stream()
+                                .map(it -> pastMilestoneDates.moment(it.day()))
+                                .toList(),
                         form.launchedOn(),
                         director)
                 .id();
@@ -81,11 +83,11 @@ class ImportInitiative {
             importTable.saveMilestone(id, it);
             auditLog.record(it.entry(id));
         });
-        has.importData(id, form, data);
+        initiativeDataImporter.importData(id, form, data);
         processes.startAt(
                 PhaseModels.entry(phase), PhaseModels.LIFECYCLE, id.toString(), Map.of("initiativeId", id.toString()));
         if (phase == null || phase == Phase.IMPLEMENTATION) {
-            turn.announce(new InitiativeFormalised(id));
+            transition.announce(new InitiativeFormalised(id));
         }
         return initiatives.get(id);
     }

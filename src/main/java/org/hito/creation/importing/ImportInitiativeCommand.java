@@ -54,34 +54,34 @@ public class ImportInitiativeCommand implements FormCommand<None, Initiative> {
 
     private final ImportInitiative importInitiative;
     private final MilestoneDateValidator dates;
-    private final InitiativeDefaults around;
+    private final InitiativeDefaults initiativeDefaults;
     private final TeamOptions team;
     private final People people;
     private final JsonMapper json;
     private final FormSubmission submission;
-    private final ImportNameWarnings known;
+    private final ImportNameWarnings importNameWarnings;
     private final ParticipantTaxIds taxIds;
     private final RequestImportConfirmation requestImportConfirmation;
 
     ImportInitiativeCommand(
             ImportInitiative importInitiative,
             MilestoneDateValidator dates,
-            InitiativeDefaults around,
+            InitiativeDefaults initiativeDefaults,
             TeamOptions team,
             People people,
             JsonMapper json,
             FormSubmission submission,
-            ImportNameWarnings known,
+            ImportNameWarnings importNameWarnings,
             ParticipantTaxIds taxIds,
             RequestImportConfirmation requestImportConfirmation) {
         this.importInitiative = importInitiative;
         this.dates = dates;
-        this.around = around;
+        this.initiativeDefaults = initiativeDefaults;
         this.team = team;
         this.people = people;
         this.json = json;
         this.submission = submission;
-        this.known = known;
+        this.importNameWarnings = importNameWarnings;
         this.taxIds = taxIds;
         this.requestImportConfirmation = requestImportConfirmation;
     }
@@ -118,9 +118,9 @@ public class ImportInitiativeCommand implements FormCommand<None, Initiative> {
                 form.activityName(),
                 form.territory(),
                 form.days(),
-                around.council(),
-                around.member(form.professional(), Role.PROFESSIONAL),
-                around.member(form.secretary(), Role.SECRETARY),
+                initiativeDefaults.council(),
+                initiativeDefaults.member(form.professional(), Role.PROFESSIONAL),
+                initiativeDefaults.member(form.secretary(), Role.SECRETARY),
                 false);
         return importInitiative.execute(registration, people.current().id(), form, input.data());
     }
@@ -128,7 +128,7 @@ public class ImportInitiativeCommand implements FormCommand<None, Initiative> {
     @Override
     public CommandFormPage.PageLayout layout(CommandFormPage.PageLayout standard, None none, Model model) {
         model.addAttribute("before", "creation/arrival-file :: offer");
-        return standard.warning(known::warnings);
+        return standard.warning(importNameWarnings::warnings);
     }
 
     @Override

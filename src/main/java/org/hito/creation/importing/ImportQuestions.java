@@ -34,14 +34,14 @@ class ImportQuestions implements TitleTemplates {
     private static final String REQUEST = "creation.past.item.request";
     private static final String ANNULMENT_REQUEST = "creation.past.annulment.request";
 
-    private final ImportedWorkbooks imports;
-    private final PutToVote council;
+    private final ImportedWorkbooks workbooks;
+    private final PutToVote putToVote;
     private final AuditLog auditLog;
     private final MessageSource texts;
 
-    ImportQuestions(ImportedWorkbooks imports, PutToVote council, AuditLog auditLog, MessageSource texts) {
-        this.imports = imports;
-        this.council = council;
+    ImportQuestions(ImportedWorkbooks workbooks, PutToVote putToVote, AuditLog auditLog, MessageSource texts) {
+        this.workbooks = workbooks;
+        this.putToVote = putToVote;
         this.auditLog = auditLog;
         this.texts = texts;
     }
@@ -62,7 +62,7 @@ class ImportQuestions implements TitleTemplates {
     /** Opens a vote on these imports alone. */
     void askToConfirm(Initiative initiative, List<ImportedWorkbook> all) {
         UUID item = ask(initiative, CONFIRM, describe(all), ASKED);
-        all.forEach(it -> imports.update(it, InitiativeImport.Confirmation.ASKED, item));
+        all.forEach(it -> workbooks.update(it, InitiativeImport.Confirmation.ASKED, item));
     }
 
     UUID askToAnnul(Initiative initiative, ImportedWorkbook past, String grounds) {
@@ -77,7 +77,7 @@ class ImportQuestions implements TitleTemplates {
     }
 
     private UUID ask(Initiative initiative, String title, List<String> lines, String event) {
-        UUID item = council.execute(new Question(
+        UUID item = putToVote.execute(new Question(
                 Objects.requireNonNull(initiative.body()),
                 ItemKind.STRATEGIC,
                 initiative.id(),

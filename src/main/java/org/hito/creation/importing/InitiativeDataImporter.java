@@ -35,7 +35,7 @@ class InitiativeDataImporter {
 
     private final ParticipantRegister register;
     private final ParticipantTaxIds taxIds;
-    private final PhaseContributions resources;
+    private final PhaseContributions contributions;
     private final Registrations registrations;
     private final FormEntries entries;
     private final DeployedForms forms;
@@ -46,7 +46,7 @@ class InitiativeDataImporter {
     InitiativeDataImporter(
             ParticipantRegister register,
             ParticipantTaxIds taxIds,
-            PhaseContributions resources,
+            PhaseContributions contributions,
             Registrations registrations,
             FormEntries entries,
             DeployedForms forms,
@@ -55,7 +55,7 @@ class InitiativeDataImporter {
             Clock clock) {
         this.register = register;
         this.taxIds = taxIds;
-        this.resources = resources;
+        this.contributions = contributions;
         this.registrations = registrations;
         this.entries = entries;
         this.forms = forms;
@@ -86,7 +86,7 @@ class InitiativeDataImporter {
                         it.until()))
                 .toList();
         if (!commitments.isEmpty()) {
-            resources.recordCommitments(initiative, commitments, form.decidedM1());
+            contributions.recordCommitments(initiative, commitments, form.decidedM1());
             saveAnswers(
                     initiative,
                     "record-commitments",
@@ -106,7 +106,7 @@ class InitiativeDataImporter {
                         it.purpose()))
                 .toList();
         if (!money.isEmpty()) {
-            resources.recordResources(initiative, money);
+            contributions.recordResources(initiative, money);
             saveAnswers(
                     initiative, "secure-resources", "cash", asRegistered(data.path("cash"), "contributor", registered));
         }

@@ -46,34 +46,34 @@ public class RequestImportConfirmation
     private final InitiativeImportTable importTable;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
-    private final InitiativeDefaults around;
-    private final PutToVote council;
+    private final InitiativeDefaults initiativeDefaults;
+    private final PutToVote putToVote;
     private final AuditLog auditLog;
     private final DateFormatter dateFormatter;
     private final MessageSource texts;
-    private final ImportedWorkbooks imports;
+    private final ImportedWorkbooks workbooks;
     private final ImportQuestions questions;
 
     RequestImportConfirmation(
             InitiativeImportTable importTable,
             Initiatives initiatives,
             InitiativeAccess access,
-            InitiativeDefaults around,
-            PutToVote council,
+            InitiativeDefaults initiativeDefaults,
+            PutToVote putToVote,
             AuditLog auditLog,
             DateFormatter dateFormatter,
             MessageSource texts,
-            ImportedWorkbooks imports,
+            ImportedWorkbooks workbooks,
             ImportQuestions questions) {
         this.importTable = importTable;
         this.initiatives = initiatives;
         this.access = access;
-        this.around = around;
-        this.council = council;
+        this.initiativeDefaults = initiativeDefaults;
+        this.putToVote = putToVote;
         this.auditLog = auditLog;
         this.dateFormatter = dateFormatter;
         this.texts = texts;
-        this.imports = imports;
+        this.workbooks = workbooks;
         this.questions = questions;
     }
 
@@ -110,7 +110,7 @@ public class RequestImportConfirmation
     }
 
     private List<ImportedWorkbook> unasked(UUID initiative) {
-        return imports.of(initiative).stream()
+        return workbooks.of(initiative).stream()
                 .filter(it -> it.isPending() && it.confirmation().canBeAsked())
                 .toList();
     }
@@ -123,7 +123,7 @@ public class RequestImportConfirmation
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public void imported(UUID id, UUID batch, List<String> decisions) {
-        ImportedWorkbook past = imports.add(batch, id, String.join("\n", decisions));
+        ImportedWorkbook past = workbooks.add(batch, id, String.join("\n", decisions));
         Initiative initiative = initiatives.get(id);
         InitiativeImport initiativeImport = importTable.of(id).orElseThrow();
         if (initiativeImport.confirmation() != InitiativeImport.Confirmation.OPEN) {
@@ -153,7 +153,7 @@ public class RequestImportConfirmation
 
     /** Returns the council that confirms the import, or null if there is none yet. */
     public @Nullable UUID council(Initiative initiative) {
-        return initiative.body() == null ? around.council() : initiative.body();
+        return initiative.body() == null ? initiativeDefaults.council() : initiative.body();
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
@@ -163,12 +163,12 @@ public class RequestImportConfirmation
 
     private void putToVote(Initiative initiative, InitiativeImport initiativeImport) {
         UUID id = initiative.id();
-        List<ImportedWorkbook> included = imports.of(id).stream()
+        List<ImportedWorkbook> included = workbooks.of(id).stream()
                 .filter(it -> it.confirmation().canBeAsked()
                         || (it.confirmation() == InitiativeImport.Confirmation.ASKED
                                 && Objects.equals(it.item(), initiativeImport.item())))
                 .toList();
-        UUID item = council.execute(new Question(
+        UUID item = putToVote.execute(new Question(
                 Objects.requireNonNull(initiative.body()),
                 ItemKind.STRATEGIC,
                 id,
@@ -182,7 +182,7 @@ public class RequestImportConfirmation
                 initiative.directing(),
                 initiativeImport.item()));
         importTable.confirmationRequested(id, item);
-        included.forEach(it -> imports.update(it, InitiativeImport.Confirmation.ASKED, item));
+        included.forEach(it -> workbooks.update(it, InitiativeImport.Confirmation.ASKED, item));
         AuditEntry requestEntry = AuditEntry.of(AuditStream.initiative(id), "initiative.confirmation-asked")
                 .with("item", item.toString());
         auditLog.record(InitiativeBodyRecords.withBodies(requestEntry, initiative));

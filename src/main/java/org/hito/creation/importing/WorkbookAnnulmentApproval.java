@@ -22,26 +22,26 @@ class WorkbookAnnulmentApproval implements ImportApproval {
     /** While such a record of an annulled import stays, its earlier decision still needs the council's confirmation. */
     private static final Set<String> DECIDED_TYPES = Set.of("project", "annual-plan", "indicator");
 
-    private final ImportedWorkbooks imports;
+    private final ImportedWorkbooks workbooks;
     private final InitiativeImportTable importTable;
     private final ImportQuestions questions;
-    private final RequestImportConfirmation ask;
+    private final RequestImportConfirmation requestImportConfirmation;
     private final WithdrawUndecidedMatters matters;
     private final Initiatives initiatives;
     private final CurrentUser currentUser;
 
     WorkbookAnnulmentApproval(
-            ImportedWorkbooks imports,
+            ImportedWorkbooks workbooks,
             InitiativeImportTable importTable,
             ImportQuestions questions,
-            RequestImportConfirmation ask,
+            RequestImportConfirmation requestImportConfirmation,
             WithdrawUndecidedMatters matters,
             Initiatives initiatives,
             CurrentUser currentUser) {
-        this.imports = imports;
+        this.workbooks = workbooks;
         this.importTable = importTable;
         this.questions = questions;
-        this.ask = ask;
+        this.requestImportConfirmation = requestImportConfirmation;
         this.matters = matters;
         this.initiatives = initiatives;
         this.currentUser = currentUser;
@@ -49,14 +49,15 @@ class WorkbookAnnulmentApproval implements ImportApproval {
 
     @Override
     public boolean isNeeded(ImportBatch batch) {
-        return imports.find(batch.id())
+        return workbooks
+                .find(batch.id())
                 .filter(it -> it.confirmation() == InitiativeImport.Confirmation.CONFIRMED)
                 .isPresent();
     }
 
     @Override
     public void requireNothingPending(ImportBatch batch) {
-        if (imports.find(batch.id()).map(ImportedWorkbook::annulmentItem).isPresent()) {
+        if (workbooks.find(batch.id()).map(ImportedWorkbook::annulmentItem).isPresent()) {
             throw StateConflict.harmless("problem.past-annulment-asked");
         }
     }
@@ -64,27 +65,27 @@ class WorkbookAnnulmentApproval implements ImportApproval {
     @Override
     public UUID ask(ImportBatch batch, String grounds) {
         requireNothingPending(batch);
-        ImportedWorkbook past = imports.find(batch.id()).orElseThrow();
+        ImportedWorkbook past = workbooks.find(batch.id()).orElseThrow();
         UUID item = questions.askToAnnul(initiatives.get(past.initiative()), past, grounds);
-        imports.annulmentAsked(batch.id(), item, grounds, currentUser.person());
+        workbooks.annulmentAsked(batch.id(), item, grounds, currentUser.person());
         return item;
     }
 
     @Override
     public void annulled(ImportBatch batch, String grounds, Set<String> keptTypes) {
-        ImportedWorkbook past = imports.find(batch.id()).orElse(null);
+        ImportedWorkbook past = workbooks.find(batch.id()).orElse(null);
         if (past == null || (past.isPending() && !Collections.disjoint(keptTypes, DECIDED_TYPES))) {
             return;
         }
-        imports.delete(batch.id());
+        workbooks.delete(batch.id());
         UUID item = past.item();
         if (item == null || !matters.withdraw(item, grounds)) {
             return;
         }
         // The same vote may also be about the arrival or other workbooks. It is opened again without this one.
-        List<ImportedWorkbook> others = imports.ofItem(item);
+        List<ImportedWorkbook> others = workbooks.ofItem(item);
         if (importTable.ofItem(item).isPresent()) {
-            ask.ask(past.initiative());
+            requestImportConfirmation.ask(past.initiative());
         } else if (!others.isEmpty()) {
             questions.askToConfirm(initiatives.get(past.initiative()), others);
         }

@@ -34,7 +34,7 @@ class WorkbookDecisionListener {
     static final String ANNULMENT_REFUSED = "initiative.past-annulment-refused";
     static final String ANNULMENT_NOT_APPLIED = "initiative.past-annulment-not-applied";
 
-    private final ImportedWorkbooks imports;
+    private final ImportedWorkbooks workbooks;
     private final ImportBatches batches;
     private final ImportAnnulment annulment;
     private final SupersededDecisions supersededDecisions;
@@ -45,7 +45,7 @@ class WorkbookDecisionListener {
     private final AuditLog auditLog;
 
     WorkbookDecisionListener(
-            ImportedWorkbooks imports,
+            ImportedWorkbooks workbooks,
             ImportBatches batches,
             ImportAnnulment annulment,
             SupersededDecisions supersededDecisions,
@@ -54,7 +54,7 @@ class WorkbookDecisionListener {
             InAppNotifications inAppNotifications,
             CurrentUser currentUser,
             AuditLog auditLog) {
-        this.imports = imports;
+        this.workbooks = workbooks;
         this.batches = batches;
         this.annulment = annulment;
         this.supersededDecisions = supersededDecisions;
@@ -72,12 +72,12 @@ class WorkbookDecisionListener {
             return;
         }
         boolean approved = event.outcome() == Outcome.APPROVED || event.outcome() == Outcome.APPROVED_WITH_CONDITIONS;
-        UUID itemId = imports.ofItem(event.item()).isEmpty() ? earlier(event.item()) : event.item();
-        for (ImportedWorkbook past : imports.ofItem(itemId)) {
+        UUID itemId = workbooks.ofItem(event.item()).isEmpty() ? earlier(event.item()) : event.item();
+        for (ImportedWorkbook past : workbooks.ofItem(itemId)) {
             if (itemId.equals(past.annulmentItem())) {
                 decideAnnulment(past, approved);
             } else {
-                imports.update(
+                workbooks.update(
                         past,
                         approved ? InitiativeImport.Confirmation.CONFIRMED : InitiativeImport.Confirmation.REFUSED,
                         event.item());
@@ -97,7 +97,7 @@ class WorkbookDecisionListener {
 
     /** The annulment is logged under the person who asked for it, who must still be allowed to annul each record. */
     private void decideAnnulment(ImportedWorkbook past, boolean approved) {
-        imports.annulmentAsked(past.batch(), null, null, null);
+        workbooks.annulmentAsked(past.batch(), null, null, null);
         UUID person = Objects.requireNonNull(past.annulmentAskedBy());
         if (!approved) {
             announce(past, ANNULMENT_REFUSED);

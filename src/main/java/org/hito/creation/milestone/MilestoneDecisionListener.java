@@ -44,7 +44,7 @@ class MilestoneDecisionListener {
     private final Remarks remarks;
     private final PhaseEndRecorder ends;
     private final ReopenedMilestones reopenedMilestones;
-    private final LifecycleTransition turn;
+    private final LifecycleTransition transition;
     private final AuditLog auditLog;
 
     MilestoneDecisionListener(
@@ -54,7 +54,7 @@ class MilestoneDecisionListener {
             Remarks remarks,
             PhaseEndRecorder ends,
             ReopenedMilestones reopenedMilestones,
-            LifecycleTransition turn,
+            LifecycleTransition transition,
             AuditLog auditLog) {
         this.initiatives = initiatives;
         this.frozen = frozen;
@@ -62,7 +62,7 @@ class MilestoneDecisionListener {
         this.remarks = remarks;
         this.ends = ends;
         this.reopenedMilestones = reopenedMilestones;
-        this.turn = turn;
+        this.transition = transition;
         this.auditLog = auditLog;
     }
 
@@ -104,7 +104,7 @@ class MilestoneDecisionListener {
             ends.closed(initiative);
         }
         if (phase == Phase.STRUCTURING && outcome.approved()) {
-            turn.announce(new InitiativeFormalised(initiative));
+            transition.announce(new InitiativeFormalised(initiative));
         }
     }
 
@@ -116,8 +116,8 @@ class MilestoneDecisionListener {
         reopenedMilestones.ended(reopening.condition(), event.at());
         if (initiative.status() == InitiativeStatus.CLOSED) {
             ends.closed(initiative.id());
-            turn.announce(new InitiativeWithdrawn(initiative.id()));
-            turn.move(initiative.id(), "initiative.withdrawn");
+            transition.announce(new InitiativeWithdrawn(initiative.id()));
+            transition.move(initiative.id(), "initiative.withdrawn");
         }
     }
 

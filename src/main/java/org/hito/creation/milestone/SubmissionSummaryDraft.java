@@ -21,19 +21,19 @@ public class SubmissionSummaryDraft {
 
     private final Initiatives initiatives;
     private final Dossiers dossiers;
-    private final ReturnedMilestoneLoader phases;
+    private final ReturnedMilestoneLoader returnedMilestoneLoader;
     private final MessageSource messages;
     private final JsonMapper json;
 
     SubmissionSummaryDraft(
             Initiatives initiatives,
             Dossiers dossiers,
-            ReturnedMilestoneLoader phases,
+            ReturnedMilestoneLoader returnedMilestoneLoader,
             MessageSource messages,
             JsonMapper json) {
         this.initiatives = initiatives;
         this.dossiers = dossiers;
-        this.phases = phases;
+        this.returnedMilestoneLoader = returnedMilestoneLoader;
         this.messages = messages;
         this.json = json;
     }
@@ -45,8 +45,9 @@ public class SubmissionSummaryDraft {
             return data;
         }
         Initiative initiative = initiatives.get(id);
-        List<String> steps =
-                phases.steps(id, phase).stream().map(it -> it.label()).toList();
+        List<String> steps = returnedMilestoneLoader.steps(id, phase).stream()
+                .map(it -> it.label())
+                .toList();
         String milestone = text("creation.milestone." + phase);
         data.put("summary", text("creation.summary", initiative.name(), milestone, steps.size()));
         data.put("request", text("creation.summary.request", phase.number(), milestone));

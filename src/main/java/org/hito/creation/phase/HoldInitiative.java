@@ -27,19 +27,19 @@ import org.hito.platform.Permission;
         notice = "creation.held")
 public class HoldInitiative implements InputCommand<Initiative, ReasonAndDateRequest, None> {
 
-    private final LifecycleTransition turn;
+    private final LifecycleTransition transition;
     private final InitiativeHolds initiativeHolds;
     private final AuditLog auditLog;
     private final Clock clock;
     private final InitiativeAccess access;
 
     HoldInitiative(
-            LifecycleTransition turn,
+            LifecycleTransition transition,
             InitiativeHolds initiativeHolds,
             AuditLog auditLog,
             Clock clock,
             InitiativeAccess access) {
-        this.turn = turn;
+        this.transition = transition;
         this.initiativeHolds = initiativeHolds;
         this.auditLog = auditLog;
         this.clock = clock;
@@ -62,7 +62,7 @@ public class HoldInitiative implements InputCommand<Initiative, ReasonAndDateReq
         LocalDate until = check.optionalDay("until", input.until());
         check.validate();
         UUID initiative = subject.id();
-        turn.change(initiative, it -> {
+        transition.change(initiative, it -> {
             it.hold(until);
             return it;
         });
@@ -72,8 +72,8 @@ public class HoldInitiative implements InputCommand<Initiative, ReasonAndDateReq
                 .with("grounds", grounds)
                 .with("until", until == null ? null : until.toString())
                 .with("heldAt", now.toString()));
-        turn.announce(new InitiativeHeld(initiative));
-        turn.move(initiative, "initiative.held");
+        transition.announce(new InitiativeHeld(initiative));
+        transition.move(initiative, "initiative.held");
         return None.NONE;
     }
 }

@@ -27,7 +27,7 @@ public class InitiativeExcluder {
     public static final String TYPE = "initiative";
 
     private final WithdrawInitiative withdrawal;
-    private final LifecycleTransition turn;
+    private final LifecycleTransition transition;
     private final Initiatives initiatives;
     private final ObjectProvider<InitiativeDependents> dependents;
     private final Annulments annulments;
@@ -35,13 +35,13 @@ public class InitiativeExcluder {
 
     InitiativeExcluder(
             WithdrawInitiative withdrawal,
-            LifecycleTransition turn,
+            LifecycleTransition transition,
             Initiatives initiatives,
             ObjectProvider<InitiativeDependents> dependents,
             Annulments annulments,
             AuditLog auditLog) {
         this.withdrawal = withdrawal;
-        this.turn = turn;
+        this.transition = transition;
         this.initiatives = initiatives;
         this.dependents = dependents;
         this.annulments = annulments;
@@ -50,7 +50,7 @@ public class InitiativeExcluder {
 
     /** Keeps out other changes of the initiative until the transaction ends, and returns its current state. */
     public Initiative lock(UUID initiative) {
-        return turn.change(initiative, it -> it);
+        return transition.change(initiative, it -> it);
     }
 
     /** Throws {@link DependentRecords} if the initiative has decisions or money. */
@@ -73,7 +73,7 @@ public class InitiativeExcluder {
         requireUnused(initiative);
         AuditEntry entry = exclude(initiative, Exclusion.ANNULLED, ExclusionRecords.ANNULLED, grounds);
         annulments.add(TYPE, initiative, grounds, null, entry.with(ExclusionRecords.INITIATIVE, initiative.toString()));
-        turn.announce(new InitiativeAnnulled(initiative));
+        transition.announce(new InitiativeAnnulled(initiative));
     }
 
     void markAsTrial(UUID initiative, String grounds) {

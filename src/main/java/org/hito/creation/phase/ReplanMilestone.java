@@ -56,7 +56,7 @@ public class ReplanMilestone implements InputCommand<Initiative, ReplanMilestone
     private final MilestoneDateValidator dates;
     private final PlanChanges changes;
     private final InAppNotifications inAppNotifications;
-    private final WorkingDays calendar;
+    private final WorkingDays workingDays;
     private final CurrentUser currentUser;
     private final AuditLog auditLog;
     private final Clock clock;
@@ -69,7 +69,7 @@ public class ReplanMilestone implements InputCommand<Initiative, ReplanMilestone
             MilestoneDateValidator dates,
             PlanChanges changes,
             InAppNotifications inAppNotifications,
-            WorkingDays calendar,
+            WorkingDays workingDays,
             CurrentUser currentUser,
             AuditLog auditLog,
             Clock clock,
@@ -80,7 +80,7 @@ public class ReplanMilestone implements InputCommand<Initiative, ReplanMilestone
         this.dates = dates;
         this.changes = changes;
         this.inAppNotifications = inAppNotifications;
-        this.calendar = calendar;
+        this.workingDays = workingDays;
         this.currentUser = currentUser;
         this.auditLog = auditLog;
         this.clock = clock;
@@ -149,9 +149,9 @@ public class ReplanMilestone implements InputCommand<Initiative, ReplanMilestone
     /** Postpones all open milestones by the length of a hold. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void afterHold(UUID id, Instant since) {
-        int held = calendar.between(since, clock.instant());
+        int held = workingDays.between(since, clock.instant());
         List<Move> moves = initiatives.change(id, it -> {
-            List<Move> open = MilestonePlan.of(it.milestones()).moved(held, calendar);
+            List<Move> open = MilestonePlan.of(it.milestones()).moved(held, workingDays);
             open.forEach(move -> it.replan(move.phase(), move.to()));
             return open;
         });
@@ -184,7 +184,7 @@ public class ReplanMilestone implements InputCommand<Initiative, ReplanMilestone
         // rejected even if nothing would change
         initiative.mustBePlannable(wanted.phase());
         return MilestonePlan.of(initiative.milestones())
-                .moved(wanted.phase(), wanted.planned(), wanted.following(), calendar);
+                .moved(wanted.phase(), wanted.planned(), wanted.following(), workingDays);
     }
 
     private List<FieldError> check(Initiative initiative, NewDate wanted) {

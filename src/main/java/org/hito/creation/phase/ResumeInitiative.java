@@ -38,7 +38,7 @@ import org.springframework.transaction.annotation.Transactional;
         notice = "creation.resumed")
 public class ResumeInitiative implements InputCommand<Initiative, ReasonAndDateRequest, None> {
 
-    private final LifecycleTransition turn;
+    private final LifecycleTransition transition;
     private final Initiatives initiatives;
     private final InitiativeHolds initiativeHolds;
     private final ReplanMilestone replan;
@@ -48,7 +48,7 @@ public class ResumeInitiative implements InputCommand<Initiative, ReasonAndDateR
     private final InitiativeAccess access;
 
     ResumeInitiative(
-            LifecycleTransition turn,
+            LifecycleTransition transition,
             Initiatives initiatives,
             InitiativeHolds initiativeHolds,
             ReplanMilestone replan,
@@ -56,7 +56,7 @@ public class ResumeInitiative implements InputCommand<Initiative, ReasonAndDateR
             AuditLog auditLog,
             Clock clock,
             InitiativeAccess access) {
-        this.turn = turn;
+        this.transition = transition;
         this.initiatives = initiatives;
         this.initiativeHolds = initiativeHolds;
         this.replan = replan;
@@ -84,8 +84,8 @@ public class ResumeInitiative implements InputCommand<Initiative, ReasonAndDateR
         String grounds = check.grounds(input.grounds());
         check.validate();
         UUID initiative = subject.id();
-        lift(turn.change(initiative, ResumeInitiative::resumed), grounds);
-        turn.move(initiative, "initiative.resumed");
+        lift(transition.change(initiative, ResumeInitiative::resumed), grounds);
+        transition.move(initiative, "initiative.resumed");
         return None.NONE;
     }
 
@@ -104,7 +104,7 @@ public class ResumeInitiative implements InputCommand<Initiative, ReasonAndDateR
 
     private void endHold(UUID initiative) {
         if (initiatives.status(initiative) == InitiativeStatus.ON_HOLD) {
-            lift(turn.change(initiative, ResumeInitiative::resumed), null);
+            lift(transition.change(initiative, ResumeInitiative::resumed), null);
         }
     }
 
@@ -125,6 +125,6 @@ public class ResumeInitiative implements InputCommand<Initiative, ReasonAndDateR
         if (resumed.status() == InitiativeStatus.IN_CREATION) {
             replan.afterHold(initiative, since);
         }
-        turn.announce(new InitiativeResumed(initiative, heldFor));
+        transition.announce(new InitiativeResumed(initiative, heldFor));
     }
 }

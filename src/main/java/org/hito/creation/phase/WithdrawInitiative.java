@@ -30,7 +30,7 @@ import org.hito.platform.StateConflict;
 @Irreversible("confirm.withdraw-initiative")
 public class WithdrawInitiative implements InputCommand<Initiative, ReasonAndDateRequest, None> {
 
-    private final LifecycleTransition turn;
+    private final LifecycleTransition transition;
     private final InitiativeHolds initiativeHolds;
     private final PhaseEndRecorder ends;
     private final AuditLog auditLog;
@@ -38,13 +38,13 @@ public class WithdrawInitiative implements InputCommand<Initiative, ReasonAndDat
     private final InitiativeAccess access;
 
     WithdrawInitiative(
-            LifecycleTransition turn,
+            LifecycleTransition transition,
             InitiativeHolds initiativeHolds,
             PhaseEndRecorder ends,
             AuditLog auditLog,
             Clock clock,
             InitiativeAccess access) {
-        this.turn = turn;
+        this.transition = transition;
         this.initiativeHolds = initiativeHolds;
         this.ends = ends;
         this.auditLog = auditLog;
@@ -73,7 +73,7 @@ public class WithdrawInitiative implements InputCommand<Initiative, ReasonAndDat
 
     /** Closes an open initiative, and ends its processes, tasks and votes. */
     void close(UUID initiative, String grounds) {
-        Optional<Phase> running = turn.change(initiative, it -> {
+        Optional<Phase> running = transition.change(initiative, it -> {
             Optional<Phase> phase = Optional.ofNullable(it.phase());
             it.withdraw(clock.instant());
             return phase;
@@ -83,7 +83,7 @@ public class WithdrawInitiative implements InputCommand<Initiative, ReasonAndDat
                 .with("grounds", grounds));
         running.ifPresent(it -> ends.left(initiative, it));
         ends.closed(initiative);
-        turn.announce(new InitiativeWithdrawn(initiative));
-        turn.move(initiative, "initiative.withdrawn");
+        transition.announce(new InitiativeWithdrawn(initiative));
+        transition.move(initiative, "initiative.withdrawn");
     }
 }

@@ -61,7 +61,7 @@ public class RegisterInitiativeCommand
     private final RegisterInitiative registerInitiative;
     private final MilestoneDateValidator dates;
     private final TeamOptions team;
-    private final InitiativeDefaults around;
+    private final InitiativeDefaults initiativeDefaults;
     private final People people;
     private final CommunityCalendar calendar;
     private final WorkingDays workingDays;
@@ -71,7 +71,7 @@ public class RegisterInitiativeCommand
             RegisterInitiative registerInitiative,
             MilestoneDateValidator dates,
             TeamOptions team,
-            InitiativeDefaults around,
+            InitiativeDefaults initiativeDefaults,
             People people,
             CommunityCalendar calendar,
             WorkingDays workingDays,
@@ -79,7 +79,7 @@ public class RegisterInitiativeCommand
         this.registerInitiative = registerInitiative;
         this.dates = dates;
         this.team = team;
-        this.around = around;
+        this.initiativeDefaults = initiativeDefaults;
         this.people = people;
         this.calendar = calendar;
         this.workingDays = workingDays;
@@ -136,9 +136,9 @@ public class RegisterInitiativeCommand
                 form.activityName(),
                 form.territory(),
                 form.planned(),
-                around.council(),
-                around.member(form.professional(), Role.PROFESSIONAL),
-                around.member(form.secretary(), Role.SECRETARY),
+                initiativeDefaults.council(),
+                initiativeDefaults.member(form.professional(), Role.PROFESSIONAL),
+                initiativeDefaults.member(form.secretary(), Role.SECRETARY),
                 origin.demo());
         return registerInitiative.execute(
                 registration, people.current().id(), input.form().form(), input.data());

@@ -31,12 +31,13 @@ import tools.jackson.databind.JsonNode;
 class ParticipantNameCorrectionListener implements CorrectionWarnings {
 
     private final FormEntries entries;
-    private final OrganisationNameCorrector wrong;
+    private final OrganisationNameCorrector organisationNameCorrector;
     private final MessageSource messages;
 
-    ParticipantNameCorrectionListener(FormEntries entries, OrganisationNameCorrector wrong, MessageSource messages) {
+    ParticipantNameCorrectionListener(
+            FormEntries entries, OrganisationNameCorrector organisationNameCorrector, MessageSource messages) {
         this.entries = entries;
-        this.wrong = wrong;
+        this.organisationNameCorrector = organisationNameCorrector;
         this.messages = messages;
     }
 
@@ -45,7 +46,8 @@ class ParticipantNameCorrectionListener implements CorrectionWarnings {
     public void on(AnswersCorrected event) {
         UUID initiative = event.before().initiative();
         if (initiative != null) {
-            namedWrongly(initiative, event).forEach(it -> wrong.correct(initiative, it, event.grounds()));
+            namedWrongly(initiative, event)
+                    .forEach(it -> organisationNameCorrector.correct(initiative, it, event.grounds()));
         }
     }
 
@@ -55,7 +57,11 @@ class ParticipantNameCorrectionListener implements CorrectionWarnings {
         return initiative == null
                 ? List.of()
                 : namedWrongly(initiative, correction).stream()
-                        .flatMap(it -> wrong.mergeTarget(initiative, it).map(now -> joined(it.was(), now)).stream())
+                        .flatMap(it ->
+                                organisationNameCorrector
+                                        .mergeTarget(initiative, it)
+                                        .map(now -> joined(it.was(), now))
+                                        .stream())
                         .toList();
     }
 

@@ -35,13 +35,13 @@ public class CalendarFeed {
     /** The duration given to a deadline. Calendar apps do not show entries of zero length. */
     private static final Duration SEEN = Duration.ofMinutes(15);
 
-    private final CalendarItems days;
+    private final CalendarItems calendarItems;
     private final CommunityCalendar calendar;
     private final Clock clock;
     private final CommunityProfile community;
 
-    CalendarFeed(CalendarItems days, CommunityCalendar calendar, Clock clock, CommunityProfile community) {
-        this.days = days;
+    CalendarFeed(CalendarItems calendarItems, CommunityCalendar calendar, Clock clock, CommunityProfile community) {
+        this.calendarItems = calendarItems;
         this.calendar = calendar;
         this.clock = clock;
         this.community = community;
@@ -50,12 +50,12 @@ public class CalendarFeed {
     /** @param root the base URL for links, without a trailing slash */
     public String file(String root) {
         LocalDate today = calendar.today();
-        List<CalendarItem> all = days.between(today.minusDays(DAYS_BACK), today.plusMonths(MONTHS_AHEAD));
+        List<CalendarItem> all = calendarItems.between(today.minusDays(DAYS_BACK), today.plusMonths(MONTHS_AHEAD));
         Calendar file = new Calendar();
         file.add(new ProdId("-//Hito//calendar//ES"));
         file.add(ImmutableVersion.VERSION_2_0);
         file.add(new XProperty("X-WR-CALNAME", "Hito · " + community.name()));
-        days.overdueBefore(today.minusDays(DAYS_BACK), MAX_OVERDUE).forEach(it -> file.add(event(it, root)));
+        calendarItems.overdueBefore(today.minusDays(DAYS_BACK), MAX_OVERDUE).forEach(it -> file.add(event(it, root)));
         all.forEach(it -> file.add(event(it, root)));
         StringWriter text = new StringWriter();
         try {
@@ -80,7 +80,7 @@ public class CalendarFeed {
             event.add(new DtStart<>(it.at()));
             event.add(new DtEnd<>(it.until()));
         }
-        event.add(new Summary(days.summary(it)));
+        event.add(new Summary(calendarItems.summary(it)));
         event.add(new Url(URI.create(root + it.path())));
         if (it.until() == null) {
             event.add(ImmutableTransp.TRANSPARENT);

@@ -30,8 +30,8 @@ public class CalendarItems {
     private static final int AT_ONCE = 1000;
 
     private final MilestoneCalendarItems milestones;
-    private final VoteCalendarItems questions;
-    private final SessionCalendarItems councils;
+    private final VoteCalendarItems voteCalendarItems;
+    private final SessionCalendarItems sessionCalendarItems;
     private final ConditionList conditions;
     private final FirmEventCalendarItems firmEvents;
     private final MyTasks tasks;
@@ -41,8 +41,8 @@ public class CalendarItems {
 
     CalendarItems(
             MilestoneCalendarItems milestones,
-            VoteCalendarItems questions,
-            SessionCalendarItems councils,
+            VoteCalendarItems voteCalendarItems,
+            SessionCalendarItems sessionCalendarItems,
             ConditionList conditions,
             FirmEventCalendarItems firmEvents,
             MyTasks tasks,
@@ -50,8 +50,8 @@ public class CalendarItems {
             MessageSource messages,
             Deadlines deadlines) {
         this.milestones = milestones;
-        this.questions = questions;
-        this.councils = councils;
+        this.voteCalendarItems = voteCalendarItems;
+        this.sessionCalendarItems = sessionCalendarItems;
         this.conditions = conditions;
         this.firmEvents = firmEvents;
         this.tasks = tasks;
@@ -88,7 +88,7 @@ public class CalendarItems {
         return Stream.of(
                         milestones.unapproved(days),
                         conditions(days),
-                        questions.reviews(days),
+                        voteCalendarItems.reviews(days),
                         deadlines.overdue(days.to(), limit).stream().map(CalendarItem::of),
                         tasks.ofDays(span, TOLD, limit).stream().map(this::task))
                 .flatMap(it -> it)
@@ -102,10 +102,10 @@ public class CalendarItems {
         LocalDate to = days.to();
         return Stream.of(
                         milestones.of(days),
-                        questions.votes(days),
-                        councils.of(days),
+                        voteCalendarItems.votes(days),
+                        sessionCalendarItems.of(days),
                         conditions(days),
-                        questions.reviews(days),
+                        voteCalendarItems.reviews(days),
                         deadlines.within(days.firstDays(), days.lastDays(), days.most()).stream()
                                 .map(CalendarItem::of),
                         firmEvents.between(from, to),

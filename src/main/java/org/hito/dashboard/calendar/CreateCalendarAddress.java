@@ -24,10 +24,10 @@ class CreateCalendarAddress implements ButtonCommand<None, CreateCalendarAddress
     /** @param address shown only once */
     public record MadeAddress(@Secret String address) {}
 
-    private final CalendarFeedTokens addresses;
+    private final CalendarFeedTokens feedTokens;
 
-    CreateCalendarAddress(CalendarFeedTokens addresses) {
-        this.addresses = addresses;
+    CreateCalendarAddress(CalendarFeedTokens feedTokens) {
+        this.feedTokens = feedTokens;
     }
 
     @Override
@@ -39,7 +39,7 @@ class CreateCalendarAddress implements ButtonCommand<None, CreateCalendarAddress
     public MadeAddress execute(None none) {
         return new MadeAddress(ServletUriComponentsBuilder.fromCurrentContextPath()
                 .path("/calendar/personal/{secret}.ics")
-                .buildAndExpand(addresses.make(LocaleContextHolder.getLocale()))
+                .buildAndExpand(feedTokens.make(LocaleContextHolder.getLocale()))
                 .toUriString());
     }
 

@@ -39,20 +39,20 @@ class VoteCalendarItems {
     record Review(UUID id, LocalDate due, String title) {}
 
     private final JdbcClient jdbc;
-    private final ItemVisibilitySql scope;
+    private final ItemVisibilitySql visibility;
     private final ItemTitles titles;
     private final CommunityCalendar calendar;
 
-    VoteCalendarItems(JdbcClient jdbc, ItemVisibilitySql scope, ItemTitles titles, CommunityCalendar calendar) {
+    VoteCalendarItems(JdbcClient jdbc, ItemVisibilitySql visibility, ItemTitles titles, CommunityCalendar calendar) {
         this.jdbc = jdbc;
-        this.scope = scope;
+        this.visibility = visibility;
         this.titles = titles;
         this.calendar = calendar;
     }
 
     /** Only written votes. A vote at a session is covered by the session's entry. */
     Stream<CalendarItem> votes(CalendarQuery days) {
-        return days.bind(scope.bind(jdbc.sql(VOTES)), calendar).query(Rows.of(Vote.class)).list().stream()
+        return days.bind(visibility.bind(jdbc.sql(VOTES)), calendar).query(Rows.of(Vote.class)).list().stream()
                 .map(it -> new CalendarItem(
                         Kind.VOTE,
                         it.id().toString(),
@@ -65,7 +65,7 @@ class VoteCalendarItems {
     }
 
     Stream<CalendarItem> reviews(CalendarQuery days) {
-        return days.bind(scope.bind(jdbc.sql(REVIEWS)), calendar).query(Rows.of(Review.class)).list().stream()
+        return days.bind(visibility.bind(jdbc.sql(REVIEWS)), calendar).query(Rows.of(Review.class)).list().stream()
                 .map(it -> new CalendarItem(
                         Kind.REVIEW,
                         "review-" + it.id(),

@@ -21,10 +21,10 @@ import org.springframework.http.HttpStatus;
 @Irreversible("confirm.disable-link")
 class WithdrawCalendarAddress implements ButtonCommand<None, None> {
 
-    private final CalendarFeedTokens addresses;
+    private final CalendarFeedTokens feedTokens;
 
-    WithdrawCalendarAddress(CalendarFeedTokens addresses) {
-        this.addresses = addresses;
+    WithdrawCalendarAddress(CalendarFeedTokens feedTokens) {
+        this.feedTokens = feedTokens;
     }
 
     @Override
@@ -34,7 +34,7 @@ class WithdrawCalendarAddress implements ButtonCommand<None, None> {
 
     @Override
     public None execute(None none) {
-        addresses.withdraw();
+        feedTokens.withdraw();
         return None.NONE;
     }
 }

@@ -23,12 +23,13 @@ import org.springframework.web.bind.annotation.RestController;
 class MeasurementDownloads {
     private final Indicators indicators;
     private final Measurements measurements;
-    private final ListExportInterceptor downloads;
+    private final ListExportInterceptor listExportInterceptor;
 
-    MeasurementDownloads(Indicators indicators, Measurements measurements, ListExportInterceptor downloads) {
+    MeasurementDownloads(
+            Indicators indicators, Measurements measurements, ListExportInterceptor listExportInterceptor) {
         this.indicators = indicators;
         this.measurements = measurements;
-        this.downloads = downloads;
+        this.listExportInterceptor = listExportInterceptor;
     }
 
     private record Row(Indicator indicator, Measurement measurement) {}
@@ -38,7 +39,7 @@ class MeasurementDownloads {
     @Operation(summary = "Export the measurements of an initiative as a CSV file that can be imported again")
     void csv(@PathVariable String id, HttpServletResponse response) throws IOException {
         UUID initiative = Ids.ofInitiative(id);
-        downloads.csv(list(initiative), page(initiative), response);
+        listExportInterceptor.csv(list(initiative), page(initiative), response);
     }
 
     @GetMapping({"/initiatives/{id}/measurements.xlsx", "/api/initiatives/{id}/measurements.xlsx"})
@@ -46,7 +47,7 @@ class MeasurementDownloads {
     @Operation(summary = "Export the measurements of an initiative as a workbook that can be imported again")
     void xlsx(@PathVariable String id, HttpServletResponse response) throws IOException {
         UUID initiative = Ids.ofInitiative(id);
-        downloads.xlsx(List.of(list(initiative)), page(initiative), response);
+        listExportInterceptor.xlsx(List.of(list(initiative)), page(initiative), response);
     }
 
     private ListExport<Row> list(UUID initiative) {

@@ -62,7 +62,7 @@ public class NextSteps {
     private final TaskAssigneeFinder taskAssigneeFinder;
     private final People people;
     private final TaskNames names;
-    private final TaskCaptions things;
+    private final TaskCaptions captions;
     private final Escalations escalations;
     private final CommunityCalendar calendar;
     private final OpenStepLabels labels;
@@ -74,7 +74,7 @@ public class NextSteps {
             TaskAssigneeFinder taskAssigneeFinder,
             People people,
             TaskNames names,
-            TaskCaptions things,
+            TaskCaptions captions,
             Escalations escalations,
             CommunityCalendar calendar,
             OpenStepLabels labels) {
@@ -84,7 +84,7 @@ public class NextSteps {
         this.taskAssigneeFinder = taskAssigneeFinder;
         this.people = people;
         this.names = names;
-        this.things = things;
+        this.captions = captions;
         this.escalations = escalations;
         this.calendar = calendar;
         this.labels = labels;
@@ -156,7 +156,7 @@ public class NextSteps {
         Map<UUID, PersonView> names =
                 people.all(who.values().stream().flatMap(Set::stream).collect(Collectors.toSet()));
         Map<String, TaskCaption> about =
-                things.of(grouped.values().stream().map(rows -> rows.get(0)).toList());
+                captions.of(grouped.values().stream().map(rows -> rows.get(0)).toList());
         return grouped.values().stream()
                 .map(rows -> step(
                         rows,

@@ -115,13 +115,13 @@ public class OpenItemFinder {
     private static final int MOST = 50;
 
     private final JdbcClient jdbc;
-    private final OpenItemCache lately;
+    private final OpenItemCache openItemCache;
     private final Team team;
     private final CommunityCalendar calendar;
 
-    OpenItemFinder(JdbcClient jdbc, OpenItemCache lately, Team team, CommunityCalendar calendar) {
+    OpenItemFinder(JdbcClient jdbc, OpenItemCache openItemCache, Team team, CommunityCalendar calendar) {
         this.jdbc = jdbc;
-        this.lately = lately;
+        this.openItemCache = openItemCache;
         this.team = team;
         this.calendar = calendar;
     }
@@ -137,8 +137,8 @@ public class OpenItemFinder {
 
     /** Returns the oldest items that a person may be responsible for, as the chair of a body or as a team member. */
     List<OpenItem> of(UUID person, Collection<UUID> chaired) {
-        return lately.enabled()
-                ? stillOpen(of(person, chaired, lately.of(this::all)))
+        return openItemCache.enabled()
+                ? stillOpen(of(person, chaired, openItemCache.of(this::all)))
                 : read(jdbc.sql(LEFT + OF_PERSON + LONGEST_FIRST + " LIMIT :most")
                         .param("chaired", chaired.toArray(UUID[]::new))
                         .param("person", person)
@@ -172,8 +172,8 @@ public class OpenItemFinder {
 
     /** Returns the oldest items overall, for administrators, who make sure that each has a person responsible. */
     List<OpenItem> first() {
-        return lately.enabled()
-                ? stillOpen(lately.of(this::all).stream().limit(MOST).toList())
+        return openItemCache.enabled()
+                ? stillOpen(openItemCache.of(this::all).stream().limit(MOST).toList())
                 : read(jdbc.sql(LEFT + LONGEST_FIRST + " LIMIT :most").param("most", MOST));
     }
 

@@ -30,7 +30,7 @@ public class ReportPdf {
     /** The percentage of the progress bar that drawing the pages takes. */
     private static final int DRAWING = 50;
 
-    private final ReportRows content;
+    private final ReportRows reportRows;
     private final ReportPdfChapters chapters;
     private final AchievementRows achievements;
     private final FundingTables funding;
@@ -44,7 +44,7 @@ public class ReportPdf {
     private final ReportProgress progress;
 
     ReportPdf(
-            ReportRows content,
+            ReportRows reportRows,
             ReportPdfChapters chapters,
             AchievementRows achievements,
             FundingTables funding,
@@ -56,7 +56,7 @@ public class ReportPdf {
             CommunityProfile community,
             Logos logos,
             ReportProgress progress) {
-        this.content = content;
+        this.reportRows = reportRows;
         this.chapters = chapters;
         this.achievements = achievements;
         this.funding = funding;
@@ -149,7 +149,7 @@ public class ReportPdf {
                                 it.initiative().name(),
                                 text.stage(it.initiative()),
                                 it.health().overall(),
-                                content.mainReason(it.health()))),
+                                reportRows.mainReason(it.health()))),
                 counts);
     }
 

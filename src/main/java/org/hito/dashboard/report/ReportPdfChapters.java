@@ -44,9 +44,9 @@ class ReportPdfChapters {
     /** A report on more initiatives has no charts, whose images would exhaust the memory, and no details of each year. */
     private static final int MAX_CHARTED = 30;
 
-    private final ReportRows content;
+    private final ReportRows reportRows;
     private final AchievementRows achievements;
-    private final IndicatorChartBuilder figures;
+    private final IndicatorChartBuilder indicatorChartBuilder;
     private final ReportText text;
     private final MilestoneSlippage milestoneSlippage;
     private final CommunityProfile community;
@@ -55,18 +55,18 @@ class ReportPdfChapters {
     private final YearTables yearTables;
 
     ReportPdfChapters(
-            ReportRows content,
+            ReportRows reportRows,
             AchievementRows achievements,
-            IndicatorChartBuilder figures,
+            IndicatorChartBuilder indicatorChartBuilder,
             ReportText text,
             MilestoneSlippage milestoneSlippage,
             CommunityProfile community,
             Amounts amounts,
             FundingTables funding,
             YearTables yearTables) {
-        this.content = content;
+        this.reportRows = reportRows;
         this.achievements = achievements;
-        this.figures = figures;
+        this.indicatorChartBuilder = indicatorChartBuilder;
         this.text = text;
         this.milestoneSlippage = milestoneSlippage;
         this.community = community;
@@ -100,7 +100,7 @@ class ReportPdfChapters {
         boolean created = line.stations().stream().allMatch(it -> it.reached() != null);
         List<Chart> charts = report.chapters().size() > MAX_CHARTED
                 ? List.of()
-                : figures.of(reportChapter.indicators()).stream()
+                : indicatorChartBuilder.of(reportChapter.indicators()).stream()
                         .map(this::chart)
                         .toList();
         List<Block> blocks = new ArrayList<>();
@@ -132,7 +132,7 @@ class ReportPdfChapters {
     /** For the summary: the first chart of the report. */
     Optional<Block> firstChart(Report report) {
         return report.chapters().stream()
-                .flatMap(chapter -> figures.of(chapter.indicators()).stream()
+                .flatMap(chapter -> indicatorChartBuilder.of(chapter.indicators()).stream()
                         .limit(1)
                         .map(it -> leadChart(
                                 text.get("report.main-indicator") + " · "
@@ -169,14 +169,14 @@ class ReportPdfChapters {
                 Stream.of(text.table(
                         title,
                         section.columns(),
-                        content.of(section, chapter),
-                        content.budgetLinesNote(List.of(chapter))));
+                        reportRows.of(section, chapter),
+                        reportRows.budgetLinesNote(List.of(chapter))));
             case PLAN ->
                 Stream.concat(
-                        Stream.of(
-                                text.table(title, section.columns(), content.of(section, chapter), planNote(chapter))),
+                        Stream.of(text.table(
+                                title, section.columns(), reportRows.of(section, chapter), planNote(chapter))),
                         report.chapters().size() > MAX_CHARTED ? Stream.empty() : yearTables.of(chapter).stream());
-            default -> Stream.of(text.table(title, section.columns(), content.of(section, chapter), ""));
+            default -> Stream.of(text.table(title, section.columns(), reportRows.of(section, chapter), ""));
         };
     }
 

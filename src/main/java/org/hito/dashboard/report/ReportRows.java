@@ -44,19 +44,19 @@ class ReportRows {
     private final MilestoneSlippage milestoneSlippage;
     private final ItemTitles titles;
     private final CommunityCalendar calendar;
-    private final ClosureOutcomes settled;
+    private final ClosureOutcomes outcomes;
 
     ReportRows(
             ReportText text,
             MilestoneSlippage milestoneSlippage,
             ItemTitles titles,
             CommunityCalendar calendar,
-            ClosureOutcomes settled) {
+            ClosureOutcomes outcomes) {
         this.text = text;
         this.milestoneSlippage = milestoneSlippage;
         this.titles = titles;
         this.calendar = calendar;
-        this.settled = settled;
+        this.outcomes = outcomes;
     }
 
     List<List<Object>> of(ReportSection section, ReportChapter reportChapter) {
@@ -214,7 +214,7 @@ class ReportRows {
     private List<Object> project(Timeline.Line line, ProjectSummary project) {
         String settlement = line.initiative().status().open()
                 ? null
-                : settled.recordedOutcomeText(project.initiative(), project.id());
+                : outcomes.recordedOutcomeText(project.initiative(), project.id());
         return row(
                 project.name(),
                 text.get("ProjectStage." + project.stage()),

@@ -27,24 +27,24 @@ public class ReportWorkbook {
     /** The position of the sheet on which the workbook opens. */
     private static final int FIRST_YEAR_SHEET = 13;
 
-    private final ReportRows content;
+    private final ReportRows reportRows;
     private final GoalRows goalRows;
     private final AchievementRows achievements;
-    private final IndicatorChartBuilder figures;
+    private final IndicatorChartBuilder indicatorChartBuilder;
     private final FundingTables funding;
     private final ReportText text;
 
     ReportWorkbook(
-            ReportRows content,
+            ReportRows reportRows,
             GoalRows goalRows,
             AchievementRows achievements,
-            IndicatorChartBuilder figures,
+            IndicatorChartBuilder indicatorChartBuilder,
             FundingTables funding,
             ReportText text) {
-        this.content = content;
+        this.reportRows = reportRows;
         this.goalRows = goalRows;
         this.achievements = achievements;
-        this.figures = figures;
+        this.indicatorChartBuilder = indicatorChartBuilder;
         this.funding = funding;
         this.text = text;
     }
@@ -124,7 +124,8 @@ public class ReportWorkbook {
         for (ReportChapter reportChapter : chapters) {
             String name = reportChapter.line().initiative().name();
             for (RatedIndicator indicator : reportChapter.indicators()) {
-                figures.values(indicator)
+                indicatorChartBuilder
+                        .values(indicator)
                         .forEach(it -> rows.add(prepend(name, prepend(IndicatorChartBuilder.title(indicator), it))));
             }
         }
@@ -143,7 +144,7 @@ public class ReportWorkbook {
         sheetWithHeadings(
                 workbook,
                 section.titleKey(),
-                withNote(headings, section == ReportSection.BUDGET_LINES ? content.budgetLinesNote(chapters) : ""),
+                withNote(headings, section == ReportSection.BUDGET_LINES ? reportRows.budgetLinesNote(chapters) : ""),
                 ReportRows.rows(rows(section, chapters), it -> append(it, year)));
     }
 
@@ -168,7 +169,8 @@ public class ReportWorkbook {
     private List<List<Object>> rows(ReportSection section, List<ReportChapter> chapters) {
         List<List<Object>> rows = new ArrayList<>();
         for (ReportChapter reportChapter : chapters) {
-            content.of(section, reportChapter)
+            reportRows
+                    .of(section, reportChapter)
                     .forEach(it ->
                             rows.add(prepend(reportChapter.line().initiative().name(), it)));
         }

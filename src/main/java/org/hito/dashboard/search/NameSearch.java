@@ -37,13 +37,13 @@ public class NameSearch {
     private final InitiativeList list;
     private final Initiatives initiatives;
     private final ParticipantSearch participantSearch;
-    private final RoundList items;
+    private final RoundList roundList;
 
-    NameSearch(InitiativeList list, Initiatives initiatives, ParticipantSearch participantSearch, RoundList items) {
+    NameSearch(InitiativeList list, Initiatives initiatives, ParticipantSearch participantSearch, RoundList roundList) {
         this.list = list;
         this.initiatives = initiatives;
         this.participantSearch = participantSearch;
-        this.items = items;
+        this.roundList = roundList;
     }
 
     public Found find(String text, int limit) {
@@ -66,7 +66,7 @@ public class NameSearch {
                         .flatMap(it -> Stream.ofNullable(of.get(it.initiative()))
                                 .map(initiative -> new FoundParticipant(it.id(), it.name(), initiative)))
                         .toList(),
-                inAnyForm(items::find, it -> it.item().title(), Round::id, text, limit));
+                inAnyForm(roundList::find, it -> it.item().title(), Round::id, text, limit));
     }
 
     /**

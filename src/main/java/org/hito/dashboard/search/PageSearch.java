@@ -39,7 +39,7 @@ class PageSearch {
     private record Page(String label, String section, String url) {}
 
     private final PageLayout pageLayout;
-    private final List<SectionPage> destinations;
+    private final List<SectionPage> sectionPages;
     private final InitiativeList list;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
@@ -49,7 +49,7 @@ class PageSearch {
 
     PageSearch(
             PageLayout pageLayout,
-            List<SectionPage> destinations,
+            List<SectionPage> sectionPages,
             InitiativeList list,
             Initiatives initiatives,
             InitiativeAccess access,
@@ -57,7 +57,7 @@ class PageSearch {
             MessageSource messages,
             Organisations organisations) {
         this.pageLayout = pageLayout;
-        this.destinations = destinations;
+        this.sectionPages = sectionPages;
         this.list = list;
         this.initiatives = initiatives;
         this.access = access;
@@ -78,7 +78,7 @@ class PageSearch {
     Stream<String> labels() {
         return Stream.concat(
                         Stream.concat(mainMenu(), help()).map(Page::label),
-                        destinations.stream().map(SectionPage::label))
+                        sectionPages.stream().map(SectionPage::label))
                 .map(this::text);
     }
 
@@ -116,7 +116,7 @@ class PageSearch {
     /** The words that are in no label name the initiative, as in "indicadores energía". */
     private Stream<SearchHit> ofInitiatives(SearchTerms terms) {
         List<SectionPage> named =
-                destinations.stream().filter(it -> terms.overlaps(name(it))).toList();
+                sectionPages.stream().filter(it -> terms.overlaps(name(it))).toList();
         if (named.isEmpty()) {
             return Stream.empty();
         }

@@ -100,9 +100,9 @@ public class CouncilOutlook {
     private final NextSessions sessions;
     private final SessionAccess sessionAccess;
     private final RoundList rounds;
-    private final AgendaVoteTransfers items;
+    private final AgendaVoteTransfers voteTransfers;
     private final ProposeForAgenda propose;
-    private final UpcomingMatterFinder things;
+    private final UpcomingMatterFinder upcomingMatterFinder;
     private final Commands commands;
 
     CouncilOutlook(
@@ -114,9 +114,9 @@ public class CouncilOutlook {
             NextSessions sessions,
             SessionAccess sessionAccess,
             RoundList rounds,
-            AgendaVoteTransfers items,
+            AgendaVoteTransfers voteTransfers,
             ProposeForAgenda propose,
-            UpcomingMatterFinder things,
+            UpcomingMatterFinder upcomingMatterFinder,
             Commands commands) {
         this.list = list;
         this.team = team;
@@ -126,9 +126,9 @@ public class CouncilOutlook {
         this.sessions = sessions;
         this.sessionAccess = sessionAccess;
         this.rounds = rounds;
-        this.items = items;
+        this.voteTransfers = voteTransfers;
         this.propose = propose;
-        this.things = things;
+        this.upcomingMatterFinder = upcomingMatterFinder;
         this.commands = commands;
     }
 
@@ -157,8 +157,8 @@ public class CouncilOutlook {
                 .filter(it -> it.body() != null && it.status().atWork())
                 .collect(groupingBy(it -> Objects.requireNonNull(it.body())));
         Map<UUID, Next> next = sessions.of(before.keySet());
-        Map<UUID, List<UpcomingMatter>> coming =
-                things.of(before.values().stream().flatMap(List::stream).toList());
+        Map<UUID, List<UpcomingMatter>> coming = upcomingMatterFinder.of(
+                before.values().stream().flatMap(List::stream).toList());
         return before.entrySet().stream()
                 .map(it -> council(
                         bodies.get(it.getKey()),
@@ -182,7 +182,7 @@ public class CouncilOutlook {
                 next,
                 next != null && sessionAccess.sees(next.id()),
                 sessionAccess.convenes(body),
-                next == null ? List.of() : matters(items.all(next.items()), names, open, agendaCandidates),
+                next == null ? List.of() : matters(voteTransfers.all(next.items()), names, open, agendaCandidates),
                 matters(agendaCandidates.waiting(), names, open, agendaCandidates),
                 coming.stream()
                         .sorted(Comparator.comparing((UpcomingMatter it) -> !it.ready())

@@ -27,19 +27,19 @@ class MilestoneForecastProvider implements ExpectedMilestoneDate {
     private final TaskOperations tasks;
     private final RoundList rounds;
     private final NextSessions sessions;
-    private final MilestoneForecastLoader reckon;
+    private final MilestoneForecastLoader milestoneForecastLoader;
 
     MilestoneForecastProvider(
             InitiativeList list,
             TaskOperations tasks,
             RoundList rounds,
             NextSessions sessions,
-            MilestoneForecastLoader reckon) {
+            MilestoneForecastLoader milestoneForecastLoader) {
         this.list = list;
         this.tasks = tasks;
         this.rounds = rounds;
         this.sessions = sessions;
-        this.reckon = reckon;
+        this.milestoneForecastLoader = milestoneForecastLoader;
     }
 
     @Override
@@ -57,7 +57,10 @@ class MilestoneForecastProvider implements ExpectedMilestoneDate {
         Map<UUID, Next> next = initiative.body() == null
                 ? Map.of()
                 : sessions.of(Set.of(initiative.body())).values().stream().collect(toMap(it -> id, it -> it));
-        return reckon.of(row, tasks.openIn(Set.of(id)), rounds.openIn(Set.of(id)), next).values().stream()
+        return milestoneForecastLoader
+                .of(row, tasks.openIn(Set.of(id)), rounds.openIn(Set.of(id)), next)
+                .values()
+                .stream()
                 .flatMap(List::stream)
                 .filter(it -> it.milestone().phase() == initiative.phase())
                 .flatMap(it -> Optional.ofNullable(it.expected()).stream())

@@ -41,7 +41,7 @@ class PendingWorkFinder {
     private record Found(@Nullable UUID initiative, Set<UUID> people, PendingWorkItem waiting) {}
 
     private final TaskNames names;
-    private final TaskCaptions things;
+    private final TaskCaptions captions;
     private final TaskAssigneeFinder taskAssigneeFinder;
     private final Escalations escalations;
     private final ItemTitles titles;
@@ -51,7 +51,7 @@ class PendingWorkFinder {
 
     PendingWorkFinder(
             TaskNames names,
-            TaskCaptions things,
+            TaskCaptions captions,
             TaskAssigneeFinder taskAssigneeFinder,
             Escalations escalations,
             ItemTitles titles,
@@ -59,7 +59,7 @@ class PendingWorkFinder {
             CommunityCalendar calendar,
             OpenStepLabels labels) {
         this.names = names;
-        this.things = things;
+        this.captions = captions;
         this.taskAssigneeFinder = taskAssigneeFinder;
         this.escalations = escalations;
         this.titles = titles;
@@ -123,7 +123,7 @@ class PendingWorkFinder {
 
     private List<Found> ofTasks(List<List<TaskRow>> together) {
         Map<String, TaskCaption> about =
-                things.of(together.stream().map(rows -> rows.get(0)).toList());
+                captions.of(together.stream().map(rows -> rows.get(0)).toList());
         Map<String, Set<UUID>> who =
                 taskAssigneeFinder.of(together.stream().flatMap(List::stream).toList());
         return together.stream()

@@ -70,12 +70,12 @@ public class Timeline {
     public record Council(UUID id, String name, @Nullable Next next) {}
 
     private final InitiativeList initiatives;
-    private final MilestoneForecastLoader reckon;
+    private final MilestoneForecastLoader milestoneForecastLoader;
     private final PendingWorkFinder pendingWorkFinder;
     private final InitiativeHealth health;
     private final TaskOperations tasks;
     private final RoundList rounds;
-    private final Initiatives register;
+    private final Initiatives initiativeRegister;
     private final Bodies bodies;
     private final NextSessions sessions;
     private final Team team;
@@ -84,24 +84,24 @@ public class Timeline {
 
     Timeline(
             InitiativeList initiatives,
-            MilestoneForecastLoader reckon,
+            MilestoneForecastLoader milestoneForecastLoader,
             PendingWorkFinder pendingWorkFinder,
             InitiativeHealth health,
             TaskOperations tasks,
             RoundList rounds,
-            Initiatives register,
+            Initiatives initiativeRegister,
             Bodies bodies,
             NextSessions sessions,
             Team team,
             People people,
             DelayCalculator delayCalculator) {
         this.initiatives = initiatives;
-        this.reckon = reckon;
+        this.milestoneForecastLoader = milestoneForecastLoader;
         this.pendingWorkFinder = pendingWorkFinder;
         this.health = health;
         this.tasks = tasks;
         this.rounds = rounds;
-        this.register = register;
+        this.initiativeRegister = initiativeRegister;
         this.bodies = bodies;
         this.sessions = sessions;
         this.team = team;
@@ -152,7 +152,7 @@ public class Timeline {
                 next.put(id, council.next());
             }
         });
-        Map<UUID, List<MilestoneForecast>> stations = reckon.of(rows, open, votes, next);
+        Map<UUID, List<MilestoneForecast>> stations = milestoneForecastLoader.of(rows, open, votes, next);
         return rows.stream()
                 .filter(it -> healthOf.containsKey(it.id()))
                 .map(it -> new Line(
@@ -181,7 +181,7 @@ public class Timeline {
 
     /** Returns the deciding councils by initiative id. */
     private Map<UUID, Council> councils(List<Row> rows) {
-        Map<UUID, UUID> deciding = register.bodies(rows.stream()
+        Map<UUID, UUID> deciding = initiativeRegister.bodies(rows.stream()
                 .filter(it -> it.status() != InitiativeStatus.CLOSED)
                 .map(Row::id)
                 .toList());

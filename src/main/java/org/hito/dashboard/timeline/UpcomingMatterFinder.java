@@ -49,7 +49,7 @@ class UpcomingMatterFinder {
     private final TaskOperations tasks;
     private final MyTasks myTasks;
     private final TaskNames names;
-    private final RemainingStepsFinder ways;
+    private final RemainingStepsFinder remainingStepsFinder;
     private final ProjectList projects;
     private final ConditionList conditions;
     private final Indicators indicators;
@@ -61,7 +61,7 @@ class UpcomingMatterFinder {
             TaskOperations tasks,
             MyTasks myTasks,
             TaskNames names,
-            RemainingStepsFinder ways,
+            RemainingStepsFinder remainingStepsFinder,
             ProjectList projects,
             ConditionList conditions,
             Indicators indicators,
@@ -71,7 +71,7 @@ class UpcomingMatterFinder {
         this.tasks = tasks;
         this.myTasks = myTasks;
         this.names = names;
-        this.ways = ways;
+        this.remainingStepsFinder = remainingStepsFinder;
         this.projects = projects;
         this.conditions = conditions;
         this.indicators = indicators;
@@ -108,7 +108,7 @@ class UpcomingMatterFinder {
                 .collect(groupingBy(TaskRow::processInstance))
                 .values()
                 .stream()
-                .flatMap(rows -> ways.of(rows, mine).stream().map(remainingSteps -> {
+                .flatMap(rows -> remainingStepsFinder.of(rows, mine).stream().map(remainingSteps -> {
                     Initiative initiative =
                             Objects.requireNonNull(known.get(rows.get(0).initiative()));
                     Kind kind = kind(remainingSteps.last());

@@ -23,22 +23,22 @@ class HomePage {
 
     private final StartPage start;
     private final InitiativeRows rows;
-    private final SetupChecklist steps;
-    private final ForgottenPassword help;
+    private final SetupChecklist setupChecklist;
+    private final ForgottenPassword forgottenPassword;
     private final Achievements achievements;
     private final RecentResults results;
 
     HomePage(
             StartPage start,
             InitiativeRows rows,
-            SetupChecklist steps,
-            ForgottenPassword help,
+            SetupChecklist setupChecklist,
+            ForgottenPassword forgottenPassword,
             Achievements achievements,
             RecentResults results) {
         this.start = start;
         this.rows = rows;
-        this.steps = steps;
-        this.help = help;
+        this.setupChecklist = setupChecklist;
+        this.forgottenPassword = forgottenPassword;
         this.achievements = achievements;
         this.results = results;
     }
@@ -49,14 +49,14 @@ class HomePage {
         model.addAttribute("desk", content);
         model.addAttribute("directs", content.person().has(Role.DIRECTOR));
         model.addAttribute("administers", content.person().has(Role.ADMINISTRATOR));
-        model.addAttribute("steps", content.person().has(Role.ADMINISTRATOR) ? steps.statuses() : List.of());
+        model.addAttribute("steps", content.person().has(Role.ADMINISTRATOR) ? setupChecklist.statuses() : List.of());
         HomeSummary summary = summary(content.initiatives());
         model.addAttribute("summary", summary);
         // An auditor does not act on alerts, so the audit tools follow the summary directly.
         boolean audits = content.audit() != null;
         model.addAttribute("attention", audits ? List.of() : summary.attention());
         model.addAttribute("withoutAlerts", audits ? List.of() : summary.withoutAlerts());
-        model.addAttribute("whomToAsk", isUnassigned(content) ? help.administratorNames() : null);
+        model.addAttribute("whomToAsk", isUnassigned(content) ? forgottenPassword.administratorNames() : null);
         model.addAttribute(
                 "notices",
                 content.notices().stream()

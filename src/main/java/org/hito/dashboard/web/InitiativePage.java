@@ -29,7 +29,7 @@ class InitiativePage {
     private final MilestonePlanHistory plan;
     private final DateFormatter dateFormatter;
     private final ObjectProvider<OverviewFollowUps> followUps;
-    private final ObjectProvider<ClosureSummaries> ends;
+    private final ObjectProvider<ClosureSummaries> closureSummaries;
     private final InitiativeStatusSection status;
 
     InitiativePage(
@@ -40,7 +40,7 @@ class InitiativePage {
             MilestonePlanHistory plan,
             DateFormatter dateFormatter,
             ObjectProvider<OverviewFollowUps> followUps,
-            ObjectProvider<ClosureSummaries> ends,
+            ObjectProvider<ClosureSummaries> closureSummaries,
             InitiativeStatusSection status) {
         this.access = access;
         this.frames = frames;
@@ -49,7 +49,7 @@ class InitiativePage {
         this.plan = plan;
         this.dateFormatter = dateFormatter;
         this.followUps = followUps;
-        this.ends = ends;
+        this.closureSummaries = closureSummaries;
         this.status = status;
     }
 
@@ -73,7 +73,7 @@ class InitiativePage {
         model.addAttribute(
                 "end",
                 closed
-                        ? ends.stream()
+                        ? closureSummaries.stream()
                                 .flatMap(it -> it.summaryOf(initiative).stream())
                                 .findFirst()
                                 .orElse(null)

@@ -48,7 +48,7 @@ class ProjectPage {
     private final Commands commands;
     private final NextSteps nextSteps;
     private final ProjectHistory history;
-    private final HistoryLineGrouper folded;
+    private final HistoryLineGrouper historyLineGrouper;
     private final LiveDiagram diagrams;
     private final TeamAccess team;
 
@@ -60,7 +60,7 @@ class ProjectPage {
             Commands commands,
             NextSteps nextSteps,
             ProjectHistory history,
-            HistoryLineGrouper folded,
+            HistoryLineGrouper historyLineGrouper,
             LiveDiagram diagrams,
             TeamAccess team) {
         this.read = read;
@@ -70,7 +70,7 @@ class ProjectPage {
         this.commands = commands;
         this.nextSteps = nextSteps;
         this.history = history;
-        this.folded = folded;
+        this.historyLineGrouper = historyLineGrouper;
         this.diagrams = diagrams;
         this.team = team;
     }
@@ -98,7 +98,7 @@ class ProjectPage {
         addProjectToModel(project, model);
         var page = history.page(project.id(), true, after, PageLimit.DEFAULT);
         String path = "/initiatives/" + project.initiative() + "/history/";
-        model.addAttribute("lines", folded.lines(page.items(), it -> path + it.seq()));
+        model.addAttribute("lines", historyLineGrouper.lines(page.items(), it -> path + it.seq()));
         model.addAttribute("next", page.next());
         return "dashboard/project-history";
     }

@@ -12,11 +12,11 @@ import org.springframework.stereotype.Component;
 @Component("contributionStatusLabels")
 public class ContributionStatusLabels {
 
-    private final ClosureOutcomes settled;
+    private final ClosureOutcomes outcomes;
     private final MessageSource messages;
 
-    ContributionStatusLabels(ClosureOutcomes settled, MessageSource messages) {
-        this.settled = settled;
+    ContributionStatusLabels(ClosureOutcomes outcomes, MessageSource messages) {
+        this.outcomes = outcomes;
         this.messages = messages;
     }
 
@@ -31,7 +31,7 @@ public class ContributionStatusLabels {
 
     /** Describes a contribution that was not fully received before its project or initiative ended. */
     public String undelivered(UUID initiative, UUID contribution, @Nullable UUID project, BigDecimal received) {
-        String after = settled.recordedOutcomeText(initiative, contribution);
+        String after = outcomes.recordedOutcomeText(initiative, contribution);
         if (after != null) {
             return after;
         }

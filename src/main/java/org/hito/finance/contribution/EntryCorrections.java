@@ -65,15 +65,15 @@ class EntryCorrections implements Correctable<LedgerEntry> {
     private final LedgerEntries entries;
     private final EntryTitles titles;
     private final EntryForm form;
-    private final LedgerCorrectionValidator limits;
+    private final LedgerCorrectionValidator ledgerCorrectionValidator;
     private final ContributionTable table;
     private final Contributions contributions;
     private final MovementRecorder movements;
-    private final MovementWarnings doubts;
+    private final MovementWarnings warnings;
     private final ProjectExpenses expenses;
     private final PledgeEdits pledges;
     private final FundedProjectLookup projects;
-    private final ClosedYearGuard changes;
+    private final ClosedYearGuard closedYearGuard;
     private final Annulments annulments;
     private final ContributionAuditWriter auditLog;
     private final TeamAccess team;
@@ -85,15 +85,15 @@ class EntryCorrections implements Correctable<LedgerEntry> {
             LedgerEntries entries,
             EntryTitles titles,
             EntryForm form,
-            LedgerCorrectionValidator limits,
+            LedgerCorrectionValidator ledgerCorrectionValidator,
             ContributionTable table,
             Contributions contributions,
             MovementRecorder movements,
-            MovementWarnings doubts,
+            MovementWarnings warnings,
             ProjectExpenses expenses,
             PledgeEdits pledges,
             FundedProjectLookup projects,
-            ClosedYearGuard changes,
+            ClosedYearGuard closedYearGuard,
             Annulments annulments,
             ContributionAuditWriter auditLog,
             TeamAccess team,
@@ -103,15 +103,15 @@ class EntryCorrections implements Correctable<LedgerEntry> {
         this.entries = entries;
         this.titles = titles;
         this.form = form;
-        this.limits = limits;
+        this.ledgerCorrectionValidator = ledgerCorrectionValidator;
         this.table = table;
         this.contributions = contributions;
         this.movements = movements;
-        this.doubts = doubts;
+        this.warnings = warnings;
         this.expenses = expenses;
         this.pledges = pledges;
         this.projects = projects;
-        this.changes = changes;
+        this.closedYearGuard = closedYearGuard;
         this.annulments = annulments;
         this.auditLog = auditLog;
         this.team = team;
@@ -166,7 +166,7 @@ class EntryCorrections implements Correctable<LedgerEntry> {
         // A secretary records no refunds, and so changes none.
         boolean refund = member.isGranted() && refunds.of(entry).isPresent();
         return (refund ? team.permission(entry.initiative()) : member)
-                .and(changes.permission(entry.initiative(), entry.day()));
+                .and(closedYearGuard.permission(entry.initiative(), entry.day()));
     }
 
     @Override
@@ -174,7 +174,7 @@ class EntryCorrections implements Correctable<LedgerEntry> {
         refunds.of(entry)
                 .ifPresentOrElse(
                         it -> refunds.requireReducible(it, BigDecimal.ZERO),
-                        () -> limits.check(entry, contributionOf(entry), BigDecimal.ZERO));
+                        () -> ledgerCorrectionValidator.check(entry, contributionOf(entry), BigDecimal.ZERO));
     }
 
     @Override
@@ -202,8 +202,8 @@ class EntryCorrections implements Correctable<LedgerEntry> {
 
     private void annulSingle(LedgerEntry entry, String grounds) {
         Contribution contribution = contributionOf(entry);
-        limits.check(entry, contribution, BigDecimal.ZERO);
-        changes.announce(entry.initiative(), grounds, entry.day());
+        ledgerCorrectionValidator.check(entry, contribution, BigDecimal.ZERO);
+        closedYearGuard.announce(entry.initiative(), grounds, entry.day());
         annul(entry, contribution, grounds, null);
         if (contribution != null) {
             pledges.keepingFirm(contribution);
@@ -228,10 +228,10 @@ class EntryCorrections implements Correctable<LedgerEntry> {
         if (changed.isEmpty()) {
             throw StateConflict.harmless("problem.record-unchanged");
         }
-        limits.check(entry, contribution, values.amount());
+        ledgerCorrectionValidator.check(entry, contribution, values.amount());
         UUID source = Objects.requireNonNullElse(entry.contribution(), entry.project());
         Movement next = movements.movement(entry.kind(), source, values.movement());
-        changes.announce(entry.initiative(), grounds, entry.day(), next.day());
+        closedYearGuard.announce(entry.initiative(), grounds, entry.day(), next.day());
         annul(entry, contribution, grounds, next.id());
         origins.copy(entry.id(), next.id());
         boolean doubtful = !Collections.disjoint(changed, DOUBTFUL);
@@ -245,7 +245,7 @@ class EntryCorrections implements Correctable<LedgerEntry> {
         } else {
             Contribution without = contributions.get(contribution.id());
             if (doubtful) {
-                doubts.check(without, next);
+                warnings.check(without, next);
             }
             movements.add(without, next, input.evidence());
         }

@@ -22,19 +22,19 @@ import org.springframework.stereotype.Component;
 @Component
 class ImportedEntryReversal implements ImportReversal {
 
-    private final ImportedRecordAnnuller unchanged;
+    private final ImportedRecordAnnuller annuller;
     private final EntryCorrections entries;
     private final DirectorMoneyNotifier director;
     private final ImportProgress progress;
     private final MessageSource texts;
 
     ImportedEntryReversal(
-            ImportedRecordAnnuller unchanged,
+            ImportedRecordAnnuller annuller,
             EntryCorrections entries,
             DirectorMoneyNotifier director,
             ImportProgress progress,
             MessageSource texts) {
-        this.unchanged = unchanged;
+        this.annuller = annuller;
         this.entries = entries;
         this.director = director;
         this.progress = progress;
@@ -51,7 +51,7 @@ class ImportedEntryReversal implements ImportReversal {
         List<UUID> annulled = new ArrayList<>();
         try (ImportProgress.Task task = progress.track("")) {
             task.expect(items.size());
-            Map<UUID, KeptReason> kept = unchanged.annul(items, record -> {
+            Map<UUID, KeptReason> kept = annuller.annul(items, record -> {
                 entries.annulSilently(entries.find(record.id()), grounds);
                 annulled.add(record.id());
                 task.advance(1);

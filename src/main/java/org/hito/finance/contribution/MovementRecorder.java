@@ -36,8 +36,8 @@ class MovementRecorder {
     private final MovementTable table;
     private final Spendings spendings;
     private final FundedProjectLookup projects;
-    private final MovementWarnings doubts;
-    private final ClosedYearGuard changes;
+    private final MovementWarnings warnings;
+    private final ClosedYearGuard closedYearGuard;
     private final RejectedMovementLogger rejectionLogger;
     private final ContributionAuditWriter auditLog;
     private final CurrentUser currentUser;
@@ -50,8 +50,8 @@ class MovementRecorder {
             MovementTable table,
             Spendings spendings,
             FundedProjectLookup projects,
-            MovementWarnings doubts,
-            ClosedYearGuard changes,
+            MovementWarnings warnings,
+            ClosedYearGuard closedYearGuard,
             RejectedMovementLogger rejectionLogger,
             ContributionAuditWriter auditLog,
             CurrentUser currentUser,
@@ -62,8 +62,8 @@ class MovementRecorder {
         this.table = table;
         this.spendings = spendings;
         this.projects = projects;
-        this.doubts = doubts;
-        this.changes = changes;
+        this.warnings = warnings;
+        this.closedYearGuard = closedYearGuard;
         this.rejectionLogger = rejectionLogger;
         this.auditLog = auditLog;
         this.currentUser = currentUser;
@@ -84,7 +84,7 @@ class MovementRecorder {
     }
 
     TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Contribution contribution) {
-        return actions.offer(changes.adjust(form, contribution.initiative()), contribution.initiative(), null);
+        return actions.offer(closedYearGuard.adjust(form, contribution.initiative()), contribution.initiative(), null);
     }
 
     /** @param limit throws if the movement exceeds what may be received or spent */
@@ -95,8 +95,8 @@ class MovementRecorder {
                             input.validate(MovementForm.class, answers -> check(kind, contribution, answers));
                     Movement movement = movement(kind, contribution.id(), form);
                     limit.accept(movement);
-                    changes.announce(contribution.initiative(), form.grounds(), movement.day());
-                    doubts.check(contribution, movement);
+                    closedYearGuard.announce(contribution.initiative(), form.grounds(), movement.day());
+                    warnings.check(contribution, movement);
                     add(contribution, movement, input.evidence());
                     return contributions.get(contribution.id());
                 },

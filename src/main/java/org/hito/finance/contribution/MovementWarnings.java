@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
 @Component
 class MovementWarnings {
 
-    private final MoneyEntryWarnings general;
+    private final MoneyEntryWarnings entryWarnings;
     private final ContributionBalances contributionBalances;
     private final PlausibilityWarnings plausibilityWarnings;
     private final Amounts amounts;
@@ -24,13 +24,13 @@ class MovementWarnings {
     private final DateFormatter dateFormatter;
 
     MovementWarnings(
-            MoneyEntryWarnings general,
+            MoneyEntryWarnings entryWarnings,
             ContributionBalances contributionBalances,
             PlausibilityWarnings plausibilityWarnings,
             Amounts amounts,
             MovementTable movements,
             DateFormatter dateFormatter) {
-        this.general = general;
+        this.entryWarnings = entryWarnings;
         this.contributionBalances = contributionBalances;
         this.plausibilityWarnings = plausibilityWarnings;
         this.amounts = amounts;
@@ -49,13 +49,13 @@ class MovementWarnings {
             } else if (movement.day().isBefore(dateFormatter.today())) {
                 checkCashOnDay(contribution, movement);
             }
-            general.checkInvoice(contribution.initiative(), movement.payee(), movement.invoiceNumber());
-            general.checkAction(movement.action(), movement.day());
+            entryWarnings.checkInvoice(contribution.initiative(), movement.payee(), movement.invoiceNumber());
+            entryWarnings.checkAction(movement.action(), movement.day());
         } else if (amount.compareTo(contribution.unreceived()) > 0) {
             plausibilityWarnings.raise(
                     "ABOVE_PLEDGE", amounts.of(amount, currency), amounts.of(contribution.unreceived(), currency));
         }
-        general.checkMovement(contribution.initiative(), contribution.id(), movement.kind(), amount, currency);
+        entryWarnings.checkMovement(contribution.initiative(), contribution.id(), movement.kind(), amount, currency);
     }
 
     void checkTransfer(Contribution to, LocalDate day) {

@@ -38,14 +38,14 @@ class PledgeCorrections implements Correctable<Contribution> {
     private final ContributorResolver contributorResolver;
     private final LedgerEntries entries;
     private final EntryTitles titles;
-    private final MoneyEntryWarnings doubts;
-    private final ClosedYearGuard changes;
+    private final MoneyEntryWarnings entryWarnings;
+    private final ClosedYearGuard closedYearGuard;
     private final Annulments annulments;
     private final ContributionAuditWriter auditLog;
     private final TeamAccess team;
     private final DirectorMoneyNotifier director;
     private final CommunityCalendar calendar;
-    private final MistakenContributorRemoval former;
+    private final MistakenContributorRemoval mistakenContributorRemoval;
 
     PledgeCorrections(
             ContributionList list,
@@ -55,14 +55,14 @@ class PledgeCorrections implements Correctable<Contribution> {
             ContributorResolver contributorResolver,
             LedgerEntries entries,
             EntryTitles titles,
-            MoneyEntryWarnings doubts,
-            ClosedYearGuard changes,
+            MoneyEntryWarnings entryWarnings,
+            ClosedYearGuard closedYearGuard,
             Annulments annulments,
             ContributionAuditWriter auditLog,
             TeamAccess team,
             DirectorMoneyNotifier director,
             CommunityCalendar calendar,
-            MistakenContributorRemoval former) {
+            MistakenContributorRemoval mistakenContributorRemoval) {
         this.list = list;
         this.table = table;
         this.form = form;
@@ -70,14 +70,14 @@ class PledgeCorrections implements Correctable<Contribution> {
         this.contributorResolver = contributorResolver;
         this.entries = entries;
         this.titles = titles;
-        this.doubts = doubts;
-        this.changes = changes;
+        this.entryWarnings = entryWarnings;
+        this.closedYearGuard = closedYearGuard;
         this.annulments = annulments;
         this.auditLog = auditLog;
         this.team = team;
         this.director = director;
         this.calendar = calendar;
-        this.former = former;
+        this.mistakenContributorRemoval = mistakenContributorRemoval;
     }
 
     @Override
@@ -119,7 +119,7 @@ class PledgeCorrections implements Correctable<Contribution> {
     @Override
     public Permission permission(Contribution pledge) {
         return team.permission(pledge.initiative())
-                .and(changes.permission(pledge.initiative(), pledge.day(), pledge.expectedOn()));
+                .and(closedYearGuard.permission(pledge.initiative(), pledge.day(), pledge.expectedOn()));
     }
 
     @Override
@@ -146,10 +146,10 @@ class PledgeCorrections implements Correctable<Contribution> {
     @Override
     public void annul(Contribution pledge, String grounds) {
         requireAnnullable(pledge);
-        changes.announce(pledge.initiative(), grounds, pledge.day(), pledge.expectedOn());
+        closedYearGuard.announce(pledge.initiative(), grounds, pledge.day(), pledge.expectedOn());
         annulments.add(type(), pledge.id(), grounds, null, auditLog.annulled(pledge));
 
-        former.remove(pledge.initiative(), pledge.organisation(), grounds);
+        mistakenContributorRemoval.remove(pledge.initiative(), pledge.organisation(), grounds);
         director.changed(pledge.initiative(), false, title(pledge), pledge.page());
     }
 
@@ -176,7 +176,7 @@ class PledgeCorrections implements Correctable<Contribution> {
         }
         check(before, terms);
         LocalDate day = Objects.requireNonNullElse(terms.pledgedOn(), before.day());
-        changes.announce(
+        closedYearGuard.announce(
                 before.initiative(),
                 grounds,
                 before.day(),
@@ -187,10 +187,10 @@ class PledgeCorrections implements Correctable<Contribution> {
         table.redate(before.id(), terms.pledgedOn());
         Contribution after = edits.record(before, PledgeChange.Kind.CORRECTED, BigDecimal.ZERO, grounds);
         if (after.amount().compareTo(before.amount()) != 0) {
-            doubts.checkPledge(after.initiative(), after.id(), after.amount(), after.currency());
+            entryWarnings.checkPledge(after.initiative(), after.id(), after.amount(), after.currency());
         }
         if (!organisation.equals(before.organisation())) {
-            former.remove(before.initiative(), before.organisation(), grounds);
+            mistakenContributorRemoval.remove(before.initiative(), before.organisation(), grounds);
         }
         director.changed(before.initiative(), true, title(before), before.page());
         return before.id();
@@ -210,7 +210,7 @@ class PledgeCorrections implements Correctable<Contribution> {
                     .isBefore(pledgedOn));
         }
         if (!Objects.equals(pledgedOn, before.pledgedOn()) || !Objects.equals(terms.due(), before.due())) {
-            doubts.checkDates(pledgedOn, terms.due());
+            entryWarnings.checkDates(pledgedOn, terms.due());
         }
         if (terms.amount().compareTo(before.writtenOff()) < 0) {
             throw new StateConflict("problem.contribution-below-write-off", before.writtenOff(), before.currency());

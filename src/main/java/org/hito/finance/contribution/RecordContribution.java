@@ -42,32 +42,32 @@ public class RecordContribution implements FormCommand<SelectableInitiatives, Co
     private final TeamAccess access;
     private final Contributions contributions;
     private final ContributorResolver contributorResolver;
-    private final MoneyEntryWarnings doubts;
+    private final MoneyEntryWarnings entryWarnings;
     private final FundedProjectLookup projects;
     private final CommunityCalendar calendar;
     private final MessageSource texts;
     private final JsonMapper json;
-    private final ClosedYearGuard changes;
+    private final ClosedYearGuard closedYearGuard;
 
     RecordContribution(
             TeamAccess access,
             Contributions contributions,
             ContributorResolver contributorResolver,
-            MoneyEntryWarnings doubts,
+            MoneyEntryWarnings entryWarnings,
             FundedProjectLookup projects,
             CommunityCalendar calendar,
             MessageSource texts,
             JsonMapper json,
-            ClosedYearGuard changes) {
+            ClosedYearGuard closedYearGuard) {
         this.access = access;
         this.contributions = contributions;
         this.contributorResolver = contributorResolver;
-        this.doubts = doubts;
+        this.entryWarnings = entryWarnings;
         this.projects = projects;
         this.calendar = calendar;
         this.texts = texts;
         this.json = json;
-        this.changes = changes;
+        this.closedYearGuard = closedYearGuard;
     }
 
     @Override
@@ -87,7 +87,7 @@ public class RecordContribution implements FormCommand<SelectableInitiatives, Co
 
     @Override
     public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, SelectableInitiatives initiatives) {
-        return changes.adjust(form, initiatives.first().id());
+        return closedYearGuard.adjust(form, initiatives.first().id());
     }
 
     @Override
@@ -96,8 +96,8 @@ public class RecordContribution implements FormCommand<SelectableInitiatives, Co
         UUID initiative = UUID.fromString(form.initiative());
         projects.lock(form.projectId());
         projects.mayPledge(form.projectId()).require();
-        doubts.checkPledge(initiative, null, form.amount(), form.currency());
-        doubts.checkDates(form.pledgedOn(), form.due());
+        entryWarnings.checkPledge(initiative, null, form.amount(), form.currency());
+        entryWarnings.checkDates(form.pledgedOn(), form.due());
         PledgeTerms pledgeTerms = form.by(contributorResolver.resolve(initiative, form.contributor()))
                 .on(Objects.requireNonNullElseGet(form.pledgedOn(), calendar::today));
         return contributions.pledge(initiative, form.projectId(), FORM, pledgeTerms, form.grounds());

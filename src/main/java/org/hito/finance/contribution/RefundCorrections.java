@@ -28,7 +28,7 @@ class RefundCorrections {
     private final LedgerEntries entries;
     private final Refunds refunds;
     private final Contributions contributions;
-    private final LedgerCorrectionValidator limits;
+    private final LedgerCorrectionValidator ledgerCorrectionValidator;
     private final PledgeEdits pledges;
     private final FundedProjectLookup projects;
     private final ClosedYearGuard closedYearGuard;
@@ -39,7 +39,7 @@ class RefundCorrections {
             LedgerEntries entries,
             Refunds refunds,
             Contributions contributions,
-            LedgerCorrectionValidator limits,
+            LedgerCorrectionValidator ledgerCorrectionValidator,
             PledgeEdits pledges,
             FundedProjectLookup projects,
             ClosedYearGuard closedYearGuard,
@@ -48,7 +48,7 @@ class RefundCorrections {
         this.entries = entries;
         this.refunds = refunds;
         this.contributions = contributions;
-        this.limits = limits;
+        this.ledgerCorrectionValidator = ledgerCorrectionValidator;
         this.pledges = pledges;
         this.projects = projects;
         this.closedYearGuard = closedYearGuard;
@@ -71,7 +71,8 @@ class RefundCorrections {
 
     /** Refuses to take from the receiving contribution what it has spent. */
     void requireReducible(Halves halves, BigDecimal amount) {
-        Optional.ofNullable(halves.receipt()).ifPresent(it -> limits.check(it, contribution(it), amount));
+        Optional.ofNullable(halves.receipt())
+                .ifPresent(it -> ledgerCorrectionValidator.check(it, contribution(it), amount));
     }
 
     void annul(Halves halves, String grounds) {

@@ -28,13 +28,13 @@ class ReschedulePledge implements InputCommand<Contribution, ReschedulePledge.Ne
 
     private final ContributionTable table;
     private final PledgeEdits edits;
-    private final ClosedYearGuard changes;
+    private final ClosedYearGuard closedYearGuard;
     private final TeamAccess team;
 
-    ReschedulePledge(ContributionTable table, PledgeEdits edits, ClosedYearGuard changes, TeamAccess team) {
+    ReschedulePledge(ContributionTable table, PledgeEdits edits, ClosedYearGuard closedYearGuard, TeamAccess team) {
         this.table = table;
         this.edits = edits;
-        this.changes = changes;
+        this.closedYearGuard = closedYearGuard;
         this.team = team;
     }
 
@@ -46,7 +46,7 @@ class ReschedulePledge implements InputCommand<Contribution, ReschedulePledge.Ne
     @Override
     public Permission precondition(Contribution contribution) {
         return PledgeEdits.outstanding(contribution)
-                .and(changes.permission(contribution.initiative(), contribution.expectedOn()));
+                .and(closedYearGuard.permission(contribution.initiative(), contribution.expectedOn()));
     }
 
     @Override
@@ -57,7 +57,7 @@ class ReschedulePledge implements InputCommand<Contribution, ReschedulePledge.Ne
         if (due.equals(contribution.due())) {
             throw StateConflict.harmless("problem.record-unchanged");
         }
-        changes.announce(contribution.initiative(), grounds, contribution.expectedOn(), due);
+        closedYearGuard.announce(contribution.initiative(), grounds, contribution.expectedOn(), due);
         table.reschedule(contribution.id(), due);
         return edits.record(contribution, PledgeChange.Kind.RESCHEDULED, BigDecimal.ZERO, grounds);
     }

@@ -37,7 +37,7 @@ public class WithdrawContribution implements InputCommand<Contribution, ReasonRe
     private final TeamAccess access;
     private final ContributionAuditWriter auditLog;
     private final Clock clock;
-    private final ClosedYearGuard changes;
+    private final ClosedYearGuard closedYearGuard;
     private final MessageSource messages;
     private final Amounts amounts;
 
@@ -47,7 +47,7 @@ public class WithdrawContribution implements InputCommand<Contribution, ReasonRe
             TeamAccess access,
             ContributionAuditWriter auditLog,
             Clock clock,
-            ClosedYearGuard changes,
+            ClosedYearGuard closedYearGuard,
             MessageSource messages,
             Amounts amounts) {
         this.table = table;
@@ -55,7 +55,7 @@ public class WithdrawContribution implements InputCommand<Contribution, ReasonRe
         this.access = access;
         this.auditLog = auditLog;
         this.clock = clock;
-        this.changes = changes;
+        this.closedYearGuard = closedYearGuard;
         this.messages = messages;
         this.amounts = amounts;
     }
@@ -74,7 +74,7 @@ public class WithdrawContribution implements InputCommand<Contribution, ReasonRe
                         () -> new StateConflict("problem.contribution-received"));
         return open.isGranted()
                 ? projects.mayWithdraw(contribution)
-                        .and(changes.permission(
+                        .and(closedYearGuard.permission(
                                 contribution.initiative(), contribution.day(), contribution.expectedOn()))
                 : open;
     }
@@ -83,7 +83,7 @@ public class WithdrawContribution implements InputCommand<Contribution, ReasonRe
     public None execute(Contribution contribution, ReasonRequest input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         check.validate();
-        changes.announce(contribution.initiative(), grounds, contribution.day(), contribution.expectedOn());
+        closedYearGuard.announce(contribution.initiative(), grounds, contribution.day(), contribution.expectedOn());
         Instant now = clock.instant();
         table.withdraw(contribution.id(), now);
         auditLog.withdrawn(contribution, grounds, now);

@@ -23,7 +23,7 @@ class WriteOffAnnulment implements Annullable<WriteOffAnnulment.WriteOff> {
     private final PledgeChanges pledgeChanges;
     private final ContributionList contributions;
     private final Annulments annulments;
-    private final ClosedYearGuard changes;
+    private final ClosedYearGuard closedYearGuard;
     private final ContributionAuditWriter auditLog;
     private final TeamAccess team;
     private final Amounts amounts;
@@ -34,7 +34,7 @@ class WriteOffAnnulment implements Annullable<WriteOffAnnulment.WriteOff> {
             PledgeChanges pledgeChanges,
             ContributionList contributions,
             Annulments annulments,
-            ClosedYearGuard changes,
+            ClosedYearGuard closedYearGuard,
             ContributionAuditWriter auditLog,
             TeamAccess team,
             Amounts amounts,
@@ -43,7 +43,7 @@ class WriteOffAnnulment implements Annullable<WriteOffAnnulment.WriteOff> {
         this.pledgeChanges = pledgeChanges;
         this.contributions = contributions;
         this.annulments = annulments;
-        this.changes = changes;
+        this.closedYearGuard = closedYearGuard;
         this.auditLog = auditLog;
         this.team = team;
         this.amounts = amounts;
@@ -93,14 +93,14 @@ class WriteOffAnnulment implements Annullable<WriteOffAnnulment.WriteOff> {
     public Permission permission(WriteOff it) {
         Contribution pledge = it.contribution();
         return pledge.standing(team.permission(pledge.initiative()))
-                .and(changes.permission(
+                .and(closedYearGuard.permission(
                         pledge.initiative(), pledge.expectedOn(), it.change().day()));
     }
 
     @Override
     public void annul(WriteOff it, String grounds) {
         Contribution pledge = it.contribution();
-        changes.announce(
+        closedYearGuard.announce(
                 pledge.initiative(), grounds, pledge.expectedOn(), it.change().day());
         annulments.add(type(), it.change().id(), grounds, null, auditLog.annulled(pledge, it.change()));
         director.changed(pledge.initiative(), false, title(it), page(it));

@@ -40,7 +40,7 @@ class WriteOffPledge implements InputCommand<Contribution, WriteOffPledge.Pledge
     private static final int DECIMALS = 2;
 
     private final PledgeEdits edits;
-    private final ClosedYearGuard changes;
+    private final ClosedYearGuard closedYearGuard;
     private final CommunityCalendar calendar;
     private final TeamAccess team;
     private final MessageSource messages;
@@ -48,13 +48,13 @@ class WriteOffPledge implements InputCommand<Contribution, WriteOffPledge.Pledge
 
     WriteOffPledge(
             PledgeEdits edits,
-            ClosedYearGuard changes,
+            ClosedYearGuard closedYearGuard,
             CommunityCalendar calendar,
             TeamAccess team,
             MessageSource messages,
             Amounts amounts) {
         this.edits = edits;
-        this.changes = changes;
+        this.closedYearGuard = closedYearGuard;
         this.calendar = calendar;
         this.team = team;
         this.messages = messages;
@@ -69,7 +69,7 @@ class WriteOffPledge implements InputCommand<Contribution, WriteOffPledge.Pledge
     @Override
     public Permission precondition(Contribution contribution) {
         return PledgeEdits.outstanding(contribution)
-                .and(changes.permission(contribution.initiative(), contribution.expectedOn()));
+                .and(closedYearGuard.permission(contribution.initiative(), contribution.expectedOn()));
     }
 
     @Override
@@ -87,7 +87,7 @@ class WriteOffPledge implements InputCommand<Contribution, WriteOffPledge.Pledge
         }
         String grounds = check.grounds(input.grounds());
         check.validate();
-        changes.announce(contribution.initiative(), grounds, contribution.expectedOn(), calendar.today());
+        closedYearGuard.announce(contribution.initiative(), grounds, contribution.expectedOn(), calendar.today());
         return edits.record(contribution, PledgeChange.Kind.WRITTEN_OFF, amount, grounds);
     }
 

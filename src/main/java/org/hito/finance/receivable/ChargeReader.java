@@ -43,7 +43,7 @@ public class ChargeReader implements SubjectLoader<Charge> {
     private final ChargeChangeTable changes;
     private final TeamAccess access;
     private final AsOfReader asOfReader;
-    private final ChargedServices deliveries;
+    private final ChargedServices chargedServices;
 
     ChargeReader(
             ChargeTable table,
@@ -51,17 +51,17 @@ public class ChargeReader implements SubjectLoader<Charge> {
             ChargeChangeTable changes,
             TeamAccess access,
             AsOfReader asOfReader,
-            ChargedServices deliveries) {
+            ChargedServices chargedServices) {
         this.table = table;
         this.payments = payments;
         this.changes = changes;
         this.access = access;
         this.asOfReader = asOfReader;
-        this.deliveries = deliveries;
+        this.chargedServices = chargedServices;
     }
 
     public Charge get(UUID id) {
-        return asOfReader.readExisting(deliveries.table(), id, () -> visible(table.find(id)));
+        return asOfReader.readExisting(chargedServices.table(), id, () -> visible(table.find(id)));
     }
 
     private Charge visible(Optional<Charge> found) {

@@ -66,13 +66,13 @@ class ChargeTable {
     private final JdbcClient jdbc;
     private final InitiativeAccess access;
     private final CommunityCalendar calendar;
-    private final ChargedServices deliveries;
+    private final ChargedServices chargedServices;
 
-    ChargeTable(JdbcClient jdbc, InitiativeAccess access, CommunityCalendar calendar, ChargedServices deliveries) {
+    ChargeTable(JdbcClient jdbc, InitiativeAccess access, CommunityCalendar calendar, ChargedServices chargedServices) {
         this.jdbc = jdbc;
         this.access = access;
         this.calendar = calendar;
-        this.deliveries = deliveries;
+        this.chargedServices = chargedServices;
     }
 
     Optional<Charge> find(UUID delivery) {
@@ -105,7 +105,7 @@ class ChargeTable {
 
     /** Locks the charge, so that its payments are recorded one at a time. */
     Optional<Charge> locked(UUID delivery) {
-        deliveries.lock(delivery);
+        chargedServices.lock(delivery);
         return find(delivery);
     }
 

@@ -28,7 +28,7 @@ import org.springframework.stereotype.Component;
 public class ChargesOfFirm implements OrganisationProfileSource {
 
     private final ChargeTable table;
-    private final ClosureOutcomes settled;
+    private final ClosureOutcomes outcomes;
     private final Amounts amounts;
     private final DateFormatter dateFormatter;
     private final MessageSource messages;
@@ -37,14 +37,14 @@ public class ChargesOfFirm implements OrganisationProfileSource {
 
     ChargesOfFirm(
             ChargeTable table,
-            ClosureOutcomes settled,
+            ClosureOutcomes outcomes,
             Amounts amounts,
             DateFormatter dateFormatter,
             MessageSource messages,
             Initiatives initiatives,
             TeamAccess team) {
         this.table = table;
-        this.settled = settled;
+        this.outcomes = outcomes;
         this.amounts = amounts;
         this.dateFormatter = dateFormatter;
         this.messages = messages;
@@ -123,7 +123,7 @@ public class ChargesOfFirm implements OrganisationProfileSource {
                 amounts.of(it.left(), it.currency()),
                 dateFormatter.day(it.day()),
                 dateFormatter.day(it.payBy()));
-        String collector = it.writtenOff() ? null : settled.recordedOutcomeText(it.initiative(), it.id());
+        String collector = it.writtenOff() ? null : outcomes.recordedOutcomeText(it.initiative(), it.id());
         return new Line(
                 it.serviceName(),
                 collector == null ? owed : owed + ". " + collector,

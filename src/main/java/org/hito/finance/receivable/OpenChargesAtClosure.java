@@ -23,19 +23,19 @@ class OpenChargesAtClosure implements OpenItemsAtClosure {
 
     private final ChargeReader charges;
     private final WriteOffCharge writeOff;
-    private final ClosureOutcomes settled;
+    private final ClosureOutcomes outcomes;
     private final Amounts amounts;
     private final MessageSource messages;
 
     OpenChargesAtClosure(
             ChargeReader charges,
             WriteOffCharge writeOff,
-            ClosureOutcomes settled,
+            ClosureOutcomes outcomes,
             Amounts amounts,
             MessageSource messages) {
         this.charges = charges;
         this.writeOff = writeOff;
-        this.settled = settled;
+        this.outcomes = outcomes;
         this.amounts = amounts;
         this.messages = messages;
     }
@@ -60,9 +60,9 @@ class OpenChargesAtClosure implements OpenItemsAtClosure {
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(InitiativeWoundUp event) {
         for (Charge it : charges.open(event.initiative())) {
-            ClosureOutcome how = settled.recordedOutcome(event.initiative(), it.id());
+            ClosureOutcome how = outcomes.recordedOutcome(event.initiative(), it.id());
             if (how != null && how.fate() == ClosureOutcome.Fate.ENDED) {
-                writeOff.writeOff(it, String.valueOf(settled.recordedOutcomeText(event.initiative(), it.id())));
+                writeOff.writeOff(it, String.valueOf(outcomes.recordedOutcomeText(event.initiative(), it.id())));
             }
         }
     }

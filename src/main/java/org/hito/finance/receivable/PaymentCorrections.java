@@ -33,9 +33,9 @@ class PaymentCorrections implements Correctable<PaymentCorrections.ChargePayment
 
     private final PaymentTable payments;
     private final ChargeReader charges;
-    private final RecordPayment recording;
+    private final RecordPayment recordPayment;
     private final Annulments annulments;
-    private final ClosedYearGuard changes;
+    private final ClosedYearGuard closedYearGuard;
     private final ChargeAuditWriter auditLog;
     private final TeamAccess team;
     private final ObjectProvider<TaskForms> forms;
@@ -47,9 +47,9 @@ class PaymentCorrections implements Correctable<PaymentCorrections.ChargePayment
     PaymentCorrections(
             PaymentTable payments,
             ChargeReader charges,
-            RecordPayment recording,
+            RecordPayment recordPayment,
             Annulments annulments,
-            ClosedYearGuard changes,
+            ClosedYearGuard closedYearGuard,
             ChargeAuditWriter auditLog,
             TeamAccess team,
             ObjectProvider<TaskForms> forms,
@@ -59,9 +59,9 @@ class PaymentCorrections implements Correctable<PaymentCorrections.ChargePayment
             DirectorMoneyNotifier director) {
         this.payments = payments;
         this.charges = charges;
-        this.recording = recording;
+        this.recordPayment = recordPayment;
         this.annulments = annulments;
-        this.changes = changes;
+        this.closedYearGuard = closedYearGuard;
         this.auditLog = auditLog;
         this.team = team;
         this.forms = forms;
@@ -115,12 +115,12 @@ class PaymentCorrections implements Correctable<PaymentCorrections.ChargePayment
     @Override
     public Permission permission(ChargePayment it) {
         return team.memberPermission(initiative(it))
-                .and(changes.permission(initiative(it), it.payment().day()));
+                .and(closedYearGuard.permission(initiative(it), it.payment().day()));
     }
 
     @Override
     public void annul(ChargePayment it, String grounds) {
-        changes.announce(initiative(it), grounds, it.payment().day());
+        closedYearGuard.announce(initiative(it), grounds, it.payment().day());
         annul(it, grounds, null);
     }
 
@@ -141,20 +141,20 @@ class PaymentCorrections implements Correctable<PaymentCorrections.ChargePayment
     public UUID correct(ChargePayment it, FormInput input, String grounds) {
         Payment before = it.payment();
         RecordPaymentForm form =
-                input.validate(RecordPaymentForm.class, answers -> recording.wrong(it.charge(), answers));
+                input.validate(RecordPaymentForm.class, answers -> recordPayment.wrong(it.charge(), answers));
         if (form.amount().compareTo(before.amount()) == 0
                 && form.day().equals(before.day())
                 && form.evidence().equals(before.evidence())) {
             throw StateConflict.harmless("problem.record-unchanged");
         }
-        changes.announce(initiative(it), grounds, before.day(), form.day());
+        closedYearGuard.announce(initiative(it), grounds, before.day(), form.day());
         UUID id = UUID.randomUUID();
         annul(it, grounds, id);
         Charge without = charges.get(it.charge().id());
         if (form.amount().compareTo(without.left()) > 0) {
             throw new PaymentExceedsAmountDue(without);
         }
-        recording.add(without, id, form, input.evidence());
+        recordPayment.add(without, id, form, input.evidence());
         return id;
     }
 

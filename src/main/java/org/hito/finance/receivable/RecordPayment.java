@@ -44,7 +44,7 @@ public class RecordPayment implements FormCommand<Charge, Charge> {
     private final CommunityCalendar calendar;
     private final Clock clock;
     private final JsonMapper json;
-    private final ClosedYearGuard changes;
+    private final ClosedYearGuard closedYearGuard;
 
     RecordPayment(
             TeamAccess access,
@@ -56,7 +56,7 @@ public class RecordPayment implements FormCommand<Charge, Charge> {
             CommunityCalendar calendar,
             Clock clock,
             JsonMapper json,
-            ClosedYearGuard changes) {
+            ClosedYearGuard closedYearGuard) {
         this.access = access;
         this.charges = charges;
         this.payments = payments;
@@ -66,7 +66,7 @@ public class RecordPayment implements FormCommand<Charge, Charge> {
         this.calendar = calendar;
         this.clock = clock;
         this.json = json;
-        this.changes = changes;
+        this.closedYearGuard = closedYearGuard;
     }
 
     @Override
@@ -90,7 +90,7 @@ public class RecordPayment implements FormCommand<Charge, Charge> {
 
     @Override
     public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Charge charge) {
-        return changes.adjust(form, charge.initiative());
+        return closedYearGuard.adjust(form, charge.initiative());
     }
 
     @Override
@@ -99,7 +99,7 @@ public class RecordPayment implements FormCommand<Charge, Charge> {
         if (form.amount().compareTo(charge.left()) > 0) {
             throw new PaymentExceedsAmountDue(charge);
         }
-        changes.announce(charge.initiative(), form.grounds(), form.day());
+        closedYearGuard.announce(charge.initiative(), form.grounds(), form.day());
         return add(charge, UUID.randomUUID(), form, input.evidence());
     }
 

@@ -18,19 +18,19 @@ import org.springframework.stereotype.Component;
 class StatementAnnulment implements Annullable<IssuedStatement> {
 
     private final IssuedStatements statements;
-    private final StatementPermissions issuers;
+    private final StatementPermissions permissions;
     private final StatementNotifications notifications;
     private final Annulments annulments;
     private final MessageSource messages;
 
     StatementAnnulment(
             IssuedStatements statements,
-            StatementPermissions issuers,
+            StatementPermissions permissions,
             StatementNotifications notifications,
             Annulments annulments,
             MessageSource messages) {
         this.statements = statements;
-        this.issuers = issuers;
+        this.permissions = permissions;
         this.notifications = notifications;
         this.annulments = annulments;
         this.messages = messages;
@@ -65,7 +65,7 @@ class StatementAnnulment implements Annullable<IssuedStatement> {
 
     @Override
     public Permission permission(IssuedStatement statement) {
-        return issuers.of(statement.initiatives());
+        return permissions.of(statement.initiatives());
     }
 
     @Override

@@ -39,7 +39,7 @@ public class FundingPeriods {
     private final CommunityCalendar calendar;
     private final Team team;
     private final People people;
-    private final Initiatives register;
+    private final Initiatives initiativeRegister;
 
     FundingPeriods(
             FundingSummaries summaries,
@@ -48,14 +48,14 @@ public class FundingPeriods {
             CommunityCalendar calendar,
             Team team,
             People people,
-            Initiatives register) {
+            Initiatives initiativeRegister) {
         this.summaries = summaries;
         this.budgets = budgets;
         this.jdbc = jdbc;
         this.calendar = calendar;
         this.team = team;
         this.people = people;
-        this.register = register;
+        this.initiativeRegister = initiativeRegister;
     }
 
     /** @param year null for all years */
@@ -111,7 +111,7 @@ public class FundingPeriods {
 
     /** An initiative needs no money before the year of its registration, nor from the year of its end on. */
     private Set<UUID> inactiveIn(Collection<UUID> ids, int year) {
-        return register.all(ids).stream()
+        return initiativeRegister.all(ids).stream()
                 .filter(it -> year < calendar.dayOf(it.registeredAt()).getYear()
                         || (it.closedAt() != null
                                 && year >= calendar.dayOf(it.closedAt()).getYear()))

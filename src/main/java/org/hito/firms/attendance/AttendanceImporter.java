@@ -33,15 +33,15 @@ public class AttendanceImporter implements Importer, SubjectLoader<Upload> {
 
     static final String NAME = "attendance";
 
-    private final Imports flow;
+    private final Imports imports;
     private final AttendanceSchema schema;
     private final FirmEvents firmEvents;
     private final TeamAccess team;
     private final MessageSource texts;
 
     AttendanceImporter(
-            Imports flow, AttendanceSchema schema, FirmEvents firmEvents, TeamAccess team, MessageSource texts) {
-        this.flow = flow;
+            Imports imports, AttendanceSchema schema, FirmEvents firmEvents, TeamAccess team, MessageSource texts) {
+        this.imports = imports;
         this.schema = schema;
         this.firmEvents = firmEvents;
         this.team = team;
@@ -68,7 +68,7 @@ public class AttendanceImporter implements Importer, SubjectLoader<Upload> {
 
     /** Stores a file for a caller who cannot be asked about its columns. */
     public Upload read(UUID event, UploadedFile file, Answers answers) {
-        return flow.store(this, event, List.of(file), answers, (upload, progress) -> valid(upload));
+        return imports.store(this, event, List.of(file), answers, (upload, progress) -> valid(upload));
     }
 
     public FirmEvent event(Upload upload) {
@@ -77,7 +77,7 @@ public class AttendanceImporter implements Importer, SubjectLoader<Upload> {
 
     @Override
     public Upload find(Target target) {
-        return valid(flow.open(this, target.id("problem.import-not-found")));
+        return valid(imports.open(this, target.id("problem.import-not-found")));
     }
 
     private Upload valid(Upload upload) {

@@ -51,19 +51,19 @@ public class AttendanceMatcher {
     private record Row(int line, String name, @Nullable TaxId taxId) {}
 
     private final OrganisationColumns columns;
-    private final OrganisationBatches register;
+    private final OrganisationBatches batches;
     private final BulkEnrolment enrolment;
     private final FirmEvents firmEvents;
     private final MessageSource texts;
 
     AttendanceMatcher(
             OrganisationColumns columns,
-            OrganisationBatches register,
+            OrganisationBatches batches,
             BulkEnrolment enrolment,
             FirmEvents firmEvents,
             MessageSource texts) {
         this.columns = columns;
-        this.register = register;
+        this.batches = batches;
         this.enrolment = enrolment;
         this.firmEvents = firmEvents;
         this.texts = texts;
@@ -85,11 +85,11 @@ public class AttendanceMatcher {
     /** @param problems receives the rows that are left out */
     List<Match> match(Upload upload, FirmEvent event, List<ProblemGroup.Occurrence> problems) {
         List<Row> rows = rows(upload.mapping().sheet(), problems);
-        Map<String, Organisation> byTaxId = new HashMap<>(register.numbered(rows.stream()
+        Map<String, Organisation> byTaxId = new HashMap<>(batches.numbered(rows.stream()
                 .flatMap(it -> Stream.ofNullable(it.taxId()))
                 .map(TaxId::digits)
                 .toList()));
-        Map<String, Organisation> byName = register.matching(
+        Map<String, Organisation> byName = batches.matching(
                 rows.stream().map(it -> NameNormaliser.of(it.name())).distinct().toList());
         Map<String, Organisation> added = new HashMap<>();
         Map<UUID, Guest> guests = firmEvents.guests(event.id()).stream()

@@ -47,7 +47,7 @@ class ConfirmAttendance implements ButtonCommand<Upload, ConfirmAttendance.Impor
     private final AttendanceMatcher matcher;
     private final FirmEvents firmEvents;
     private final UploadStore uploads;
-    private final OrganisationBatches register;
+    private final OrganisationBatches organisationBatches;
     private final ImportedOrganisations organisations;
     private final BulkEnrolment enrolment;
     private final ImportedGuests guests;
@@ -58,7 +58,7 @@ class ConfirmAttendance implements ButtonCommand<Upload, ConfirmAttendance.Impor
             AttendanceMatcher matcher,
             FirmEvents firmEvents,
             UploadStore uploads,
-            OrganisationBatches register,
+            OrganisationBatches organisationBatches,
             ImportedOrganisations organisations,
             BulkEnrolment enrolment,
             ImportedGuests guests,
@@ -67,7 +67,7 @@ class ConfirmAttendance implements ButtonCommand<Upload, ConfirmAttendance.Impor
         this.matcher = matcher;
         this.firmEvents = firmEvents;
         this.uploads = uploads;
-        this.register = register;
+        this.organisationBatches = organisationBatches;
         this.organisations = organisations;
         this.enrolment = enrolment;
         this.guests = guests;
@@ -86,7 +86,7 @@ class ConfirmAttendance implements ButtonCommand<Upload, ConfirmAttendance.Impor
         if (!uploads.delete(upload.id())) {
             throw new NotFound("problem.import-not-found");
         }
-        register.lock();
+        organisationBatches.lock();
         List<AttendanceMatcher.Match> matches = matcher.match(upload, event, new ArrayList<>());
         List<Organisation> present = firms(matches, EnumSet.complementOf(EnumSet.of(AttendanceChange.NONE)));
         if (present.isEmpty()) {
@@ -95,7 +95,7 @@ class ConfirmAttendance implements ButtonCommand<Upload, ConfirmAttendance.Impor
         UUID batch = batches.open(AttendanceImporter.NAME, event.initiative(), upload.fileName(), upload.sha256())
                 .id();
         List<Organisation> added = firms(matches, Set.of(AttendanceChange.REGISTER));
-        register.add(added, batch);
+        organisationBatches.add(added, batch);
         batches.add(batch, added.stream().map(organisations::created).toList());
         batches.add(
                 batch,

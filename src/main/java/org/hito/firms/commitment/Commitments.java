@@ -28,7 +28,7 @@ public class Commitments implements SubjectLoader<CommitmentWithResult> {
 
     static final String UNKNOWN = "problem.commitment-not-found";
 
-    private final ParticipantCommitments made;
+    private final ParticipantCommitments participantCommitments;
     private final CommitmentTable table;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
@@ -37,14 +37,14 @@ public class Commitments implements SubjectLoader<CommitmentWithResult> {
     private final AsOfReader asOfReader;
 
     Commitments(
-            ParticipantCommitments made,
+            ParticipantCommitments participantCommitments,
             CommitmentTable table,
             Initiatives initiatives,
             InitiativeAccess access,
             TeamAccess team,
             CommunityCalendar calendar,
             AsOfReader asOfReader) {
-        this.made = made;
+        this.participantCommitments = participantCommitments;
         this.table = table;
         this.initiatives = initiatives;
         this.access = access;
@@ -56,12 +56,14 @@ public class Commitments implements SubjectLoader<CommitmentWithResult> {
     /** Sorted by the organisation's name. */
     public List<CommitmentWithResult> of(UUID initiative) {
         access.visible(initiative);
-        return withResults(made.of(initiative).stream().filter(this::isReadable).toList());
+        return withResults(participantCommitments.of(initiative).stream()
+                .filter(this::isReadable)
+                .toList());
     }
 
     /** Returns the organisation's commitments that the current user may see. */
     List<CommitmentWithResult> ofOrganisation(UUID organisation) {
-        return withResults(made.ofOrganisation(organisation).stream()
+        return withResults(participantCommitments.ofOrganisation(organisation).stream()
                 .filter(it -> access.seesMoreThanName(initiatives.get(it.initiative())))
                 .filter(this::isReadable)
                 .toList());
@@ -69,7 +71,7 @@ public class Commitments implements SubjectLoader<CommitmentWithResult> {
 
     /** Returns all commitments of an organisation, for its own view. */
     List<CommitmentWithResult> allOfOrganisation(UUID organisation) {
-        return withResults(made.ofOrganisation(organisation));
+        return withResults(participantCommitments.ofOrganisation(organisation));
     }
 
     /** Users who may not see its initiative get "not found". */
@@ -78,7 +80,7 @@ public class Commitments implements SubjectLoader<CommitmentWithResult> {
     }
 
     private CommitmentWithResult known(UUID id) {
-        StoredCommitment found = made.find(id).orElseThrow(() -> new NotFound(UNKNOWN));
+        StoredCommitment found = participantCommitments.find(id).orElseThrow(() -> new NotFound(UNKNOWN));
         team.mustSee(found.initiative(), UNKNOWN);
         if (!isReadable(found)) {
             throw new NotFound(UNKNOWN);
@@ -89,7 +91,7 @@ public class Commitments implements SubjectLoader<CommitmentWithResult> {
     /** Returns the commitments of a check, in the order of the form's rows. */
     List<CommitmentWithResult> ofCheck(UUID ask) {
         return withResults(table.commitmentsOfCheck(ask).stream()
-                .map(it -> made.find(it).orElseThrow())
+                .map(it -> participantCommitments.find(it).orElseThrow())
                 .toList());
     }
 

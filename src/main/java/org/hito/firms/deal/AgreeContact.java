@@ -24,14 +24,15 @@ import org.springframework.http.HttpStatus;
 @CommandForm(title = "encounter.agree")
 public class AgreeContact implements FormCommand<FirmEvent, AgreedContact> {
 
-    private final DealParties firms;
+    private final DealParties dealParties;
     private final DealTable table;
     private final DealAuditWriter auditLog;
     private final CurrentUser currentUser;
     private final Clock clock;
 
-    AgreeContact(DealParties firms, DealTable table, DealAuditWriter auditLog, CurrentUser currentUser, Clock clock) {
-        this.firms = firms;
+    AgreeContact(
+            DealParties dealParties, DealTable table, DealAuditWriter auditLog, CurrentUser currentUser, Clock clock) {
+        this.dealParties = dealParties;
         this.table = table;
         this.auditLog = auditLog;
         this.currentUser = currentUser;
@@ -40,22 +41,22 @@ public class AgreeContact implements FormCommand<FirmEvent, AgreedContact> {
 
     @Override
     public FormPrefill prefill(FirmEvent it) {
-        return new FormPrefill(null, Map.of("firms", firms.options(it)));
+        return new FormPrefill(null, Map.of("firms", dealParties.options(it)));
     }
 
     @Override
     public Permission permission(FirmEvent it) {
-        return firms.permission(it);
+        return dealParties.permission(it);
     }
 
     @Override
     public AgreedContact execute(FirmEvent firmEvent, FormInput input) {
         AgreeContactForm form = input.validate(AgreeContactForm.class);
-        input.reject(firms.rejectSameParty(firmEvent.initiative(), form.firm(), "other", form.other()));
+        input.reject(dealParties.rejectSameParty(firmEvent.initiative(), form.firm(), "other", form.other()));
         AgreedContact made = new AgreedContact(
                 UUID.randomUUID(),
-                firms.firm(form.firm()),
-                firms.party(firmEvent.initiative(), form.other()),
+                dealParties.firm(form.firm()),
+                dealParties.party(firmEvent.initiative(), form.other()),
                 form.agreed().strip(),
                 clock.instant());
         table.add(firmEvent.id(), made, currentUser.person());

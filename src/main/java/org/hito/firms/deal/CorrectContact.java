@@ -31,8 +31,12 @@ class CorrectContact extends CorrectFirmEventResult<AgreedContact, CorrectContac
     private final JsonMapper json;
 
     CorrectContact(
-            FirmEvents firmEvents, FirmEventChanges changes, DealParties firms, DealTable table, JsonMapper json) {
-        super(About.CONTACT, CorrectContactForm.class, firmEvents, changes, firms, table);
+            FirmEvents firmEvents,
+            FirmEventChanges changes,
+            DealParties dealParties,
+            DealTable table,
+            JsonMapper json) {
+        super(About.CONTACT, CorrectContactForm.class, firmEvents, changes, dealParties, table);
         this.json = json;
     }
 
@@ -60,7 +64,7 @@ class CorrectContact extends CorrectFirmEventResult<AgreedContact, CorrectContac
 
     @Override
     List<FieldError> validate(FirmEvent firmEvent, AgreedContact before, CorrectContactForm form) {
-        return firms.rejectSameParty(
+        return parties.rejectSameParty(
                 firmEvent.initiative(), requireNonNull(form.firm()), "other", requireNonNull(form.other()));
     }
 
@@ -68,8 +72,8 @@ class CorrectContact extends CorrectFirmEventResult<AgreedContact, CorrectContac
     AgreedContact corrected(FirmEvent firmEvent, AgreedContact before, CorrectContactForm form) {
         return new AgreedContact(
                 before.id(),
-                firms.firm(requireNonNull(form.firm())),
-                firms.party(firmEvent.initiative(), requireNonNull(form.other())),
+                parties.firm(requireNonNull(form.firm())),
+                parties.party(firmEvent.initiative(), requireNonNull(form.other())),
                 requireNonNull(form.agreed()).strip(),
                 before.at());
     }

@@ -32,8 +32,8 @@ import tools.jackson.databind.node.ObjectNode;
 class CorrectDeal extends CorrectFirmEventResult<Deal, CorrectDealForm> {
     private static final Map<String, String> BY_FIRM = Map.of("buyer", "=true", "what", "=true");
 
-    CorrectDeal(FirmEvents firmEvents, FirmEventChanges changes, DealParties firms, DealTable table) {
-        super(About.DEAL, CorrectDealForm.class, firmEvents, changes, firms, table);
+    CorrectDeal(FirmEvents firmEvents, FirmEventChanges changes, DealParties dealParties, DealTable table) {
+        super(About.DEAL, CorrectDealForm.class, firmEvents, changes, dealParties, table);
     }
 
     @Override
@@ -75,7 +75,7 @@ class CorrectDeal extends CorrectFirmEventResult<Deal, CorrectDealForm> {
     List<FieldError> validate(FirmEvent firmEvent, Deal before, CorrectDealForm form) {
         return before.byFirm()
                 ? List.of()
-                : firms.rejectSameParty(
+                : parties.rejectSameParty(
                         firmEvent.initiative(), requireNonNull(form.seller()), "buyer", requireNonNull(form.buyer()));
     }
 
@@ -87,8 +87,8 @@ class CorrectDeal extends CorrectFirmEventResult<Deal, CorrectDealForm> {
                 DealChannel.EVENT,
                 firmEvent.id(),
                 firmEvent.name(),
-                firms.firm(requireNonNull(form.seller())),
-                form.buyer() == null ? null : firms.party(firmEvent.initiative(), form.buyer()),
+                parties.firm(requireNonNull(form.seller())),
+                form.buyer() == null ? null : parties.party(firmEvent.initiative(), form.buyer()),
                 form.what() == null ? null : form.what().strip(),
                 requireNonNull(form.amount()),
                 requireNonNull(form.currency()),

@@ -35,7 +35,7 @@ class CorrectDirectDeal implements FormCommand<Deal, Deal>, SubjectLoader<Deal>,
 
     private static final String NOT_FOUND = "problem.direct-deal-not-found";
 
-    private final DealParties firms;
+    private final DealParties dealParties;
     private final DealTable table;
     private final DealAuditWriter auditLog;
     private final TeamAccess team;
@@ -43,13 +43,13 @@ class CorrectDirectDeal implements FormCommand<Deal, Deal>, SubjectLoader<Deal>,
     private final FirmEvents firmEvents;
 
     CorrectDirectDeal(
-            DealParties firms,
+            DealParties dealParties,
             DealTable table,
             DealAuditWriter auditLog,
             TeamAccess team,
             Participation participation,
             FirmEvents firmEvents) {
-        this.firms = firms;
+        this.dealParties = dealParties;
         this.table = table;
         this.auditLog = auditLog;
         this.team = team;
@@ -112,8 +112,8 @@ class CorrectDirectDeal implements FormCommand<Deal, Deal>, SubjectLoader<Deal>,
             auditLog.direct(DealAuditWriter.DIRECT_REMOVED, before, form.grounds());
             return before;
         }
-        input.reject(form.errors(before.initiative(), firms));
-        Deal deal = form.toDeal(before.id(), before.initiative(), before.at(), firms);
+        input.reject(form.errors(before.initiative(), dealParties));
+        Deal deal = form.toDeal(before.id(), before.initiative(), before.at(), dealParties);
         table.correct(deal);
         auditLog.direct(DealAuditWriter.DIRECT_CORRECTED, deal, form.grounds());
         return deal;

@@ -51,7 +51,7 @@ abstract class CorrectFirmEventResult<T, F extends CorrectFirmEventResult.Correc
     private final Class<F> type;
     private final FirmEvents firmEvents;
     private final FirmEventChanges changes;
-    final DealParties firms;
+    final DealParties parties;
     final DealTable table;
 
     CorrectFirmEventResult(
@@ -59,13 +59,13 @@ abstract class CorrectFirmEventResult<T, F extends CorrectFirmEventResult.Correc
             Class<F> type,
             FirmEvents firmEvents,
             FirmEventChanges changes,
-            DealParties firms,
+            DealParties parties,
             DealTable table) {
         this.firmEvents = firmEvents;
         this.about = about;
         this.type = type;
         this.changes = changes;
-        this.firms = firms;
+        this.parties = parties;
         this.table = table;
     }
 
@@ -92,7 +92,7 @@ abstract class CorrectFirmEventResult<T, F extends CorrectFirmEventResult.Correc
 
     @Override
     public Permission permission(Recorded<T> recorded) {
-        return firms.permission(recorded.encounter());
+        return parties.permission(recorded.encounter());
     }
 
     @Override
@@ -105,7 +105,8 @@ abstract class CorrectFirmEventResult<T, F extends CorrectFirmEventResult.Correc
     @Override
     public FormPrefill prefill(Recorded<T> recorded) {
         FormPrefill current = toPrefill(recorded.result());
-        return new FormPrefill(current.data(), Map.of("firms", firms.options(recorded.encounter())), current.hidden());
+        return new FormPrefill(
+                current.data(), Map.of("firms", parties.options(recorded.encounter())), current.hidden());
     }
 
     @Override

@@ -27,12 +27,12 @@ class DealCorrections {
     private static final String BUYER = "buyer";
 
     private final FirmEvents firmEvents;
-    private final DealParties firms;
+    private final DealParties dealParties;
     private final Participation participation;
 
-    DealCorrections(FirmEvents firmEvents, DealParties firms, Participation participation) {
+    DealCorrections(FirmEvents firmEvents, DealParties dealParties, Participation participation) {
         this.firmEvents = firmEvents;
-        this.firms = firms;
+        this.dealParties = dealParties;
         this.participation = participation;
     }
 
@@ -45,14 +45,15 @@ class DealCorrections {
         Map<String, String> hidden = deal.text("question").isEmpty()
                 ? Map.of("channel", ALWAYS)
                 : Map.of("channel", ALWAYS, BUYER, ALWAYS, "what", ALWAYS);
-        return new FormPrefill(null, Map.of("firms", firms.options(event.get())), hidden);
+        return new FormPrefill(null, Map.of("firms", dealParties.options(event.get())), hidden);
     }
 
     List<FieldError> errors(StoredRow deal, Answers answers) {
         List<FieldError> errors = new ArrayList<>();
         event(deal).ifPresent(it -> errors.addAll(answers.notBefore("day", it.firstDay())));
         String seller = answers.text("seller").orElse(deal.text("seller"));
-        answers.text(BUYER).ifPresent(it -> errors.addAll(firms.rejectSameParty(deal.initiative(), seller, BUYER, it)));
+        answers.text(BUYER)
+                .ifPresent(it -> errors.addAll(dealParties.rejectSameParty(deal.initiative(), seller, BUYER, it)));
         return errors;
     }
 
@@ -60,7 +61,7 @@ class DealCorrections {
     void resolveBuyer(StoredRow deal, ObjectNode columns) {
         String name = columns.path("buyer_name").asString("");
         if (!name.isEmpty() && !name.equals(deal.text("buyer_name"))) {
-            Counterparty buyer = firms.party(deal.initiative(), name);
+            Counterparty buyer = dealParties.party(deal.initiative(), name);
             columns.put(BUYER, Objects.toString(buyer.id(), null)).put("buyer_name", buyer.name());
         }
     }

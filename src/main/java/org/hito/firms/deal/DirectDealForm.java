@@ -25,15 +25,15 @@ record DirectDealForm(
         @Nullable LocalDate day,
         @Nullable String grounds) {
 
-    Deal toDeal(UUID id, UUID initiative, Instant at, DealParties firms) {
+    Deal toDeal(UUID id, UUID initiative, Instant at, DealParties dealParties) {
         return new Deal(
                 id,
                 initiative,
                 requireNonNull(channel),
                 null,
                 null,
-                firms.firm(requireNonNull(seller)),
-                firms.party(initiative, requireNonNull(buyer)),
+                dealParties.firm(requireNonNull(seller)),
+                dealParties.party(initiative, requireNonNull(buyer)),
                 requireNonNull(what).strip(),
                 requireNonNull(amount),
                 requireNonNull(currency),
@@ -42,7 +42,7 @@ record DirectDealForm(
                 at);
     }
 
-    List<FieldError> errors(UUID initiative, DealParties firms) {
-        return firms.rejectSameParty(initiative, requireNonNull(seller), "buyer", requireNonNull(buyer));
+    List<FieldError> errors(UUID initiative, DealParties dealParties) {
+        return dealParties.rejectSameParty(initiative, requireNonNull(seller), "buyer", requireNonNull(buyer));
     }
 }

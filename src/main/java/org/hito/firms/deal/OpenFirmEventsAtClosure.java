@@ -23,14 +23,17 @@ import org.springframework.stereotype.Component;
 class OpenFirmEventsAtClosure implements OpenItemsAtClosure {
 
     private final FirmEvents firmEvents;
-    private final FirmQuestionSender ask;
+    private final FirmQuestionSender questionSender;
     private final DateFormatter dateFormatter;
     private final MessageSource messages;
 
     OpenFirmEventsAtClosure(
-            FirmEvents firmEvents, FirmQuestionSender ask, DateFormatter dateFormatter, MessageSource messages) {
+            FirmEvents firmEvents,
+            FirmQuestionSender questionSender,
+            DateFormatter dateFormatter,
+            MessageSource messages) {
         this.firmEvents = firmEvents;
-        this.ask = ask;
+        this.questionSender = questionSender;
         this.dateFormatter = dateFormatter;
         this.messages = messages;
     }
@@ -51,7 +54,7 @@ class OpenFirmEventsAtClosure implements OpenItemsAtClosure {
         String open = text("encounter.open", it.name(), dateFormatter.day(it.firstDay()));
         List<String> toCall = firmEvents.guests(it.id()).stream()
                 .filter(guest -> guest.answer() == GuestAnswer.YES
-                        && !ask.reachableByMail(guest.firm(), FirmQuestionKind.INVITATION))
+                        && !questionSender.reachableByMail(guest.firm(), FirmQuestionKind.INVITATION))
                 .map(guest -> guest.firm().name())
                 .toList();
         return toCall.isEmpty() ? open : open + ". " + text("encounter.open.to-call", String.join(", ", toCall));

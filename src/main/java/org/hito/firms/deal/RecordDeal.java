@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
 @CommandForm(title = "encounter.sell")
 public class RecordDeal implements FormCommand<FirmEvent, FirmEventDeal> {
 
-    private final DealParties firms;
+    private final DealParties dealParties;
     private final DealTable table;
     private final DealAuditWriter auditLog;
     private final CurrentUser currentUser;
@@ -36,14 +36,14 @@ public class RecordDeal implements FormCommand<FirmEvent, FirmEventDeal> {
     private final Clock clock;
 
     RecordDeal(
-            DealParties firms,
+            DealParties dealParties,
             DealTable table,
             DealAuditWriter auditLog,
             CurrentUser currentUser,
             CommunityCalendar calendar,
             JsonMapper json,
             Clock clock) {
-        this.firms = firms;
+        this.dealParties = dealParties;
         this.table = table;
         this.auditLog = auditLog;
         this.currentUser = currentUser;
@@ -55,27 +55,27 @@ public class RecordDeal implements FormCommand<FirmEvent, FirmEventDeal> {
     @Override
     public FormPrefill prefill(FirmEvent it) {
         ObjectNode data = json.createObjectNode().put("day", calendar.today().toString());
-        return new FormPrefill(data, Map.of("firms", firms.options(it)));
+        return new FormPrefill(data, Map.of("firms", dealParties.options(it)));
     }
 
     @Override
     public Permission permission(FirmEvent it) {
-        return firms.permission(it);
+        return dealParties.permission(it);
     }
 
     @Override
     public FirmEventDeal execute(FirmEvent firmEvent, FormInput input) {
         RecordDealForm form =
                 input.validate(RecordDealForm.class, answers -> answers.notBefore("day", firmEvent.firstDay()));
-        input.reject(firms.rejectSameParty(firmEvent.initiative(), form.seller(), "buyer", form.buyer()));
+        input.reject(dealParties.rejectSameParty(firmEvent.initiative(), form.seller(), "buyer", form.buyer()));
         Deal made = new Deal(
                 UUID.randomUUID(),
                 firmEvent.initiative(),
                 DealChannel.EVENT,
                 firmEvent.id(),
                 firmEvent.name(),
-                firms.firm(form.seller()),
-                firms.party(firmEvent.initiative(), form.buyer()),
+                dealParties.firm(form.seller()),
+                dealParties.party(firmEvent.initiative(), form.buyer()),
                 form.what().strip(),
                 form.amount(),
                 form.currency(),

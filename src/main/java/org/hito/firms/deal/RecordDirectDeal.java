@@ -29,7 +29,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 @CommandForm(title = "encounter.sell")
 public class RecordDirectDeal implements FormCommand<Initiative, Deal> {
 
-    private final DealParties firms;
+    private final DealParties dealParties;
     private final DealTable table;
     private final DealAuditWriter auditLog;
     private final TeamAccess team;
@@ -39,7 +39,7 @@ public class RecordDirectDeal implements FormCommand<Initiative, Deal> {
     private final Clock clock;
 
     RecordDirectDeal(
-            DealParties firms,
+            DealParties dealParties,
             DealTable table,
             DealAuditWriter auditLog,
             TeamAccess team,
@@ -47,7 +47,7 @@ public class RecordDirectDeal implements FormCommand<Initiative, Deal> {
             CurrentUser currentUser,
             CommunityCalendar calendar,
             Clock clock) {
-        this.firms = firms;
+        this.dealParties = dealParties;
         this.table = table;
         this.auditLog = auditLog;
         this.team = team;
@@ -74,8 +74,8 @@ public class RecordDirectDeal implements FormCommand<Initiative, Deal> {
     @Override
     public Deal execute(Initiative initiative, FormInput input) {
         DirectDealForm form = input.validate(DirectDealForm.class);
-        input.reject(form.errors(initiative.id(), firms));
-        Deal deal = form.toDeal(UUID.randomUUID(), initiative.id(), clock.instant(), firms);
+        input.reject(form.errors(initiative.id(), dealParties));
+        Deal deal = form.toDeal(UUID.randomUUID(), initiative.id(), clock.instant(), dealParties);
         table.add(deal, null, currentUser.person());
         auditLog.direct(DealAuditWriter.DIRECT_RECORDED, deal, null);
         return deal;

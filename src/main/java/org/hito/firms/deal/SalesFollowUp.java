@@ -39,7 +39,7 @@ public class SalesFollowUp implements FirmQuestionType {
     private final DealTable table;
     private final FirmEvents firmEvents;
     private final FollowUpSchedule followUpSchedule;
-    private final FirmQuestionSender ask;
+    private final FirmQuestionSender questionSender;
     private final DealAuditWriter auditLog;
     private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
@@ -52,7 +52,7 @@ public class SalesFollowUp implements FirmQuestionType {
             DealTable table,
             FirmEvents firmEvents,
             FollowUpSchedule followUpSchedule,
-            FirmQuestionSender ask,
+            FirmQuestionSender questionSender,
             DealAuditWriter auditLog,
             CurrentUser currentUser,
             CommunityCalendar calendar,
@@ -63,7 +63,7 @@ public class SalesFollowUp implements FirmQuestionType {
         this.table = table;
         this.firmEvents = firmEvents;
         this.followUpSchedule = followUpSchedule;
-        this.ask = ask;
+        this.questionSender = questionSender;
         this.auditLog = auditLog;
         this.currentUser = currentUser;
         this.calendar = calendar;
@@ -96,7 +96,7 @@ public class SalesFollowUp implements FirmQuestionType {
         guests.stream()
                 .filter(guest -> guest.standing() == attendingStatus
                         || met.contains(guest.firm().id()))
-                .forEach(guest -> ask.askAboutEvent(
+                .forEach(guest -> questionSender.askAboutEvent(
                         firmEventId, it.initiative(), guest.firm(), FirmQuestionKind.SALES, "SALES", messageArguments));
         return followUpSchedule.countFollowUp(it);
     }

@@ -36,7 +36,7 @@ import tools.jackson.databind.node.ObjectNode;
 public class ChangeFirmEvent implements FormCommand<FirmEvent, FirmEvent>, Edit<FirmEvent> {
     private final FirmEventTable table;
     private final GuestTable guests;
-    private final GuestNotifier tell;
+    private final GuestNotifier guestNotifier;
     private final FirmEventChanges changes;
     private final FirmEventDeadlines deadlines;
     private final TaskOperations tasks;
@@ -47,7 +47,7 @@ public class ChangeFirmEvent implements FormCommand<FirmEvent, FirmEvent>, Edit<
     ChangeFirmEvent(
             FirmEventTable table,
             GuestTable guests,
-            GuestNotifier tell,
+            GuestNotifier guestNotifier,
             FirmEventChanges changes,
             FirmEventDeadlines deadlines,
             TaskOperations tasks,
@@ -56,7 +56,7 @@ public class ChangeFirmEvent implements FormCommand<FirmEvent, FirmEvent>, Edit<
             JsonMapper json) {
         this.table = table;
         this.guests = guests;
-        this.tell = tell;
+        this.guestNotifier = guestNotifier;
         this.changes = changes;
         this.deadlines = deadlines;
         this.tasks = tasks;
@@ -94,7 +94,7 @@ public class ChangeFirmEvent implements FormCommand<FirmEvent, FirmEvent>, Edit<
         table.change(now);
         tasks.due(FirmEventModel.ID, now.id().toString(), deadlines.ofTask(now));
         if (!now.sameForGuests(before)) {
-            tell.changed(now, form.grounds());
+            guestNotifier.changed(now, form.grounds());
         }
         // Stored last, because invitations show only the changes that are newer than they are.
         changes.keep(before, About.ENCOUNTER, now.name(), answers(before), answers(now), Map.of(), form.grounds());

@@ -24,9 +24,9 @@ public class ConcludeFirmEvent {
     private final FirmEventTable table;
     private final GuestTable guests;
     private final FirmQuestions questions;
-    private final GuestNotifier tell;
+    private final GuestNotifier guestNotifier;
     private final List<FirmEventProof> proofs;
-    private final ClosureOutcomes settled;
+    private final ClosureOutcomes outcomes;
     private final FirmEventTexts eventTexts;
     private final FirmEventAuditWriter auditLog;
     private final Processes processes;
@@ -35,18 +35,18 @@ public class ConcludeFirmEvent {
             FirmEventTable table,
             GuestTable guests,
             FirmQuestions questions,
-            GuestNotifier tell,
+            GuestNotifier guestNotifier,
             List<FirmEventProof> proofs,
-            ClosureOutcomes settled,
+            ClosureOutcomes outcomes,
             FirmEventTexts eventTexts,
             FirmEventAuditWriter auditLog,
             Processes processes) {
         this.table = table;
         this.guests = guests;
         this.questions = questions;
-        this.tell = tell;
+        this.guestNotifier = guestNotifier;
         this.proofs = proofs;
-        this.settled = settled;
+        this.outcomes = outcomes;
         this.eventTexts = eventTexts;
         this.auditLog = auditLog;
         this.processes = processes;
@@ -74,7 +74,7 @@ public class ConcludeFirmEvent {
             questions.cancelAboutEvent(firmEventId);
             guests.markRestAbsent(firmEventId);
         } else {
-            tell.calledOff(it, summary);
+            guestNotifier.calledOff(it, summary);
         }
         auditLog.concluded(it, status, summary.strip());
     }
@@ -87,7 +87,7 @@ public class ConcludeFirmEvent {
         for (FirmEvent it : table.of(event.initiative())) {
             processes.sendMessage(
                     FirmEventModel.ENDED, FirmEventModel.ID, it.id().toString(), Map.of());
-            ClosureOutcome how = settled.of(event.initiative(), it.id());
+            ClosureOutcome how = outcomes.of(event.initiative(), it.id());
             if (it.open() && (how == null || how.fate() != ClosureOutcome.Fate.HANDED_OVER)) {
                 // an event with check-ins or sales did take place
                 execute(it.id(), !proof(it.id()).isEmpty(), eventTexts.text("encounter.ended-with-initiative"));

@@ -41,7 +41,7 @@ public class ConveneFirmEvent implements FormCommand<Initiative, FirmEvent> {
 
     private final FirmEventTable table;
     private final GuestTable guests;
-    private final RecordNeed register;
+    private final RecordNeed recordNeed;
     private final TeamAccess team;
     private final Processes processes;
     private final FirmEventAuditWriter auditLog;
@@ -52,7 +52,7 @@ public class ConveneFirmEvent implements FormCommand<Initiative, FirmEvent> {
     ConveneFirmEvent(
             FirmEventTable table,
             GuestTable guests,
-            RecordNeed register,
+            RecordNeed recordNeed,
             TeamAccess team,
             Processes processes,
             FirmEventAuditWriter auditLog,
@@ -61,7 +61,7 @@ public class ConveneFirmEvent implements FormCommand<Initiative, FirmEvent> {
             Clock clock) {
         this.table = table;
         this.guests = guests;
-        this.register = register;
+        this.recordNeed = recordNeed;
         this.team = team;
         this.processes = processes;
         this.auditLog = auditLog;
@@ -77,7 +77,7 @@ public class ConveneFirmEvent implements FormCommand<Initiative, FirmEvent> {
 
     @Override
     public FormPrefill prefill(Initiative initiative) {
-        return new FormPrefill(null, Map.of("firms", register.firms(initiative.id())));
+        return new FormPrefill(null, Map.of("firms", recordNeed.firms(initiative.id())));
     }
 
     @Override
@@ -122,7 +122,7 @@ public class ConveneFirmEvent implements FormCommand<Initiative, FirmEvent> {
 
     private List<UUID> invited(UUID initiative, ConveneEncounterForm form) {
         List<String> firms = form.guests() == Guests.ALL
-                ? register.firms(initiative).stream().map(FormOption::value).toList()
+                ? recordNeed.firms(initiative).stream().map(FormOption::value).toList()
                 : Objects.requireNonNullElse(form.firms(), List.of());
         return firms.stream().map(UUID::fromString).toList();
     }

@@ -22,19 +22,19 @@ import org.springframework.transaction.annotation.Transactional;
 public class GuestNotifier {
     private final FirmEventTable table;
     private final GuestTable guests;
-    private final FirmQuestionSender ask;
+    private final FirmQuestionSender questionSender;
     private final FirmQuestions questions;
     private final CommunityCalendar calendar;
 
     GuestNotifier(
             FirmEventTable table,
             GuestTable guests,
-            FirmQuestionSender ask,
+            FirmQuestionSender questionSender,
             FirmQuestions questions,
             CommunityCalendar calendar) {
         this.table = table;
         this.guests = guests;
-        this.ask = ask;
+        this.questionSender = questionSender;
         this.questions = questions;
         this.calendar = calendar;
     }
@@ -137,6 +137,7 @@ public class GuestNotifier {
         if (!why.isEmpty()) {
             message.put("why", FirmEventTexts.sentence(why));
         }
-        return ask.askAboutEvent(it.id(), it.initiative(), guest.firm(), FirmQuestionKind.INVITATION, letter, message);
+        return questionSender.askAboutEvent(
+                it.id(), it.initiative(), guest.firm(), FirmQuestionKind.INVITATION, letter, message);
     }
 }

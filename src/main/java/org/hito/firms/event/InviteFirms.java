@@ -29,22 +29,22 @@ import org.springframework.http.HttpStatus;
 @CommandForm(title = "encounter.invite")
 public class InviteFirms implements FormCommand<FirmEvent, PageOf<Guest>> {
     private final GuestTable guests;
-    private final RecordNeed register;
-    private final GuestNotifier tell;
+    private final RecordNeed recordNeed;
+    private final GuestNotifier guestNotifier;
     private final ChangeFirmEvent change;
     private final FirmEventAuditWriter auditLog;
     private final CommunityCalendar calendar;
 
     InviteFirms(
             GuestTable guests,
-            RecordNeed register,
-            GuestNotifier tell,
+            RecordNeed recordNeed,
+            GuestNotifier guestNotifier,
             ChangeFirmEvent change,
             FirmEventAuditWriter auditLog,
             CommunityCalendar calendar) {
         this.guests = guests;
-        this.register = register;
-        this.tell = tell;
+        this.recordNeed = recordNeed;
+        this.guestNotifier = guestNotifier;
         this.change = change;
         this.auditLog = auditLog;
         this.calendar = calendar;
@@ -68,7 +68,7 @@ public class InviteFirms implements FormCommand<FirmEvent, PageOf<Guest>> {
         Set<String> alreadyInvited = guests.of(it.id()).stream()
                 .map(guest -> guest.firm().id().toString())
                 .collect(Collectors.toSet());
-        return register.firms(it.initiative()).stream()
+        return recordNeed.firms(it.initiative()).stream()
                 .filter(firm -> !alreadyInvited.contains(firm.value()))
                 .toList();
     }
@@ -82,7 +82,7 @@ public class InviteFirms implements FormCommand<FirmEvent, PageOf<Guest>> {
         List<Guest> all = guests.of(it.id());
         List<Guest> invited =
                 all.stream().filter(guest -> firms.contains(guest.firm().id())).toList();
-        tell.invite(it, invited);
+        guestNotifier.invite(it, invited);
         auditLog.invited(it, invited);
         return new PageOf<>(all, null);
     }

@@ -33,7 +33,7 @@ public class NoteGuest implements FormCommand<FirmEvent, PageOf<Guest>> {
     private final GuestTable guests;
     private final MeetingTable meetings;
     private final FirmQuestions questions;
-    private final GuestNotifier tell;
+    private final GuestNotifier guestNotifier;
     private final ChangeFirmEvent change;
     private final FirmEventAuditWriter auditLog;
     private final CommunityCalendar calendar;
@@ -43,7 +43,7 @@ public class NoteGuest implements FormCommand<FirmEvent, PageOf<Guest>> {
             GuestTable guests,
             MeetingTable meetings,
             FirmQuestions questions,
-            GuestNotifier tell,
+            GuestNotifier guestNotifier,
             ChangeFirmEvent change,
             FirmEventAuditWriter auditLog,
             CommunityCalendar calendar,
@@ -51,7 +51,7 @@ public class NoteGuest implements FormCommand<FirmEvent, PageOf<Guest>> {
         this.guests = guests;
         this.meetings = meetings;
         this.questions = questions;
-        this.tell = tell;
+        this.guestNotifier = guestNotifier;
         this.change = change;
         this.auditLog = auditLog;
         this.calendar = calendar;
@@ -89,7 +89,7 @@ public class NoteGuest implements FormCommand<FirmEvent, PageOf<Guest>> {
             String grounds = Objects.requireNonNull(form.grounds());
             guests.remove(id, form.firm());
             meetings.removeFirm(id, form.firm());
-            tell.removed(it, guest, open, grounds);
+            guestNotifier.removed(it, guest, open, grounds);
             auditLog.guestRemoved(it, guest.firm(), grounds);
         } else {
             invitations.reply(

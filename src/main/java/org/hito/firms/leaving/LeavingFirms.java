@@ -31,7 +31,7 @@ public class LeavingFirms {
     public record LeavingSign(LeavingReason code, LocalDate day, String text) {}
 
     private final Enrolments enrolments;
-    private final List<EngagementSignalSource> events;
+    private final List<EngagementSignalSource> engagementSignalSources;
     private final InitiativeAccess access;
     private final CommunityCalendar calendar;
     private final DateFormatter dateFormatter;
@@ -39,13 +39,13 @@ public class LeavingFirms {
 
     LeavingFirms(
             Enrolments enrolments,
-            List<EngagementSignalSource> events,
+            List<EngagementSignalSource> engagementSignalSources,
             InitiativeAccess access,
             CommunityCalendar calendar,
             DateFormatter dateFormatter,
             MessageSource messages) {
         this.enrolments = enrolments;
-        this.events = events;
+        this.engagementSignalSources = engagementSignalSources;
         this.access = access;
         this.calendar = calendar;
         this.dateFormatter = dateFormatter;
@@ -55,7 +55,7 @@ public class LeavingFirms {
     /** The firms with the most reasons come first. */
     public List<LeavingFirm> of(UUID initiative) {
         access.atWork(initiative);
-        Map<UUID, List<EngagementSignal>> known = events.stream()
+        Map<UUID, List<EngagementSignal>> known = engagementSignalSources.stream()
                 .flatMap(it -> it.of(initiative).stream())
                 .collect(Collectors.groupingBy(EngagementSignal::firm));
         return enrolments.of(initiative).stream()

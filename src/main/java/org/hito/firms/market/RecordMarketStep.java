@@ -49,19 +49,19 @@ public class RecordMarketStep extends AddRecord<Initiative, MarketStep> {
     private static final String OF = ":";
 
     private final Participation participation;
-    private final ObjectProvider<ExportSupportSource> helped;
+    private final ObjectProvider<ExportSupportSource> exportSupportSource;
     private final MessageSource texts;
     private final Clock clock;
 
     RecordMarketStep(
             Register<MarketStep> steps,
             Participation participation,
-            ObjectProvider<ExportSupportSource> helped,
+            ObjectProvider<ExportSupportSource> exportSupportSource,
             MessageSource texts,
             Clock clock) {
         super(steps, initiative -> Map.of("initiative", initiative.id()));
         this.participation = participation;
-        this.helped = helped;
+        this.exportSupportSource = exportSupportSource;
         this.texts = texts;
         this.clock = clock;
     }
@@ -94,7 +94,7 @@ public class RecordMarketStep extends AddRecord<Initiative, MarketStep> {
 
     private List<FormOption> supportOptions(UUID initiative) {
         List<FormOption> options = new ArrayList<>();
-        helped.orderedStream().forEach(kind -> kind.of(initiative).stream()
+        exportSupportSource.orderedStream().forEach(kind -> kind.of(initiative).stream()
                 .map(it -> new FormOption(
                         kind.kind() + OF + it.id(), text("WhatHelped." + kind.kind()) + ": " + it.name()))
                 .forEach(options::add));
@@ -121,7 +121,8 @@ public class RecordMarketStep extends AddRecord<Initiative, MarketStep> {
     }
 
     private MarketStep.@Nullable Help help(UUID initiative, String chosen) {
-        return helped.orderedStream()
+        return exportSupportSource
+                .orderedStream()
                 .filter(it -> chosen.startsWith(it.kind() + OF))
                 .flatMap(kind -> kind.of(initiative).stream()
                         .filter(it -> chosen.endsWith(it.id().toString()))

@@ -30,11 +30,11 @@ class FirmNetworkRecords implements RecordDeclaration {
             """;
 
     private final FirmNetworks networks;
-    private final NetworkComparisons stored;
+    private final NetworkComparisons networkComparisons;
 
-    FirmNetworkRecords(FirmNetworks networks, NetworkComparisons stored) {
+    FirmNetworkRecords(FirmNetworks networks, NetworkComparisons networkComparisons) {
         this.networks = networks;
-        this.stored = stored;
+        this.networkComparisons = networkComparisons;
     }
 
     @Override
@@ -83,8 +83,8 @@ class FirmNetworkRecords implements RecordDeclaration {
                 .linkedBy("network", 130, networks::get)
                 .files(PageFiles.of("/networks/{id}", FILES))
                 .evidence(FILES)
-                .comparedBy(stored::comparisons)
-                .with(new Baseline(NetworkComparisons.KIND, stored::baseline))
+                .comparedBy(networkComparisons::comparisons)
+                .with(new Baseline(NetworkComparisons.KIND, networkComparisons::baseline))
                 .shownOn(PageContent.initiative("/initiatives/{id}/networks", NetworkComparisons.KIND)));
     }
 

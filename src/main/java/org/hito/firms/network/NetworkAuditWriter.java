@@ -14,11 +14,11 @@ import org.springframework.stereotype.Component;
 class NetworkAuditWriter {
 
     private final AuditLog auditLog;
-    private final NetworkComparisons stored;
+    private final NetworkComparisons networkComparisons;
 
-    NetworkAuditWriter(AuditLog auditLog, NetworkComparisons stored) {
+    NetworkAuditWriter(AuditLog auditLog, NetworkComparisons networkComparisons) {
         this.auditLog = auditLog;
-        this.stored = stored;
+        this.networkComparisons = networkComparisons;
     }
 
     void founded(FirmNetwork it) {
@@ -67,7 +67,7 @@ class NetworkAuditWriter {
     }
 
     private AuditEntry withMembers(FirmNetwork it, String event) {
-        return about(it, event).with(NetworkComparisons.MEMBERS, stored.members(it.id()));
+        return about(it, event).with(NetworkComparisons.MEMBERS, networkComparisons.members(it.id()));
     }
 
     private static AuditEntry about(FirmNetwork it, String event) {

@@ -34,13 +34,13 @@ public class AnswerOwnQuestion
 
     private final OwnFirm firm;
     private final FirmAnswerLinks links;
-    private final FirmQuestionTypes asks;
+    private final FirmQuestionTypes questionTypes;
     private final FormSubmission submission;
 
-    AnswerOwnQuestion(OwnFirm firm, FirmAnswerLinks links, FirmQuestionTypes asks, FormSubmission submission) {
+    AnswerOwnQuestion(OwnFirm firm, FirmAnswerLinks links, FirmQuestionTypes questionTypes, FormSubmission submission) {
         this.firm = firm;
         this.links = links;
-        this.asks = asks;
+        this.questionTypes = questionTypes;
         this.submission = submission;
     }
 
@@ -64,7 +64,8 @@ public class AnswerOwnQuestion
     public None execute(FirmAnswerLinks.OpenedQuestion openedQuestion, FormDataRequest input, InputCheck check) {
         links.submitReplySignedIn(
                 openedQuestion,
-                submission.data(input, asks.of(openedQuestion.question()).form()));
+                submission.data(
+                        input, questionTypes.of(openedQuestion.question()).form()));
         return None.NONE;
     }
 }

@@ -26,7 +26,7 @@ public class OwnFirm {
     private final People people;
     private final Organisations organisations;
     private final FirmProfiles profiles;
-    private final FirmAnswerLinks questions;
+    private final FirmAnswerLinks firmAnswerLinks;
     private final OwnFirmEvents firmEvents;
     private final RecordNeed needs;
     private final TaskForms taskForms;
@@ -38,7 +38,7 @@ public class OwnFirm {
             People people,
             Organisations organisations,
             FirmProfiles profiles,
-            FirmAnswerLinks questions,
+            FirmAnswerLinks firmAnswerLinks,
             OwnFirmEvents firmEvents,
             RecordNeed needs,
             TaskForms taskForms,
@@ -48,7 +48,7 @@ public class OwnFirm {
         this.people = people;
         this.organisations = organisations;
         this.profiles = profiles;
-        this.questions = questions;
+        this.firmAnswerLinks = firmAnswerLinks;
         this.firmEvents = firmEvents;
         this.needs = needs;
         this.taskForms = taskForms;
@@ -80,7 +80,7 @@ public class OwnFirm {
 
     /** Returns the firm's unanswered questions. */
     public List<FirmAnswerLinks.OpenedQuestion> questions() {
-        return questions.waiting(id());
+        return firmAnswerLinks.waiting(id());
     }
 
     /** Returns the current and upcoming events to which the firm is invited, with its replies. */
@@ -115,10 +115,10 @@ public class OwnFirm {
     }
 
     public FirmAnswerLinks.OpenedQuestion question(UUID id) {
-        return questions.ofFirm(id, id());
+        return firmAnswerLinks.ofFirm(id, id());
     }
 
     public TaskForms.PreparedForm form(FirmAnswerLinks.OpenedQuestion openedQuestion) {
-        return questions.form(openedQuestion);
+        return firmAnswerLinks.form(openedQuestion);
     }
 }

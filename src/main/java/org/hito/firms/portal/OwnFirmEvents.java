@@ -22,14 +22,17 @@ import org.springframework.stereotype.Component;
 @Component
 class OwnFirmEvents {
 
-    private final FirmAnswerLinks questions;
+    private final FirmAnswerLinks firmAnswerLinks;
     private final FirmEvents firmEvents;
     private final Initiatives initiatives;
     private final CommunityCalendar calendar;
 
     OwnFirmEvents(
-            FirmAnswerLinks questions, FirmEvents firmEvents, Initiatives initiatives, CommunityCalendar calendar) {
-        this.questions = questions;
+            FirmAnswerLinks firmAnswerLinks,
+            FirmEvents firmEvents,
+            Initiatives initiatives,
+            CommunityCalendar calendar) {
+        this.firmAnswerLinks = firmAnswerLinks;
         this.firmEvents = firmEvents;
         this.initiatives = initiatives;
         this.calendar = calendar;
@@ -37,7 +40,7 @@ class OwnFirmEvents {
 
     /** Sorted by start date. */
     List<OwnFirmEvent> of(UUID firm) {
-        return questions.invitations(firm).stream()
+        return firmAnswerLinks.invitations(firm).stream()
                 .flatMap(it -> toView(it, firmEvents.known(Objects.requireNonNull(it.encounter())), firm).stream())
                 .sorted(Comparator.comparing(OwnFirmEvent::firstDay).thenComparing(OwnFirmEvent::id))
                 .toList();

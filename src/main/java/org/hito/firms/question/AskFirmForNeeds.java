@@ -23,11 +23,11 @@ class AskFirmForNeeds implements InputCommand<Initiative, AskFirmForNeedsRequest
 
     private static final int MAX_ID_LENGTH = 100;
 
-    private final FirmQuestionSender ask;
+    private final FirmQuestionSender questionSender;
     private final TeamAccess team;
 
-    AskFirmForNeeds(FirmQuestionSender ask, TeamAccess team) {
-        this.ask = ask;
+    AskFirmForNeeds(FirmQuestionSender questionSender, TeamAccess team) {
+        this.questionSender = questionSender;
         this.team = team;
     }
 
@@ -40,7 +40,7 @@ class AskFirmForNeeds implements InputCommand<Initiative, AskFirmForNeedsRequest
     public FirmQuestion execute(Initiative initiative, AskFirmForNeedsRequest input, InputCheck check) {
         String firm = check.text("firm", input.firm(), MAX_ID_LENGTH);
         check.validate();
-        return ask.askForNeeds(initiative.id(), Ids.of(firm, "problem.actor-not-found"));
+        return questionSender.askForNeeds(initiative.id(), Ids.of(firm, "problem.actor-not-found"));
     }
 
     @Override

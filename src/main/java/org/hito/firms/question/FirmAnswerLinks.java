@@ -35,7 +35,7 @@ import tools.jackson.databind.node.ObjectNode;
 public class FirmAnswerLinks {
 
     private final FirmQuestionTable table;
-    private final FirmQuestionTypes asks;
+    private final FirmQuestionTypes questionTypes;
     private final FirmCalls calls;
     private final Initiatives initiatives;
     private final ReachableContacts contacts;
@@ -48,7 +48,7 @@ public class FirmAnswerLinks {
 
     FirmAnswerLinks(
             FirmQuestionTable table,
-            FirmQuestionTypes asks,
+            FirmQuestionTypes questionTypes,
             FirmCalls calls,
             Initiatives initiatives,
             ReachableContacts contacts,
@@ -59,7 +59,7 @@ public class FirmAnswerLinks {
             Clock clock,
             FormSubmission submission) {
         this.table = table;
-        this.asks = asks;
+        this.questionTypes = questionTypes;
         this.calls = calls;
         this.initiatives = initiatives;
         this.contacts = contacts;
@@ -112,7 +112,7 @@ public class FirmAnswerLinks {
     }
 
     private OpenedQuestion opened(FirmQuestion question) {
-        FirmQuestionType ask = asks.of(question);
+        FirmQuestionType ask = questionTypes.of(question);
         boolean ended = !initiatives.status(question.initiative()).open();
         return new OpenedQuestion(
                 question,
@@ -140,7 +140,8 @@ public class FirmAnswerLinks {
 
     /** Whether the question has not expired. */
     private boolean open(FirmQuestion it) {
-        return asks.of(it)
+        return questionTypes
+                .of(it)
                 .until(it)
                 .filter(end -> !end.isAfter(clock.instant()))
                 .isEmpty();
@@ -148,7 +149,7 @@ public class FirmAnswerLinks {
 
     /** Returns the form, without the fields whose values are already known. */
     public TaskForms.PreparedForm form(OpenedQuestion openedQuestion) {
-        FirmQuestionType ask = asks.of(openedQuestion.question());
+        FirmQuestionType ask = questionTypes.of(openedQuestion.question());
         return taskForms.again(
                 deployed.latest(ask.form()),
                 ask.prefill(openedQuestion.question()),
@@ -177,7 +178,7 @@ public class FirmAnswerLinks {
         TaskForms.PreparedForm form = form(openedQuestion);
         ObjectNode answers =
                 submission.accept(form.schema(), sent, form.initial(), null).data();
-        asks.of(question).saveReply(question, new FirmReply(answers, json));
+        questionTypes.of(question).saveReply(question, new FirmReply(answers, json));
         return question;
     }
 

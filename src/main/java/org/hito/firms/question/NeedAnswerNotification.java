@@ -21,14 +21,15 @@ import org.springframework.transaction.annotation.Transactional;
 class NeedAnswerNotification implements FirmQuestionType {
 
     private final Needs needs;
-    private final NeedsQuestion ask;
-    private final OutcomeQuestion answers;
+    private final NeedsQuestion needsQuestion;
+    private final OutcomeQuestion outcomeQuestion;
     private final FirmQuestionSender firm;
 
-    NeedAnswerNotification(Needs needs, NeedsQuestion ask, OutcomeQuestion answers, FirmQuestionSender firm) {
+    NeedAnswerNotification(
+            Needs needs, NeedsQuestion needsQuestion, OutcomeQuestion outcomeQuestion, FirmQuestionSender firm) {
         this.needs = needs;
-        this.ask = ask;
-        this.answers = answers;
+        this.needsQuestion = needsQuestion;
+        this.outcomeQuestion = outcomeQuestion;
         this.firm = firm;
     }
 
@@ -62,16 +63,16 @@ class NeedAnswerNotification implements FirmQuestionType {
 
     @Override
     public FormPrefill prefill(FirmQuestion question) {
-        return ask.prefill(question);
+        return needsQuestion.prefill(question);
     }
 
     @Override
     public List<ContextLine> context(FirmQuestion question) {
-        return answers.context(needs.stated(Objects.requireNonNull(question.subject())));
+        return outcomeQuestion.context(needs.stated(Objects.requireNonNull(question.subject())));
     }
 
     @Override
     public void saveReply(FirmQuestion question, FirmReply reply) {
-        ask.saveReply(question, reply);
+        needsQuestion.saveReply(question, reply);
     }
 }

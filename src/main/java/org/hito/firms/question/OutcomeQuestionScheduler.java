@@ -16,7 +16,7 @@ public class OutcomeQuestionScheduler {
 
     private final FirmQuestionTable table;
     private final Needs needs;
-    private final FirmQuestionSender ask;
+    private final FirmQuestionSender questionSender;
     private final CommunityCalendar calendar;
     private final CurrentUser currentUser;
     private final TransactionTemplate transaction;
@@ -24,13 +24,13 @@ public class OutcomeQuestionScheduler {
     OutcomeQuestionScheduler(
             FirmQuestionTable table,
             Needs needs,
-            FirmQuestionSender ask,
+            FirmQuestionSender questionSender,
             CommunityCalendar calendar,
             CurrentUser currentUser,
             TransactionTemplate transaction) {
         this.table = table;
         this.needs = needs;
-        this.ask = ask;
+        this.questionSender = questionSender;
         this.calendar = calendar;
         this.currentUser = currentUser;
         this.transaction = transaction;
@@ -42,7 +42,8 @@ public class OutcomeQuestionScheduler {
         List<UUID> due = table.due(calendar.today());
         if (!due.isEmpty()) {
             currentUser.as(ActingUser.PROCESS, () -> {
-                due.forEach(it -> transaction.executeWithoutResult(status -> ask.askForOutcome(needs.answeredBy(it))));
+                due.forEach(it ->
+                        transaction.executeWithoutResult(status -> questionSender.askForOutcome(needs.answeredBy(it))));
                 return due;
             });
         }

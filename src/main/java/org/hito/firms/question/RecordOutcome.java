@@ -38,12 +38,12 @@ public class RecordOutcome implements FormCommand<Need, None> {
     /** Hides the question whether the firm was reached, which only a call needs. */
     static final FormPrefill TOLD = new FormPrefill(null, Map.of(), Map.of("reached", "=true"));
 
-    private final NeedOutcomeRecorder keep;
+    private final NeedOutcomeRecorder needOutcomeRecorder;
     private final FirmQuestions questions;
     private final TeamAccess team;
 
-    RecordOutcome(NeedOutcomeRecorder keep, FirmQuestions questions, TeamAccess team) {
-        this.keep = keep;
+    RecordOutcome(NeedOutcomeRecorder needOutcomeRecorder, FirmQuestions questions, TeamAccess team) {
+        this.needOutcomeRecorder = needOutcomeRecorder;
         this.questions = questions;
         this.team = team;
     }
@@ -80,6 +80,7 @@ public class RecordOutcome implements FormCommand<Need, None> {
     /** Stores the outcome, whether it comes from the team, a call or the firm itself. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void told(Need need, RecordOutcomeForm form) {
-        keep.execute(need, Objects.requireNonNull(form.gained()), Objects.requireNonNull(form.content()));
+        needOutcomeRecorder.execute(
+                need, Objects.requireNonNull(form.gained()), Objects.requireNonNull(form.content()));
     }
 }

@@ -53,7 +53,7 @@ public class RemindPayment implements ButtonCommand<Charge, FirmQuestion>, Subje
 
     private final ChargeReader charges;
     private final PromisePayment promise;
-    private final FirmQuestionSender ask;
+    private final FirmQuestionSender questionSender;
     private final FirmQuestions questions;
     private final CommunityCalendar calendar;
     private final Amounts amounts;
@@ -64,7 +64,7 @@ public class RemindPayment implements ButtonCommand<Charge, FirmQuestion>, Subje
     RemindPayment(
             ChargeReader charges,
             PromisePayment promise,
-            FirmQuestionSender ask,
+            FirmQuestionSender questionSender,
             FirmQuestions questions,
             CommunityCalendar calendar,
             Amounts amounts,
@@ -73,7 +73,7 @@ public class RemindPayment implements ButtonCommand<Charge, FirmQuestion>, Subje
             TeamAccess team) {
         this.charges = charges;
         this.promise = promise;
-        this.ask = ask;
+        this.questionSender = questionSender;
         this.questions = questions;
         this.calendar = calendar;
         this.amounts = amounts;
@@ -126,7 +126,7 @@ public class RemindPayment implements ButtonCommand<Charge, FirmQuestion>, Subje
     }
 
     private FirmQuestion ask(Charge charge) {
-        return ask.askAboutSubject(
+        return questionSender.askAboutSubject(
                 charge.id(),
                 charge.initiative(),
                 new Need.Firm(charge.organisation(), charge.firm()),

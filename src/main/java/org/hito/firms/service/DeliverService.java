@@ -62,8 +62,8 @@ public class DeliverService
     private final TeamAccess access;
     private final ServiceTable services;
     private final DeliveryTable deliveries;
-    private final FreeServiceLimit window;
-    private final DeliveryFirmOptions choice;
+    private final FreeServiceLimit freeServiceLimit;
+    private final DeliveryFirmOptions deliveryFirmOptions;
     private final Participation participation;
     private final PriceTerms terms;
     private final Organisations organisations;
@@ -77,8 +77,8 @@ public class DeliverService
             TeamAccess access,
             ServiceTable services,
             DeliveryTable deliveries,
-            FreeServiceLimit window,
-            DeliveryFirmOptions choice,
+            FreeServiceLimit freeServiceLimit,
+            DeliveryFirmOptions deliveryFirmOptions,
             Participation participation,
             PriceTerms terms,
             Organisations organisations,
@@ -90,8 +90,8 @@ public class DeliverService
         this.access = access;
         this.services = services;
         this.deliveries = deliveries;
-        this.window = window;
-        this.choice = choice;
+        this.freeServiceLimit = freeServiceLimit;
+        this.deliveryFirmOptions = deliveryFirmOptions;
         this.participation = participation;
         this.terms = terms;
         this.organisations = organisations;
@@ -156,7 +156,7 @@ public class DeliverService
             throw new StateConflict("problem.no-service-to-deliver");
         }
         ClusterService first = offered.get(0);
-        List<FormOption> firms = choice.offered(first, served(first));
+        List<FormOption> firms = deliveryFirmOptions.offered(first, served(first));
         if (firms.isEmpty()) {
             throw new StateConflict("problem.no-firm-to-serve");
         }
@@ -181,18 +181,18 @@ public class DeliverService
 
     /** Returns the firms that may not receive this free service because they do not take part in the initiative. */
     public Set<UUID> outside(ClusterService service, Collection<UUID> firms) {
-        return choice.outside(service, firms);
+        return deliveryFirmOptions.outside(service, firms);
     }
 
     /** Returns the firms that may not receive this free service because they recently got a free one of the same line. */
     public Set<UUID> served(ClusterService service) {
-        return service.free() ? Set.copyOf(window.served(service.line(), calendar.today())) : Set.of();
+        return service.free() ? Set.copyOf(freeServiceLimit.served(service.line(), calendar.today())) : Set.of();
     }
 
     /** Narrows the form to the firm with this id or tax id. Any other value leaves the form as it is. */
     public TaskForms.PreparedForm forFirm(TaskForms.PreparedForm form, @Nullable String firm) {
         return Optional.ofNullable(firm)
-                .flatMap(choice::named)
+                .flatMap(deliveryFirmOptions::named)
                 .map(it -> form.choosing("firm", it))
                 .orElse(form);
     }
@@ -200,7 +200,7 @@ public class DeliverService
     @Override
     public ServiceDelivery execute(Scope scope, FormInput input) {
         ObjectNode sent = input.raw().deepCopy();
-        Optional<FormOption> named = choice.named(sent.path("firm").asString(""));
+        Optional<FormOption> named = deliveryFirmOptions.named(sent.path("firm").asString(""));
         named.ifPresent(it -> sent.put("firm", it.value()));
         TaskForms.PreparedForm variant =
                 named.map(it -> input.form().choosing("firm", it)).orElse(input.form());
@@ -210,8 +210,9 @@ public class DeliverService
         if (!deliveries.lockFirm(firm)) {
             throw new NotFound("problem.actor-not-found");
         }
-        UUID override =
-                service.free() ? window.exceptionFor(service.id(), service.line(), firm, form.day(), null) : null;
+        UUID override = service.free()
+                ? freeServiceLimit.exceptionFor(service.id(), service.line(), firm, form.day(), null)
+                : null;
         if (service.free()) {
             participation.mustTakePart(service.initiative(), firm);
         }

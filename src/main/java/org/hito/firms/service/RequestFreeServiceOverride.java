@@ -51,10 +51,10 @@ class RequestFreeServiceOverride implements InputCommand<ClusterService, Service
 
     private final DeliveryTable deliveries;
     private final ServiceOverrideTable overrides;
-    private final FreeServiceLimit window;
+    private final FreeServiceLimit freeServiceLimit;
     private final TeamAccess access;
     private final Initiatives initiatives;
-    private final PutToVote council;
+    private final PutToVote putToVote;
     private final SupersededDecisions supersededDecisions;
     private final ServiceAuditWriter auditLog;
     private final InAppNotifications inAppNotifications;
@@ -66,10 +66,10 @@ class RequestFreeServiceOverride implements InputCommand<ClusterService, Service
     RequestFreeServiceOverride(
             DeliveryTable deliveries,
             ServiceOverrideTable overrides,
-            FreeServiceLimit window,
+            FreeServiceLimit freeServiceLimit,
             TeamAccess access,
             Initiatives initiatives,
-            PutToVote council,
+            PutToVote putToVote,
             SupersededDecisions supersededDecisions,
             ServiceAuditWriter auditLog,
             InAppNotifications inAppNotifications,
@@ -79,10 +79,10 @@ class RequestFreeServiceOverride implements InputCommand<ClusterService, Service
             Clock clock) {
         this.deliveries = deliveries;
         this.overrides = overrides;
-        this.window = window;
+        this.freeServiceLimit = freeServiceLimit;
         this.access = access;
         this.initiatives = initiatives;
-        this.council = council;
+        this.putToVote = putToVote;
         this.supersededDecisions = supersededDecisions;
         this.auditLog = auditLog;
         this.inAppNotifications = inAppNotifications;
@@ -111,7 +111,7 @@ class RequestFreeServiceOverride implements InputCommand<ClusterService, Service
         }
         ServiceDelivery earlier = Optional.of(service)
                 .filter(ClusterService::free)
-                .flatMap(it -> window.blockingDelivery(firm, it.line(), dateFormatter.today()))
+                .flatMap(it -> freeServiceLimit.blockingDelivery(firm, it.line(), dateFormatter.today()))
                 .orElseThrow(() -> StateConflict.harmless("problem.nothing-in-the-way"));
         if (overrides.usable(service.id(), firm).isPresent()) {
             throw StateConflict.harmless("problem.override-granted");
@@ -120,7 +120,7 @@ class RequestFreeServiceOverride implements InputCommand<ClusterService, Service
         if (body == null) {
             throw new StateConflict("problem.no-deciding-body");
         }
-        UUID item = council.execute(question(body, service, earlier, grounds));
+        UUID item = putToVote.execute(question(body, service, earlier, grounds));
         UUID id = UUID.randomUUID();
         try {
             overrides.add(id, service.id(), earlier, item, grounds, currentUser.person(), clock.instant());
@@ -153,7 +153,7 @@ class RequestFreeServiceOverride implements InputCommand<ClusterService, Service
                         earlier.serviceName(),
                         dateFormatter.day(earlier.day()),
                         earlier.initiativeName(),
-                        window.months(),
+                        freeServiceLimit.months(),
                         grounds),
                 List.of(),
                 List.of(earlier.firm()),

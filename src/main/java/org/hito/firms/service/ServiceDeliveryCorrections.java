@@ -40,10 +40,10 @@ class ServiceDeliveryCorrections {
 
     private final Services services;
     private final DeliveryTable deliveries;
-    private final FreeServiceLimit window;
-    private final DeliveryFirmOptions choice;
+    private final FreeServiceLimit freeServiceLimit;
+    private final DeliveryFirmOptions deliveryFirmOptions;
     private final Participation participation;
-    private final ClosedYearGuard money;
+    private final ClosedYearGuard closedYearGuard;
     private final DirectorMoneyNotifier director;
     private final AnnullableRecordLoader records;
     private final TeamAccess team;
@@ -53,10 +53,10 @@ class ServiceDeliveryCorrections {
     ServiceDeliveryCorrections(
             Services services,
             DeliveryTable deliveries,
-            FreeServiceLimit window,
-            DeliveryFirmOptions choice,
+            FreeServiceLimit freeServiceLimit,
+            DeliveryFirmOptions deliveryFirmOptions,
             Participation participation,
-            ClosedYearGuard money,
+            ClosedYearGuard closedYearGuard,
             DirectorMoneyNotifier director,
             AnnullableRecordLoader records,
             TeamAccess team,
@@ -64,10 +64,10 @@ class ServiceDeliveryCorrections {
             ApplicationEventPublisher events) {
         this.services = services;
         this.deliveries = deliveries;
-        this.window = window;
-        this.choice = choice;
+        this.freeServiceLimit = freeServiceLimit;
+        this.deliveryFirmOptions = deliveryFirmOptions;
         this.participation = participation;
-        this.money = money;
+        this.closedYearGuard = closedYearGuard;
         this.director = director;
         this.records = records;
         this.team = team;
@@ -89,7 +89,7 @@ class ServiceDeliveryCorrections {
                 .writableBy(row -> team.permission(row.initiative()))
                 .form("deliver-service", "firm=organisation", DAY, "notes", "evidence")
                 .prefilledBy(row -> new FormPrefill(null, Map.of("firms", firms(row))))
-                .openChoice("firm", choice::named)
+                .openChoice("firm", deliveryFirmOptions::named)
                 .checkedBy(this::check)
                 .beforeSave(this::applyFreeServiceRule)
                 .keptBy(this::requireAnnullable)
@@ -101,7 +101,9 @@ class ServiceDeliveryCorrections {
     private List<FormOption> firms(StoredRow row) {
         Map<String, FormOption> firms = new LinkedHashMap<>();
         participation.options(row.initiative()).forEach(it -> firms.put(it.value(), it));
-        choice.offered(services.get(row.id("service")), List.of()).forEach(it -> firms.putIfAbsent(it.value(), it));
+        deliveryFirmOptions
+                .offered(services.get(row.id("service")), List.of())
+                .forEach(it -> firms.putIfAbsent(it.value(), it));
         return List.copyOf(firms.values());
     }
 
@@ -129,7 +131,7 @@ class ServiceDeliveryCorrections {
             throw new NotFound("problem.actor-not-found");
         }
         if (stored.free()) {
-            UUID exception = window.exceptionFor(stored.service(), stored.line(), firm, day, row.id());
+            UUID exception = freeServiceLimit.exceptionFor(stored.service(), stored.line(), firm, day, row.id());
             columns.put("override", Objects.toString(exception, null));
             if (!sameFirm) {
                 participation.mustTakePart(row.initiative(), firm);
@@ -147,7 +149,7 @@ class ServiceDeliveryCorrections {
             return;
         }
         requireUnpaid(row);
-        money.announce(row.initiative(), grounds, stored.day(), day);
+        closedYearGuard.announce(row.initiative(), grounds, stored.day(), day);
         director.changed(row.initiative(), corrected, row.title(), row.page());
         if (!corrected || !sameFirm) {
             events.publishEvent(new QuestionSubjectWithdrawn(row.id()));
@@ -158,7 +160,7 @@ class ServiceDeliveryCorrections {
         ServiceDelivery stored = services.delivery(row.id());
         if (stored.price() != null) {
             requireUnpaid(row);
-            money.permission(row.initiative(), stored.day()).require();
+            closedYearGuard.permission(row.initiative(), stored.day()).require();
         }
     }
 

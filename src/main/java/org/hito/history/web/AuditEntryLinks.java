@@ -41,7 +41,7 @@ public class AuditEntryLinks {
      */
     public record Line(String words, @Nullable String path) {}
 
-    private final History entries;
+    private final History auditHistory;
     private final HistorySearch search;
     private final InitiativeHistory history;
     private final AuditNames names;
@@ -50,14 +50,14 @@ public class AuditEntryLinks {
     private final MessageSource messages;
 
     AuditEntryLinks(
-            History entries,
+            History auditHistory,
             HistorySearch search,
             InitiativeHistory history,
             AuditNames names,
             People people,
             DateFormatter dateFormatter,
             MessageSource messages) {
-        this.entries = entries;
+        this.auditHistory = auditHistory;
         this.search = search;
         this.history = history;
         this.names = names;
@@ -77,7 +77,8 @@ public class AuditEntryLinks {
         }
         int slash = place.lastIndexOf('/');
         AuditStream stream = new AuditStream(place.substring(0, slash));
-        HistoryEntry entry = entries.entry(stream, Long.parseLong(place.substring(slash + 1)))
+        HistoryEntry entry = auditHistory
+                .entry(stream, Long.parseLong(place.substring(slash + 1)))
                 .orElse(null);
         if (entry == null) {
             return null;

@@ -16,18 +16,18 @@ import org.springframework.ui.Model;
 @Component
 class AuditEntryPages {
 
-    private final AuditEntryFormatter reading;
-    private final TaskModelVersion inForce;
+    private final AuditEntryFormatter entryFormatter;
+    private final TaskModelVersion taskModelVersion;
     private final AuditValueFormatter valueFormatter;
     private final History history;
 
     AuditEntryPages(
-            AuditEntryFormatter reading,
-            TaskModelVersion inForce,
+            AuditEntryFormatter entryFormatter,
+            TaskModelVersion taskModelVersion,
             AuditValueFormatter valueFormatter,
             History history) {
-        this.reading = reading;
-        this.inForce = inForce;
+        this.entryFormatter = entryFormatter;
+        this.taskModelVersion = taskModelVersion;
         this.valueFormatter = valueFormatter;
         this.history = history;
     }
@@ -46,7 +46,7 @@ class AuditEntryPages {
         model.addAttribute("before", neighbourSeq(describedEntry.entry(), -1));
         model.addAttribute("after", neighbourSeq(describedEntry.entry(), 1));
         model.addAttribute("audited", audited);
-        String inForceThen = inForce.of(describedEntry.entry());
+        String inForceThen = taskModelVersion.of(describedEntry.entry());
         model.addAttribute("modelInForce", inForceThen);
         model.addAttribute("modelName", inForceThen == null ? null : valueFormatter.ofReference(inForceThen));
         String reference = describedEntry.entry().reference();
@@ -57,10 +57,11 @@ class AuditEntryPages {
                         describedEntry, entries + "/" + describedEntry.entry().seq()));
         model.addAttribute(
                 "values",
-                reading.lines(describedEntry.entry()).stream()
+                entryFormatter.lines(describedEntry.entry()).stream()
                         .filter(it -> !it.technical() || audited)
                         .toList());
-        model.addAttribute("form", form && data != null ? reading.form(String.valueOf(data.get("task"))) : List.of());
+        model.addAttribute(
+                "form", form && data != null ? entryFormatter.form(String.valueOf(data.get("task"))) : List.of());
         // data that were removed outside Hito must not be shown as hidden from this user
         model.addAttribute(
                 "cut",

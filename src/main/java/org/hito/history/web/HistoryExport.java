@@ -38,25 +38,25 @@ class HistoryExport {
 
     private final InitiativeFrames frames;
     private final InitiativeHistory history;
-    private final AuditExportColumns facts;
+    private final AuditExportColumns auditExportColumns;
     private final AuditEntryJsonWriter entries;
-    private final AccessAuditWriter reading;
+    private final AccessAuditWriter accessLog;
     private final JsonMapper json;
     private final CommunityCalendar calendar;
 
     HistoryExport(
             InitiativeFrames frames,
             InitiativeHistory history,
-            AuditExportColumns facts,
+            AuditExportColumns auditExportColumns,
             AuditEntryJsonWriter entries,
-            AccessAuditWriter reading,
+            AccessAuditWriter accessLog,
             JsonMapper json,
             CommunityCalendar calendar) {
         this.frames = frames;
         this.history = history;
-        this.facts = facts;
+        this.auditExportColumns = auditExportColumns;
         this.entries = entries;
-        this.reading = reading;
+        this.accessLog = accessLog;
         this.json = json;
         this.calendar = calendar;
     }
@@ -67,14 +67,14 @@ class HistoryExport {
         InitiativeFrame frame = begin(id, asked, "csv", "text/csv", response);
         PrintWriter out = response.getWriter();
         out.write('\ufeff');
-        out.write(Csv.downloadLine(
-                Stream.concat(COLUMNS.stream(), facts.headings().stream()).toArray()));
+        out.write(Csv.downloadLine(Stream.concat(COLUMNS.stream(), auditExportColumns.headings().stream())
+                .toArray()));
         each(frame, asked, page -> lines(page, out));
     }
 
     private void lines(List<DescribedEntry> page, PrintWriter out) {
         List<List<@Nullable Object>> factCells =
-                facts.of(page.stream().map(DescribedEntry::entry).toList());
+                auditExportColumns.of(page.stream().map(DescribedEntry::entry).toList());
         for (int n = 0; n < page.size(); n++) {
             AuditEntryJson entry = AuditEntryJson.of(page.get(n), calendar);
             List<@Nullable Object> cells = new ArrayList<>();
@@ -102,7 +102,7 @@ class HistoryExport {
     private InitiativeFrame begin(
             String id, InitiativeHistoryQuery query, String format, String type, HttpServletResponse response) {
         InitiativeFrame frame = frames.of(Ids.ofInitiative(id));
-        reading.exported(frame.path() + "/history" + query.query(), format);
+        accessLog.exported(frame.path() + "/history" + query.query(), format);
         response.setContentType(type);
         response.setCharacterEncoding(StandardCharsets.UTF_8);
         response.setHeader("Content-Disposition", "attachment; filename=\"" + frame.reference() + "." + format + "\"");

@@ -31,7 +31,7 @@ class HistoryPages {
     private final InitiativeHistory history;
     private final AuditEntryPages pages;
     private final Checkpoints checkpoints;
-    private final HistoryLineGrouper folded;
+    private final HistoryLineGrouper historyLineGrouper;
     private final CommunityCalendar calendar;
 
     HistoryPages(
@@ -39,13 +39,13 @@ class HistoryPages {
             InitiativeHistory history,
             AuditEntryPages pages,
             Checkpoints checkpoints,
-            HistoryLineGrouper folded,
+            HistoryLineGrouper historyLineGrouper,
             CommunityCalendar calendar) {
         this.frames = frames;
         this.history = history;
         this.pages = pages;
         this.checkpoints = checkpoints;
-        this.folded = folded;
+        this.historyLineGrouper = historyLineGrouper;
         this.calendar = calendar;
     }
 
@@ -69,7 +69,8 @@ class HistoryPages {
         model.addAttribute("people", FilterOption.of(history.people(frame.id())));
         model.addAttribute("phases", Phase.values());
         model.addAttribute("next", page.next());
-        model.addAttribute("lines", folded.lines(page.items(), it -> frame.path() + "/history/" + it.seq()));
+        model.addAttribute(
+                "lines", historyLineGrouper.lines(page.items(), it -> frame.path() + "/history/" + it.seq()));
         ListExport.offer(model, "history", next -> history.page(frame.id(), filter, next, PageLimit.MAX)
                         .map(it -> HistoryLine.of(it, it.path())))
                 .column("number", it -> it.entry().seq())

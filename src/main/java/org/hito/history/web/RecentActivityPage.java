@@ -22,11 +22,11 @@ class RecentActivityPage {
 
     private static final int DAYS = 7;
 
-    private final ActivityFeed lately;
+    private final ActivityFeed activityFeed;
     private final CommunityCalendar calendar;
 
-    RecentActivityPage(ActivityFeed lately, CommunityCalendar calendar) {
-        this.lately = lately;
+    RecentActivityPage(ActivityFeed activityFeed, CommunityCalendar calendar) {
+        this.activityFeed = activityFeed;
         this.calendar = calendar;
     }
 
@@ -51,8 +51,8 @@ class RecentActivityPage {
             Model model) {
         LocalDate last = to == null ? calendar.today() : to;
         Filter filter = new Filter(initiative, person, from == null ? last.minusDays(DAYS) : from, last);
-        InitiativeChoice among = lately.initiatives(initiative, called);
-        PageOf<Activity> page = lately.page(filter, after);
+        InitiativeChoice among = activityFeed.initiatives(initiative, called);
+        PageOf<Activity> page = activityFeed.page(filter, after);
         model.addAttribute("asked", filter);
         model.addAttribute(
                 "filtered",
@@ -62,10 +62,12 @@ class RecentActivityPage {
                         || to != null
                         || called != null && !called.isBlank());
         model.addAttribute("initiatives", among);
-        model.addAttribute("people", FilterOption.of(lately.people(among)));
+        model.addAttribute("people", FilterOption.of(activityFeed.people(among)));
         model.addAttribute("lines", page.items().stream().map(ActivityLine::of).toList());
         model.addAttribute("next", page.next());
-        ListExport.offer(model, "history", next -> lately.page(filter, next).map(ActivityLine::of))
+        ListExport.offer(model, "history", next -> activityFeed
+                        .page(filter, next)
+                        .map(ActivityLine::of))
                 .column("date", it -> it.line().at())
                 .column("initiative", it -> it.initiative())
                 .column("person", it -> it.line().who())

@@ -32,11 +32,11 @@ class ChangeCommunitySetting
     @Schema(name = "SentSetting")
     public record SettingRequest(@Nullable String value, @Nullable String grounds) {}
 
-    private final CommunitySettingEditor decisions;
+    private final CommunitySettingEditor settingEditor;
     private final SettingTable table;
 
-    ChangeCommunitySetting(CommunitySettingEditor decisions, SettingTable table) {
-        this.decisions = decisions;
+    ChangeCommunitySetting(CommunitySettingEditor settingEditor, SettingTable table) {
+        this.settingEditor = settingEditor;
         this.table = table;
     }
 
@@ -52,14 +52,14 @@ class ChangeCommunitySetting
 
     @Override
     public Permission permission(String setting) {
-        return decisions.permission();
+        return settingEditor.permission();
     }
 
     /** All settings share one tag. The name is empty when they are read together. */
     @Override
     public Object state(String setting) {
         if (!setting.isEmpty()) {
-            decisions.requireKnown(setting);
+            settingEditor.requireKnown(setting);
         }
         return table.all();
     }
@@ -68,6 +68,6 @@ class ChangeCommunitySetting
     public CommunitySettingQueries.SettingView execute(String setting, SettingRequest input, InputCheck check) {
         String grounds = check.optionalGrounds(input.grounds);
         check.validate();
-        return decisions.change(setting, input.value, grounds);
+        return settingEditor.change(setting, input.value, grounds);
     }
 }

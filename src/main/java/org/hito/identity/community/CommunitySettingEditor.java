@@ -27,7 +27,7 @@ public class CommunitySettingEditor {
 
     private static final int MAX_GROUNDS = 4_000;
 
-    private final List<CommunitySetting> all;
+    private final List<CommunitySetting> communitySettings;
     private final CommunitySettings settings;
     private final SettingTable table;
     private final People people;
@@ -37,7 +37,7 @@ public class CommunitySettingEditor {
     private final Clock clock;
 
     CommunitySettingEditor(
-            List<CommunitySetting> all,
+            List<CommunitySetting> communitySettings,
             CommunitySettings settings,
             SettingTable table,
             People people,
@@ -45,7 +45,7 @@ public class CommunitySettingEditor {
             AuditLog auditLog,
             ApplicationEventPublisher events,
             Clock clock) {
-        this.all = all;
+        this.communitySettings = communitySettings;
         this.settings = settings;
         this.table = table;
         this.people = people;
@@ -140,7 +140,7 @@ public class CommunitySettingEditor {
     }
 
     private CommunitySetting setting(String name) {
-        return all.stream()
+        return communitySettings.stream()
                 .filter(it -> it.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new NotFound("problem.setting-not-found"));

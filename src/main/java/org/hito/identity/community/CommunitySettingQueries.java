@@ -26,19 +26,19 @@ public class CommunitySettingQueries {
 
     private static final int CHANGES = 20;
 
-    private final List<CommunitySetting> all;
+    private final List<CommunitySetting> communitySettings;
     private final CommunitySettings settings;
     private final People people;
     private final History history;
     private final MessageSource texts;
 
     CommunitySettingQueries(
-            List<CommunitySetting> all,
+            List<CommunitySetting> communitySettings,
             CommunitySettings settings,
             People people,
             History history,
             MessageSource texts) {
-        this.all = all;
+        this.communitySettings = communitySettings;
         this.settings = settings;
         this.people = people;
         this.history = history;
@@ -72,12 +72,12 @@ public class CommunitySettingQueries {
 
     public List<SettingView> currentSettings() {
         requireReader();
-        return all.stream().map(this::currentSettings).toList();
+        return communitySettings.stream().map(this::currentSettings).toList();
     }
 
     /** The values that a setting no longer offers. */
     public List<CommunitySetting.SettingChoice> formerChoices(String setting) {
-        return all.stream()
+        return communitySettings.stream()
                 .filter(it -> it.name().equals(setting))
                 .flatMap(it -> it.formerChoices().stream())
                 .toList();

@@ -34,11 +34,11 @@ public class Logos {
     private static final double TOO_BRIGHT = 0.8;
 
     private final LogoTable table;
-    private final CommunitySettingEditor decisions;
+    private final CommunitySettingEditor settingEditor;
 
-    Logos(LogoTable table, CommunitySettingEditor decisions) {
+    Logos(LogoTable table, CommunitySettingEditor settingEditor) {
         this.table = table;
-        this.decisions = decisions;
+        this.settingEditor = settingEditor;
     }
 
     public Optional<byte[]> find(String name) {
@@ -54,13 +54,13 @@ public class Logos {
 
     @Transactional
     public CommunitySettingQueries.SettingView choose(byte[] picture) {
-        return decisions.change(CommunityProfile.LOGO, store(picture), null);
+        return settingEditor.change(CommunityProfile.LOGO, store(picture), null);
     }
 
     /** @return the name to use as the value of the logo setting */
     @Transactional
     public String store(byte[] picture) {
-        decisions.permission().require();
+        settingEditor.permission().require();
         BufferedImage logo = smaller(read(picture));
         if (isTooBright(logo)) {
             throw new BadInput("problem.setting-logo-bright");

@@ -12,11 +12,11 @@ import org.springframework.stereotype.Component;
 @Order(30)
 class PasskeySetting implements CommunitySetting, PasskeyRule {
 
-    private final IdentitySettings configured;
+    private final IdentitySettings identitySettings;
     private final CommunitySettings settings;
 
-    PasskeySetting(IdentitySettings configured, CommunitySettings settings) {
-        this.configured = configured;
+    PasskeySetting(IdentitySettings identitySettings, CommunitySettings settings) {
+        this.identitySettings = identitySettings;
         this.settings = settings;
     }
 
@@ -32,7 +32,7 @@ class PasskeySetting implements CommunitySetting, PasskeyRule {
 
     @Override
     public String configured() {
-        return configured.passkeys().name();
+        return identitySettings.passkeys().name();
     }
 
     @Override

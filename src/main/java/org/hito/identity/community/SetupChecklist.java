@@ -10,11 +10,11 @@ import org.springframework.stereotype.Component;
 @Component
 public class SetupChecklist {
 
-    private final List<SetupStep> all;
+    private final List<SetupStep> setupSteps;
     private final People people;
 
-    SetupChecklist(List<SetupStep> all, People people) {
-        this.all = all;
+    SetupChecklist(List<SetupStep> setupSteps, People people) {
+        this.setupSteps = setupSteps;
         this.people = people;
     }
 
@@ -29,14 +29,14 @@ public class SetupChecklist {
     /** The steps in order. Empty once the setup is complete. */
     public List<SetupStepStatus> statuses() {
         people.require(Role.ADMINISTRATOR);
-        return statuses(all);
+        return statuses(setupSteps);
     }
 
-    static List<SetupStepStatus> statuses(List<SetupStep> all) {
-        if (all.stream().anyMatch(it -> it.endsTheBeginning() && it.done())) {
+    static List<SetupStepStatus> statuses(List<SetupStep> setupSteps) {
+        if (setupSteps.stream().anyMatch(it -> it.endsTheBeginning() && it.done())) {
             return List.of();
         }
-        List<SetupStepStatus> steps = all.stream()
+        List<SetupStepStatus> steps = setupSteps.stream()
                 .map(it -> new SetupStepStatus(it.name(), it.path(), it.done(), it.canWait(), it.byOthers(), false))
                 .toList();
         String next = steps.stream()

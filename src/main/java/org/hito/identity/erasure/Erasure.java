@@ -125,7 +125,7 @@ public class Erasure {
 
     private final ObjectProvider<ErasablePeople> people;
     private final ErasableTermSelector termSelector;
-    private final PersonalDataFinder traces;
+    private final PersonalDataFinder personalDataFinder;
     private final EraseValues values;
     private final RetentionHolds holds;
     private final ErasureLog log;
@@ -139,7 +139,7 @@ public class Erasure {
     Erasure(
             ObjectProvider<ErasablePeople> people,
             ErasableTermSelector termSelector,
-            PersonalDataFinder traces,
+            PersonalDataFinder personalDataFinder,
             EraseValues values,
             RetentionHolds holds,
             ErasureLog log,
@@ -151,7 +151,7 @@ public class Erasure {
             RecordTypes types) {
         this.people = people;
         this.termSelector = termSelector;
-        this.traces = traces;
+        this.personalDataFinder = personalDataFinder;
         this.values = values;
         this.holds = holds;
         this.log = log;
@@ -169,7 +169,8 @@ public class Erasure {
         Verdict verdict = termSelector.of(personIdentifiers);
         List<Occurrences> going = new ArrayList<>();
         List<Occurrences> staying = new ArrayList<>();
-        traces.of(erased(personIdentifiers, verdict, ""))
+        personalDataFinder
+                .of(erased(personIdentifiers, verdict, ""))
                 .forEach(it -> (it.place().stays() ? staying : going).add(new Occurrences(it.place(), it.count())));
         return new ErasurePreview(
                 verdict.going(),
@@ -192,7 +193,7 @@ public class Erasure {
                 .with(kind, id.toString())
                 .with("ground", erasureReason.name())
                 .with("acts", verdict.acts());
-        AuditEntry account = ErasureAuditSummary.addTo(entry, verdict, traces.of(erased), calendar);
+        AuditEntry account = ErasureAuditSummary.addTo(entry, verdict, personalDataFinder.of(erased), calendar);
         of(kind).forget(id, verdict.acts() > 0 ? null : mark);
         auditLog.record(account);
         values.erase(erased, List.copyOf(types.retainedEvents().keySet()), why(kind, id, erasureReason));

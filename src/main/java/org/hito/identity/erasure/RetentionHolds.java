@@ -25,14 +25,18 @@ public class RetentionHolds {
     private static final Rows<RetentionHold> ROW = Rows.of(RetentionHold.class);
 
     private final JdbcClient jdbc;
-    private final ObjectProvider<ErasablePeople> known;
+    private final ObjectProvider<ErasablePeople> erasablePeople;
     private final People people;
     private final AuditLog auditLog;
     private final Clock clock;
 
     RetentionHolds(
-            JdbcClient jdbc, ObjectProvider<ErasablePeople> known, People people, AuditLog auditLog, Clock clock) {
-        this.known = known;
+            JdbcClient jdbc,
+            ObjectProvider<ErasablePeople> erasablePeople,
+            People people,
+            AuditLog auditLog,
+            Clock clock) {
+        this.erasablePeople = erasablePeople;
         this.jdbc = jdbc;
         this.people = people;
         this.auditLog = auditLog;
@@ -65,7 +69,8 @@ public class RetentionHolds {
     /** @param about a person or contact, or null for everything */
     public UUID set(@Nullable UUID about, String grounds) {
         UUID by = people.current().id();
-        if (about != null && known.stream().allMatch(it -> it.find(about).isEmpty())) {
+        if (about != null
+                && erasablePeople.stream().allMatch(it -> it.find(about).isEmpty())) {
             throw new NotFound("problem.person-not-found");
         }
         UUID id = UUID.randomUUID();

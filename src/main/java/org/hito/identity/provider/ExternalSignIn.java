@@ -32,7 +32,7 @@ public class ExternalSignIn {
 
     private final LinkedAccountTable accounts;
     private final RoleRules rules;
-    private final AccountProvisioning byRule;
+    private final AccountProvisioning provisioning;
     private final Newcomers newcomers;
     private final IdentityProviders identityProviders;
     private final People people;
@@ -44,7 +44,7 @@ public class ExternalSignIn {
     ExternalSignIn(
             LinkedAccountTable accounts,
             RoleRules rules,
-            AccountProvisioning byRule,
+            AccountProvisioning provisioning,
             Newcomers newcomers,
             IdentityProviders identityProviders,
             People people,
@@ -54,7 +54,7 @@ public class ExternalSignIn {
             NewCredentials credentials) {
         this.accounts = accounts;
         this.rules = rules;
-        this.byRule = byRule;
+        this.provisioning = provisioning;
         this.newcomers = newcomers;
         this.identityProviders = identityProviders;
         this.people = people;
@@ -122,7 +122,7 @@ public class ExternalSignIn {
     }
 
     private UUID createPerson(VerifiedAccount account) {
-        PersonView person = byRule.open(account.username(), account.displayName(), account.email());
+        PersonView person = provisioning.open(account.username(), account.displayName(), account.email());
         auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "identity.person-came")
                 .with("person", person.id().toString())
                 .with("name", person.displayName())
@@ -143,7 +143,7 @@ public class ExternalSignIn {
         }
         Map<Role, String> before = accounts.roles(joined);
         Map<Role, String> now = rules.roles(account);
-        Map<Role, String> held = currentUser.as(ActingUser.PROCESS, () -> byRule.syncRoles(person, before, now));
+        Map<Role, String> held = currentUser.as(ActingUser.PROCESS, () -> provisioning.syncRoles(person, before, now));
         if (!held.equals(before)) {
             accounts.storeRoles(joined, held);
         }

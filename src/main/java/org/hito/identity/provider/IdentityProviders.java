@@ -27,10 +27,10 @@ public class IdentityProviders implements ExternalSignIns {
     private final Map<String, String> names = new TreeMap<>();
     private final Map<String, Address> addressOf = new TreeMap<>();
 
-    IdentityProviders(Environment settings) {
-        Map<String, Registration> set = all(settings, SETTINGS + "registration", Registration.class);
+    IdentityProviders(Environment environment) {
+        Map<String, Registration> set = all(environment, SETTINGS + "registration", Registration.class);
         if (!set.isEmpty()) {
-            Map<String, Address> addresses = all(settings, SETTINGS + "provider", Address.class);
+            Map<String, Address> addresses = all(environment, SETTINGS + "provider", Address.class);
             set.forEach((id, one) -> {
                 check(id, one, addresses);
                 addressOf.put(id, addresses.getOrDefault(one.provider == null ? id : one.provider, NO_ADDRESS));
@@ -48,9 +48,9 @@ public class IdentityProviders implements ExternalSignIns {
 
     record Address(@Nullable String issuerUri, @Nullable String jwkSetUri) {}
 
-    private static <T> Map<String, T> all(Environment settings, String name, Class<T> type) {
+    private static <T> Map<String, T> all(Environment environment, String name, Class<T> type) {
         return Objects.requireNonNullElse(
-                Binder.get(settings)
+                Binder.get(environment)
                         .bind(name, Bindable.mapOf(String.class, type))
                         .orElse(null),
                 Map.of());

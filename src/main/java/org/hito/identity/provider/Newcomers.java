@@ -38,7 +38,7 @@ public class Newcomers {
     private final JdbcClient jdbc;
     private final IdentityProviders identityProviders;
     private final People people;
-    private final AccountProvisioning byRule;
+    private final AccountProvisioning provisioning;
     private final PeopleRegister register;
     private final LinkedAccountTable accounts;
     private final AuditLog auditLog;
@@ -48,7 +48,7 @@ public class Newcomers {
             JdbcClient jdbc,
             IdentityProviders identityProviders,
             People people,
-            AccountProvisioning byRule,
+            AccountProvisioning provisioning,
             PeopleRegister register,
             LinkedAccountTable accounts,
             AuditLog auditLog,
@@ -56,7 +56,7 @@ public class Newcomers {
         this.jdbc = jdbc;
         this.identityProviders = identityProviders;
         this.people = people;
-        this.byRule = byRule;
+        this.provisioning = provisioning;
         this.register = register;
         this.accounts = accounts;
         this.auditLog = auditLog;
@@ -151,7 +151,7 @@ public class Newcomers {
                         claims(row.getString("name"), row.getString("email"))))
                 .optional()
                 .orElseThrow(() -> new NotFound("problem.newcomer-not-found"));
-        PersonView person = byRule.open(account.username(), account.displayName(), account.email());
+        PersonView person = provisioning.open(account.username(), account.displayName(), account.email());
         accounts.add(person.id(), account);
         remove(account);
         auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "identity.newcomer-let-in")

@@ -45,9 +45,9 @@ class RoleRules {
     private final Map<String, List<RoleRule>> byProvider = new TreeMap<>();
     private final IdentityProviders identityProviders;
 
-    RoleRules(Environment settings, IdentityProviders identityProviders) {
+    RoleRules(Environment environment, IdentityProviders identityProviders) {
         this.identityProviders = identityProviders;
-        read(settings).forEach((provider, roles) -> {
+        read(environment).forEach((provider, roles) -> {
             if (!identityProviders.names().containsKey(provider)) {
                 throw new StartupRefused("%s.%s gives roles to people of a provider that is not set up. Set up: %s."
                         .formatted(
@@ -107,10 +107,10 @@ class RoleRules {
         return byProvider.getOrDefault(provider, List.of()).stream();
     }
 
-    private static Map<String, Map<String, List<String>>> read(Environment settings) {
+    private static Map<String, Map<String, List<String>>> read(Environment environment) {
         try {
             return Objects.requireNonNullElse(
-                    Binder.get(settings).bind(SETTING, SHAPE).orElse(null), Map.of());
+                    Binder.get(environment).bind(SETTING, SHAPE).orElse(null), Map.of());
         } catch (BindException e) {
             throw new StartupRefused(
                     "%s is given as %s.<provider>.<role>=<claim>=<value>, such as %s.keycloak.director=groups=directors."

@@ -36,19 +36,19 @@ class UnlinkAccount implements ButtonCommand<UUID, None>, SubjectLoader<UUID> {
 
     private final LinkedAccountTable accounts;
     private final IdentityProviders identityProviders;
-    private final AccountProvisioning byRule;
+    private final AccountProvisioning provisioning;
     private final CurrentUser currentUser;
     private final AuditLog auditLog;
 
     UnlinkAccount(
             LinkedAccountTable accounts,
             IdentityProviders identityProviders,
-            AccountProvisioning byRule,
+            AccountProvisioning provisioning,
             CurrentUser currentUser,
             AuditLog auditLog) {
         this.accounts = accounts;
         this.identityProviders = identityProviders;
-        this.byRule = byRule;
+        this.provisioning = provisioning;
         this.currentUser = currentUser;
         this.auditLog = auditLog;
     }
@@ -86,10 +86,10 @@ class UnlinkAccount implements ButtonCommand<UUID, None>, SubjectLoader<UUID> {
                 .filter(it -> it.id().equals(id))
                 .findFirst()
                 .orElseThrow(() -> new NotFound("problem.account-not-found"));
-        if (mine.size() == 1 && !byRule.hasPassword(person)) {
+        if (mine.size() == 1 && !provisioning.hasPassword(person)) {
             throw new StateConflict("problem.only-way-in");
         }
-        byRule.syncRoles(person, accounts.roles(id), Map.of());
+        provisioning.syncRoles(person, accounts.roles(id), Map.of());
         accounts.remove(id);
         auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "identity.account-left")
                 .with("person", person.toString())

@@ -19,10 +19,10 @@ import org.springframework.web.util.ServletRequestPathUtils;
 @Component
 class ControllerPathMatcher implements RequestMatcher {
 
-    private final RequestMappingHandlerMapping controllers;
+    private final RequestMappingHandlerMapping handlerMapping;
 
-    ControllerPathMatcher(@Qualifier("requestMappingHandlerMapping") RequestMappingHandlerMapping controllers) {
-        this.controllers = controllers;
+    ControllerPathMatcher(@Qualifier("requestMappingHandlerMapping") RequestMappingHandlerMapping handlerMapping) {
+        this.handlerMapping = handlerMapping;
     }
 
     @Override
@@ -31,7 +31,7 @@ class ControllerPathMatcher implements RequestMatcher {
             ServletRequestPathUtils.parseAndCache(request);
         }
         try {
-            HandlerExecutionChain found = controllers.getHandler(request);
+            HandlerExecutionChain found = handlerMapping.getHandler(request);
             return found != null
                     && found.getHandler() instanceof HandlerMethod handler
                     && !ErrorController.class.isAssignableFrom(handler.getBeanType());

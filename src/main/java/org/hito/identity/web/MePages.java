@@ -29,19 +29,19 @@ class MePages {
     private final People people;
     private final ObjectProvider<SeatsOfPerson> seats;
     private final FirmOfPerson firms;
-    private final ExternalSignIns others;
+    private final ExternalSignIns externalSignIns;
     private final Commands commands;
 
     MePages(
             People people,
             ObjectProvider<SeatsOfPerson> seats,
             FirmOfPerson firms,
-            ExternalSignIns others,
+            ExternalSignIns externalSignIns,
             Commands commands) {
         this.people = people;
         this.seats = seats;
         this.firms = firms;
-        this.others = others;
+        this.externalSignIns = externalSignIns;
         this.commands = commands;
     }
 
@@ -78,7 +78,7 @@ class MePages {
         PersonView person = people.current();
         return page.addObject("me", person)
                 .addObject("firm", firms.of(person))
-                .addObject("others", others.offered(ReturnPath.HOME))
+                .addObject("others", externalSignIns.offered(ReturnPath.HOME))
                 .addObject(
                         "seats",
                         seats.stream()

@@ -44,14 +44,15 @@ class PeoplePages {
 
     private final PeopleDirectory directory;
     private final People people;
-    private final ExternalSignIns others;
+    private final ExternalSignIns externalSignIns;
     private final Commands commands;
     private final Lists lists;
 
-    PeoplePages(PeopleDirectory directory, People people, ExternalSignIns others, Commands commands, Lists lists) {
+    PeoplePages(
+            PeopleDirectory directory, People people, ExternalSignIns externalSignIns, Commands commands, Lists lists) {
         this.directory = directory;
         this.people = people;
-        this.others = others;
+        this.externalSignIns = externalSignIns;
         this.commands = commands;
         this.lists = lists;
     }
@@ -90,7 +91,7 @@ class PeoplePages {
         list.filter(PageFilter.search("q", "identity.people.search"))
                 .filter(PageFilter.select("role", "identity.field.role", Role.values(), "Role"))
                 .addTo(model);
-        model.addAttribute("others", others.offered(ReturnPath.HOME));
+        model.addAttribute("others", externalSignIns.offered(ReturnPath.HOME));
         return "identity/people";
     }
 

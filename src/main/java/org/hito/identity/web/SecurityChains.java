@@ -101,10 +101,11 @@ class SecurityChains {
 
     @Bean
     @Order(2)
-    SecurityFilterChain api(HttpSecurity http, Tokens tokens, ControllerPathMatcher known, ProblemRenderer answers) {
+    SecurityFilterChain api(
+            HttpSecurity http, Tokens tokens, ControllerPathMatcher known, ProblemRenderer problemRenderer) {
         return stateless(http.securityMatcher("/api", "/api/**"))
                 .headers(SecurityHeaders::write)
-                .addFilterBefore(new TokenFilter(tokens, answers), AnonymousAuthenticationFilter.class)
+                .addFilterBefore(new TokenFilter(tokens, problemRenderer), AnonymousAuthenticationFilter.class)
                 .authorizeHttpRequests(requests -> requests.requestMatchers(
                                 org.springframework.http.HttpMethod.POST,
                                 "/api/tokens",
@@ -118,20 +119,21 @@ class SecurityChains {
                         .authenticated())
                 .exceptionHandling(refusals -> refusals.authenticationEntryPoint((request, response, refusal) -> {
                             if (!known.matches(request)) {
-                                answers.send(new NotFound("problem.not-found"), request, response);
+                                problemRenderer.send(new NotFound("problem.not-found"), request, response);
                                 return;
                             }
                             if (TokenFilter.TABLES.matches(request)) {
-                                answers.send(
+                                problemRenderer.send(
                                         new NotSignedIn("problem.read-token-needed", BasicCredentials.CHALLENGE),
                                         request,
                                         response);
                                 return;
                             }
                             response.setHeader("WWW-Authenticate", "Bearer realm=\"hito\"");
-                            answers.send(refusal, request, response);
+                            problemRenderer.send(refusal, request, response);
                         })
-                        .accessDeniedHandler((request, response, refusal) -> answers.send(refusal, request, response)))
+                        .accessDeniedHandler(
+                                (request, response, refusal) -> problemRenderer.send(refusal, request, response)))
                 .build();
     }
 
@@ -141,7 +143,7 @@ class SecurityChains {
             HttpSecurity http,
             People people,
             ControllerPathMatcher known,
-            ProblemRenderer answers,
+            ProblemRenderer problemRenderer,
             SecurityContextRepository contexts,
             CsrfTokenRepository csrfTokens) {
         XorCsrfTokenRequestAttributeHandler masked = new XorCsrfTokenRequestAttributeHandler();
@@ -177,8 +179,9 @@ class SecurityChains {
                         .anyRequest()
                         .access((person, asked) -> new AuthorizationDecision(
                                 person.get() instanceof PersonAuthentication || !known.matches(asked.getRequest()))))
-                .exceptionHandling(refusals -> refusals.authenticationEntryPoint(new SignInEntryPoint(answers))
-                        .accessDeniedHandler((request, response, refusal) -> answers.send(refusal, request, response)))
+                .exceptionHandling(refusals -> refusals.authenticationEntryPoint(new SignInEntryPoint(problemRenderer))
+                        .accessDeniedHandler(
+                                (request, response, refusal) -> problemRenderer.send(refusal, request, response)))
                 .build();
     }
 

@@ -11,10 +11,10 @@ import org.springframework.security.web.AuthenticationEntryPoint;
 /** Redirects an anonymous user to the sign-in page, with the requested page in the URL. API clients get 401. */
 class SignInEntryPoint implements AuthenticationEntryPoint {
 
-    private final ProblemRenderer answers;
+    private final ProblemRenderer problemRenderer;
 
-    SignInEntryPoint(ProblemRenderer answers) {
-        this.answers = answers;
+    SignInEntryPoint(ProblemRenderer problemRenderer) {
+        this.problemRenderer = problemRenderer;
     }
 
     @Override
@@ -24,9 +24,9 @@ class SignInEntryPoint implements AuthenticationEntryPoint {
         if (fragment) {
             // A redirect would put the sign-in page into the fragment; this header makes htmx leave the page.
             response.setHeader("HX-Redirect", request.getContextPath() + signIn(ReturnPath.referring(request)));
-            answers.send(exception, request, response);
+            problemRenderer.send(exception, request, response);
         } else if (ProblemRenderer.prefersJson(request)) {
-            answers.send(exception, request, response);
+            problemRenderer.send(exception, request, response);
         } else {
             boolean reading = HttpMethod.GET.matches(request.getMethod());
             response.sendRedirect(request.getContextPath()

@@ -35,7 +35,7 @@ class SignInPages {
     private final Sessions sessions;
     private final DemoProfile demo;
     private final FirstAdministrator first;
-    private final ExternalSignIns others;
+    private final ExternalSignIns externalSignIns;
     private final SignInLinks links;
 
     SignInPages(
@@ -43,13 +43,13 @@ class SignInPages {
             Sessions sessions,
             DemoProfile demo,
             FirstAdministrator first,
-            ExternalSignIns others,
+            ExternalSignIns externalSignIns,
             SignInLinks links) {
         this.signIn = signIn;
         this.sessions = sessions;
         this.demo = demo;
         this.first = first;
-        this.others = others;
+        this.externalSignIns = externalSignIns;
         this.links = links;
     }
 
@@ -67,7 +67,7 @@ class SignInPages {
         if (other == null && sessions.awaitingSecondFactor(request).isPresent()) {
             return "redirect:" + sessions.next(to, request);
         }
-        model.addAttribute("goesOn", others.signOutLink(out).orElse(null));
+        model.addAttribute("goesOn", externalSignIns.signOutLink(out).orElse(null));
         return page(to, "", null, model);
     }
 
@@ -126,7 +126,7 @@ class SignInPages {
         model.addAttribute("linkOffered", links.offered());
         model.addAttribute("forgotten", ReturnPath.leadingTo("/forgotten-password", to));
         model.addAttribute("firstIsOpen", first.isOpen());
-        model.addAttribute("others", others.offered(ReturnPath.checked(to)));
+        model.addAttribute("others", externalSignIns.offered(ReturnPath.checked(to)));
         model.addAttribute("demoPeople", demo.on() ? DemoPeople.all() : List.of());
         return "identity/sign-in";
     }

@@ -40,11 +40,11 @@ class TokenFilter extends OncePerRequestFilter {
     private static final String BEARER = "Bearer ";
 
     private final Tokens tokens;
-    private final ProblemRenderer answers;
+    private final ProblemRenderer problemRenderer;
 
-    TokenFilter(Tokens tokens, ProblemRenderer answers) {
+    TokenFilter(Tokens tokens, ProblemRenderer problemRenderer) {
         this.tokens = tokens;
-        this.answers = answers;
+        this.problemRenderer = problemRenderer;
     }
 
     @Override
@@ -55,7 +55,7 @@ class TokenFilter extends OncePerRequestFilter {
         Optional<ProblemException> denial =
                 holder.flatMap(it -> permission(it, request).denial());
         if (denial.isPresent()) {
-            answers.send(denial.get(), request, response);
+            problemRenderer.send(denial.get(), request, response);
         } else {
             chain.doFilter(request, response);
         }

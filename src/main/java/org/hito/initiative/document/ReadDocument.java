@@ -37,7 +37,7 @@ public class ReadDocument {
     private final InitiativeAccess access;
     private final ObjectProvider<DocumentReadRule> rules;
     private final ObjectProvider<ReadGrant> grants;
-    private final FileIntegrityCheck sealed;
+    private final FileIntegrityCheck fileIntegrityCheck;
     private final JdbcClient jdbc;
     private final TeamAccess team;
     private final ObjectProvider<FrozenFileReferences> frozen;
@@ -49,7 +49,7 @@ public class ReadDocument {
             InitiativeAccess access,
             ObjectProvider<DocumentReadRule> rules,
             ObjectProvider<ReadGrant> grants,
-            FileIntegrityCheck sealed,
+            FileIntegrityCheck fileIntegrityCheck,
             JdbcClient jdbc,
             TeamAccess team,
             ObjectProvider<FrozenFileReferences> frozen,
@@ -59,7 +59,7 @@ public class ReadDocument {
         this.access = access;
         this.rules = rules;
         this.grants = grants;
-        this.sealed = sealed;
+        this.fileIntegrityCheck = fileIntegrityCheck;
         this.jdbc = jdbc;
         this.team = team;
         this.frozen = frozen;
@@ -126,7 +126,10 @@ public class ReadDocument {
     /** The stored content with the hash that the audit log recorded for it. */
     public FileDownload download(DocumentView document) {
         return new FileDownload(
-                uploadedName(document), document.mediaType(), sealed.recordedHash(document), stored(document.id()));
+                uploadedName(document),
+                document.mediaType(),
+                fileIntegrityCheck.recordedHash(document),
+                stored(document.id()));
     }
 
     /** Streams what was uploaded; {@link FileChangedException} if the stored content no longer matches the audit log. */
@@ -134,7 +137,7 @@ public class ReadDocument {
         try {
             download(document).send(response);
         } catch (FileChangedException changed) {
-            sealed.reportChanged(document);
+            fileIntegrityCheck.reportChanged(document);
             throw changed;
         }
     }

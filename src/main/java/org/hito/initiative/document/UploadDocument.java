@@ -24,14 +24,17 @@ public class UploadDocument {
 
     private final Initiatives initiatives;
     private final InitiativeAccess access;
-    private final ObjectProvider<UploadGrant> rights;
+    private final ObjectProvider<UploadGrant> uploadGrant;
     private final DocumentStore store;
 
     UploadDocument(
-            Initiatives initiatives, InitiativeAccess access, ObjectProvider<UploadGrant> rights, DocumentStore store) {
+            Initiatives initiatives,
+            InitiativeAccess access,
+            ObjectProvider<UploadGrant> uploadGrant,
+            DocumentStore store) {
         this.initiatives = initiatives;
         this.access = access;
-        this.rights = rights;
+        this.uploadGrant = uploadGrant;
         this.store = store;
     }
 
@@ -55,7 +58,7 @@ public class UploadDocument {
     @Transactional
     public DocumentView stream(UUID initiativeId, String fileName, InputStreamSource content, @Nullable String form) {
         // Working group members have tasks in an initiative of which they see only their projects.
-        boolean holdsTask = rights.stream().anyMatch(it -> it.mayUpload(initiativeId));
+        boolean holdsTask = uploadGrant.stream().anyMatch(it -> it.mayUpload(initiativeId));
         Initiative initiative = holdsTask ? initiatives.get(initiativeId) : access.visible(initiativeId);
         if (!holdsTask && access.sight(initiative) != InitiativeAccess.Sight.TEAM) {
             throw new NotAllowed("problem.upload-not-allowed");

@@ -49,7 +49,7 @@ public class CreateWebhook implements InputCommand<None, CreateWebhook.WebhookRe
 
     private final Webhooks webhooks;
     private final WebhookTable table;
-    private final WebhookInputValidator fields;
+    private final WebhookInputValidator webhookInputValidator;
     private final WebhookCipher cipher;
     private final WebhookDispatcher dispatcher;
     private final EventFeed feed;
@@ -60,7 +60,7 @@ public class CreateWebhook implements InputCommand<None, CreateWebhook.WebhookRe
     CreateWebhook(
             Webhooks webhooks,
             WebhookTable table,
-            WebhookInputValidator fields,
+            WebhookInputValidator webhookInputValidator,
             WebhookCipher cipher,
             WebhookDispatcher dispatcher,
             EventFeed feed,
@@ -69,7 +69,7 @@ public class CreateWebhook implements InputCommand<None, CreateWebhook.WebhookRe
             Clock clock) {
         this.webhooks = webhooks;
         this.table = table;
-        this.fields = fields;
+        this.webhookInputValidator = webhookInputValidator;
         this.cipher = cipher;
         this.dispatcher = dispatcher;
         this.feed = feed;
@@ -85,9 +85,9 @@ public class CreateWebhook implements InputCommand<None, CreateWebhook.WebhookRe
 
     @Override
     public WebhookSecret execute(None none, WebhookRequest input, InputCheck check) {
-        String url = fields.url(input.url(), check);
-        List<String> types = fields.types(input.types(), check);
-        String name = fields.name(input.name(), check);
+        String url = webhookInputValidator.url(input.url(), check);
+        List<String> types = webhookInputValidator.types(input.types(), check);
+        String name = webhookInputValidator.name(input.name(), check);
         WebhookFormat format = input.format() == null
                 ? WebhookFormat.CLOUDEVENTS
                 : check.choice("format", input.format(), WebhookFormat.values());

@@ -47,7 +47,7 @@ public class EditWebhook implements InputCommand<Webhook, EditWebhook.WebhookCha
     private final Webhooks webhooks;
     private final WebhookTable table;
     private final WebhookDeliveryTable deliveries;
-    private final WebhookInputValidator fields;
+    private final WebhookInputValidator webhookInputValidator;
     private final WebhookCipher cipher;
     private final AuditLog auditLog;
 
@@ -55,13 +55,13 @@ public class EditWebhook implements InputCommand<Webhook, EditWebhook.WebhookCha
             Webhooks webhooks,
             WebhookTable table,
             WebhookDeliveryTable deliveries,
-            WebhookInputValidator fields,
+            WebhookInputValidator webhookInputValidator,
             WebhookCipher cipher,
             AuditLog auditLog) {
         this.webhooks = webhooks;
         this.table = table;
         this.deliveries = deliveries;
-        this.fields = fields;
+        this.webhookInputValidator = webhookInputValidator;
         this.cipher = cipher;
         this.auditLog = auditLog;
     }
@@ -95,9 +95,9 @@ public class EditWebhook implements InputCommand<Webhook, EditWebhook.WebhookCha
 
     @Override
     public Webhook execute(Webhook before, WebhookChange input, InputCheck check) {
-        String url = StringUtils.hasText(input.url()) ? fields.url(input.url(), check) : null;
-        List<String> types = input.types() == null ? before.types() : fields.types(input.types(), check);
-        String name = input.name() == null ? before.name() : fields.name(input.name(), check);
+        String url = StringUtils.hasText(input.url()) ? webhookInputValidator.url(input.url(), check) : null;
+        List<String> types = input.types() == null ? before.types() : webhookInputValidator.types(input.types(), check);
+        String name = input.name() == null ? before.name() : webhookInputValidator.name(input.name(), check);
         check.validate();
 
         UUID id = before.id();

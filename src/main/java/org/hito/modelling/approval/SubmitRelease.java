@@ -36,7 +36,7 @@ class SubmitRelease implements InputCommand<ModelRelease, ReasonRequest, SubmitR
     public record SubmittedRelease(UUID id, ReleaseStatus status, String hash, UUID round) {}
 
     private final ModelReleases releases;
-    private final ReleaseVoteTextBuilder question;
+    private final ReleaseVoteTextBuilder releaseVoteTextBuilder;
     private final Bodies bodies;
     private final PutToVote putToVote;
     private final RoundList rounds;
@@ -45,14 +45,14 @@ class SubmitRelease implements InputCommand<ModelRelease, ReasonRequest, SubmitR
 
     SubmitRelease(
             ModelReleases releases,
-            ReleaseVoteTextBuilder question,
+            ReleaseVoteTextBuilder releaseVoteTextBuilder,
             Bodies bodies,
             PutToVote putToVote,
             RoundList rounds,
             ReleaseComparison comparison,
             PlausibilityWarnings plausibilityWarnings) {
         this.releases = releases;
-        this.question = question;
+        this.releaseVoteTextBuilder = releaseVoteTextBuilder;
         this.bodies = bodies;
         this.putToVote = putToVote;
         this.rounds = rounds;
@@ -80,7 +80,7 @@ class SubmitRelease implements InputCommand<ModelRelease, ReasonRequest, SubmitR
         UUID council = bodies.communityCouncil()
                 .filter(bodies::canDecide)
                 .orElseThrow(() -> new StateConflict("problem.model-vote-no-council"));
-        UUID item = putToVote.execute(question.about(release, council, reasons));
+        UUID item = putToVote.execute(releaseVoteTextBuilder.about(release, council, reasons));
         ModelRelease submitted = releases.submit(release.id(), item);
         return new SubmittedRelease(
                 submitted.id(),

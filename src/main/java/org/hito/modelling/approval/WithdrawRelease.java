@@ -34,13 +34,17 @@ class WithdrawRelease implements InputCommand<ModelRelease, ReasonRequest, Model
 
     private final ModelReleases releases;
     private final InitiativeRoundUpdater rounds;
-    private final ReleaseVoteListener results;
+    private final ReleaseVoteListener releaseVoteListener;
     private final People people;
 
-    WithdrawRelease(ModelReleases releases, InitiativeRoundUpdater rounds, ReleaseVoteListener results, People people) {
+    WithdrawRelease(
+            ModelReleases releases,
+            InitiativeRoundUpdater rounds,
+            ReleaseVoteListener releaseVoteListener,
+            People people) {
         this.releases = releases;
         this.rounds = rounds;
-        this.results = results;
+        this.releaseVoteListener = releaseVoteListener;
         this.people = people;
     }
 
@@ -82,6 +86,6 @@ class WithdrawRelease implements InputCommand<ModelRelease, ReasonRequest, Model
         String grounds = check.grounds(input.grounds());
         check.validate();
         rounds.takeBack(Objects.requireNonNull(release.item()), grounds);
-        return results.end(release, ReleaseStatus.WITHDRAWN);
+        return releaseVoteListener.end(release, ReleaseStatus.WITHDRAWN);
     }
 }

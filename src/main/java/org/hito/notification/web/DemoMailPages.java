@@ -34,19 +34,19 @@ class DemoMailPages {
 
     private final MyMails mails;
     private final People people;
-    private final MailRecipients readers;
+    private final MailRecipients mailRecipients;
 
-    DemoMailPages(MyMails mails, People people, MailRecipients readers) {
+    DemoMailPages(MyMails mails, People people, MailRecipients mailRecipients) {
         this.mails = mails;
         this.people = people;
-        this.readers = readers;
+        this.mailRecipients = mailRecipients;
     }
 
     @GetMapping
     String list(@RequestParam(defaultValue = "") String to, @RequestParam @Nullable String after, Model model) {
         boolean all = to.equals(ALL);
         PageOf<Mail> page = mails.page(all ? null : people.current().id(), after, PageLimit.DEFAULT);
-        Map<UUID, String> names = page.items().stream().collect(Collectors.toMap(Mail::id, readers::name));
+        Map<UUID, String> names = page.items().stream().collect(Collectors.toMap(Mail::id, mailRecipients::name));
         model.addAttribute("page", page);
         model.addAttribute("readers", names);
         model.addAttribute("all", all);
@@ -58,7 +58,7 @@ class DemoMailPages {
         Mail mail = mail(id);
         model.addAttribute("prefix", request.getContextPath());
         model.addAttribute("mail", mail);
-        model.addAttribute("reader", readers.name(mail));
+        model.addAttribute("reader", mailRecipients.name(mail));
         return "notification/mail-shown";
     }
 

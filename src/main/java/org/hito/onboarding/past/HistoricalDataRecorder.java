@@ -23,7 +23,7 @@ public class HistoricalDataRecorder {
     private final IndicatorRowsRecorder indicators;
     private final MeasurementRowsRecorder measurements;
     private final PlanRowsRecorder plans;
-    private final FinanceRowsRecorder money;
+    private final FinanceRowsRecorder financeRowsRecorder;
     private final LedgerSheetImporter ledger;
     private final HistoricalDataImportRun.Services services;
 
@@ -32,14 +32,14 @@ public class HistoricalDataRecorder {
             IndicatorRowsRecorder indicators,
             MeasurementRowsRecorder measurements,
             PlanRowsRecorder plans,
-            FinanceRowsRecorder money,
+            FinanceRowsRecorder financeRowsRecorder,
             LedgerSheetImporter ledger,
             HistoricalDataImportRun.Services services) {
         this.projects = projects;
         this.indicators = indicators;
         this.measurements = measurements;
         this.plans = plans;
-        this.money = money;
+        this.financeRowsRecorder = financeRowsRecorder;
         this.ledger = ledger;
         this.services = services;
     }
@@ -78,8 +78,10 @@ public class HistoricalDataRecorder {
         indicators.record(workbook);
         measurements.record(workbook);
         plans.record(workbook);
-        money.recordPledges(workbook);
-        sheets.stream().filter(schema::isLedger).forEach(it -> money.recordEntries(it, workbook, progress));
+        financeRowsRecorder.recordPledges(workbook);
+        sheets.stream()
+                .filter(schema::isLedger)
+                .forEach(it -> financeRowsRecorder.recordEntries(it, workbook, progress));
         projects.resume(added);
         return workbook;
     }

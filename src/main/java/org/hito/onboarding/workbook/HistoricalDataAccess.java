@@ -27,12 +27,12 @@ public class HistoricalDataAccess implements ReleaseCondition {
 
     private final InitiativeAccess access;
     private final InitiativeImportTable importTable;
-    private final ImportedWorkbooks imports;
+    private final ImportedWorkbooks workbooks;
 
-    HistoricalDataAccess(InitiativeAccess access, InitiativeImportTable importTable, ImportedWorkbooks imports) {
+    HistoricalDataAccess(InitiativeAccess access, InitiativeImportTable importTable, ImportedWorkbooks workbooks) {
         this.access = access;
         this.importTable = importTable;
-        this.imports = imports;
+        this.workbooks = workbooks;
     }
 
     @Bean
@@ -66,7 +66,7 @@ public class HistoricalDataAccess implements ReleaseCondition {
     public Permission toRelease(UUID initiative) {
         return Permission.granted()
                 .unless(
-                        imports.of(initiative).stream().anyMatch(ImportedWorkbook::isPending),
+                        workbooks.of(initiative).stream().anyMatch(ImportedWorkbook::isPending),
                         () -> new StateConflict("problem.past-not-confirmed"));
     }
 }

@@ -22,17 +22,17 @@ class InitiativeImportReversal implements ImportReversal {
 
     static final String TYPE = "initiative";
 
-    private final ImportedRecordAnnuller unchanged;
+    private final ImportedRecordAnnuller annuller;
     private final Projects projects;
     private final Indicators indicators;
     private final OperatingYearRepository operatingYearRepository;
 
     InitiativeImportReversal(
-            ImportedRecordAnnuller unchanged,
+            ImportedRecordAnnuller annuller,
             Projects projects,
             Indicators indicators,
             OperatingYearRepository operatingYearRepository) {
-        this.unchanged = unchanged;
+        this.annuller = annuller;
         this.projects = projects;
         this.indicators = indicators;
         this.operatingYearRepository = operatingYearRepository;
@@ -49,7 +49,7 @@ class InitiativeImportReversal implements ImportReversal {
         boolean used = !projects.names(id).isEmpty()
                 || !indicators.all(id).isEmpty()
                 || operatingYearRepository.of(id).stream().anyMatch(it -> it.approvedAt() != null || it.goal() != null);
-        return used ? Map.of(id, KeptReason.USED) : unchanged.annul(items, grounds);
+        return used ? Map.of(id, KeptReason.USED) : annuller.annul(items, grounds);
     }
 
     @Override

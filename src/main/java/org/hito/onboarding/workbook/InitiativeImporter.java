@@ -42,41 +42,41 @@ import tools.jackson.databind.node.ObjectNode;
 @Component
 public class InitiativeImporter implements Importer {
 
-    private final ImportInitiativeCommand start;
-    private final ImportNameWarnings known;
+    private final ImportInitiativeCommand importInitiativeCommand;
+    private final ImportNameWarnings importNameWarnings;
     private final InitiativeImportExample example;
     private final FormCommands forms;
     private final FormTextSource formTexts;
     private final StartDrafts drafts;
     private final UploadStore uploads;
     private final MessageSource texts;
-    private final HistoricalDataRecorder past;
+    private final HistoricalDataRecorder historicalDataRecorder;
     private final HistoricalDataAccess access;
     private final ParticipantRegister participants;
     private final HistoricalExamples historicalExamples;
 
     InitiativeImporter(
-            ImportInitiativeCommand start,
-            ImportNameWarnings known,
+            ImportInitiativeCommand importInitiativeCommand,
+            ImportNameWarnings importNameWarnings,
             InitiativeImportExample example,
             FormCommands forms,
             FormTextSource formTexts,
             StartDrafts drafts,
             UploadStore uploads,
             MessageSource texts,
-            HistoricalDataRecorder past,
+            HistoricalDataRecorder historicalDataRecorder,
             HistoricalDataAccess access,
             ParticipantRegister participants,
             HistoricalExamples historicalExamples) {
-        this.start = start;
-        this.known = known;
+        this.importInitiativeCommand = importInitiativeCommand;
+        this.importNameWarnings = importNameWarnings;
         this.example = example;
         this.forms = forms;
         this.formTexts = formTexts;
         this.drafts = drafts;
         this.uploads = uploads;
         this.texts = texts;
-        this.past = past;
+        this.historicalDataRecorder = historicalDataRecorder;
         this.access = access;
         this.participants = participants;
         this.historicalExamples = historicalExamples;
@@ -109,7 +109,7 @@ public class InitiativeImporter implements Importer {
         FormSchema english = spanish.localised(formTexts.of(form.form(), Locale.ENGLISH));
         return new WorkbookSchema(
                 new InitiativeSchema(form, new FormVocabulary(List.of(spanish, english), texts), texts),
-                past.schema(),
+                historicalDataRecorder.schema(),
                 scope,
                 registered,
                 historicalExamples);
@@ -133,7 +133,7 @@ public class InitiativeImporter implements Importer {
     public ParsedSheets read(Mapping mapping) {
         WorkbookReport report = report(mapping);
         ObjectNode data = answers(mapping, report);
-        known.otherNames(data).forEach(it -> report.warn("TAX_ID_OF_OTHER_NAME", it));
+        importNameWarnings.otherNames(data).forEach(it -> report.warn("TAX_ID_OF_OTHER_NAME", it));
         return report.result(data);
     }
 
@@ -157,14 +157,14 @@ public class InitiativeImporter implements Importer {
         WorkbookAnswers answers = new WorkbookAnswers(
                 ((WorkbookSchema) mapping.schema()).formSheets(mapping), schema, example, report, review(mapping));
         ObjectNode data = answers.read();
-        answers.locate(start.errors(schema.form(), data), texts);
+        answers.locate(importInitiativeCommand.errors(schema.form(), data), texts);
         return data;
     }
 
     /** Imports the initiative with valid answers, after warning of doubtful names. The council is not asked yet. */
     Initiative bringIn(Mapping mapping, ObjectNode data, WorkbookReport report) {
-        known.warnings(data).forEach(it -> report.warn("DOUBTFUL_NAME", it));
-        return start.create(forms.input(schema(mapping).form(), data, null));
+        importNameWarnings.warnings(data).forEach(it -> report.warn("DOUBTFUL_NAME", it));
+        return importInitiativeCommand.create(forms.input(schema(mapping).form(), data, null));
     }
 
     /** Whether the form can take all that the upload holds. */

@@ -22,11 +22,11 @@ class NewOrganisationReversal implements ImportReversal {
 
     private static final String ANNULLABLE = "organisation";
 
-    private final ImportedRecordAnnuller unchanged;
+    private final ImportedRecordAnnuller annuller;
     private final Organisations organisations;
 
-    NewOrganisationReversal(ImportedRecordAnnuller unchanged, Organisations organisations) {
-        this.unchanged = unchanged;
+    NewOrganisationReversal(ImportedRecordAnnuller annuller, Organisations organisations) {
+        this.annuller = annuller;
         this.organisations = organisations;
     }
 
@@ -37,7 +37,7 @@ class NewOrganisationReversal implements ImportReversal {
 
     @Override
     public Map<UUID, KeptReason> reverse(List<ImportItem> items, String grounds) {
-        return unchanged.annul(
+        return annuller.annul(
                 items.stream()
                         .map(it -> ImportItem.created(ANNULLABLE, it.record()))
                         .toList(),

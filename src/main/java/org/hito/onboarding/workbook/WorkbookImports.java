@@ -42,48 +42,48 @@ public class WorkbookImports {
     private record Run(ParsedSheets read, @Nullable Recorded recorded) {}
 
     private final InitiativeImporter importer;
-    private final HistoricalDataRecorder past;
+    private final HistoricalDataRecorder historicalDataRecorder;
     private final ImportSideEffects importSideEffects;
     private final WorkbookTotalsReader totals;
     private final InitiativeImportTable importTable;
-    private final RequestImportConfirmation council;
+    private final RequestImportConfirmation requestImportConfirmation;
     private final Initiatives initiatives;
     private final ImportBatches batches;
     private final CommunityCalendar calendar;
     private final DryRuns dryRuns;
-    private final ImportProgress running;
+    private final ImportProgress importProgress;
     private final OrganisationWarnings organisationWarnings;
 
     WorkbookImports(
             InitiativeImporter importer,
-            HistoricalDataRecorder past,
+            HistoricalDataRecorder historicalDataRecorder,
             ImportSideEffects importSideEffects,
             WorkbookTotalsReader totals,
             InitiativeImportTable importTable,
-            RequestImportConfirmation council,
+            RequestImportConfirmation requestImportConfirmation,
             Initiatives initiatives,
             ImportBatches batches,
             CommunityCalendar calendar,
             DryRuns dryRuns,
-            ImportProgress running,
+            ImportProgress importProgress,
             OrganisationWarnings organisationWarnings) {
         this.importer = importer;
-        this.past = past;
+        this.historicalDataRecorder = historicalDataRecorder;
         this.importSideEffects = importSideEffects;
         this.totals = totals;
         this.importTable = importTable;
-        this.council = council;
+        this.requestImportConfirmation = requestImportConfirmation;
         this.initiatives = initiatives;
         this.batches = batches;
         this.calendar = calendar;
         this.dryRuns = dryRuns;
-        this.running = running;
+        this.importProgress = importProgress;
         this.organisationWarnings = organisationWarnings;
     }
 
     /** Call it outside any transaction. */
     public WorkbookPreview preview(Upload upload) {
-        try (ImportProgress.Task task = running.track(upload.fileName())) {
+        try (ImportProgress.Task task = importProgress.track(upload.fileName())) {
             return preview(upload, task);
         }
     }
@@ -118,7 +118,7 @@ public class WorkbookImports {
                 .id();
         batches.add(batch, recorded.items());
         if (upload.scope() == null || !recorded.decisions().isEmpty()) {
-            council.imported(recorded.initiative(), batch, recorded.decisions());
+            requestImportConfirmation.imported(recorded.initiative(), batch, recorded.decisions());
         }
         return new ImportedWorkbook(recorded.initiative(), batch, run.read().warnings());
     }
@@ -140,7 +140,7 @@ public class WorkbookImports {
                 calendar.dayOf(importTable.of(initiative.id()).orElseThrow().broughtAt());
         WorkbookReview review = importer.review(mapping);
         HistoricalDataImportRun workbook =
-                past.record(initiative, arrivedOn, mapping.sheets(), review, report, progress);
+                historicalDataRecorder.record(initiative, arrivedOn, mapping.sheets(), review, report, progress);
         if (scope == null) {
             organisationWarnings.notAdmitted(initiative.id()).forEach(report::remark);
         }

@@ -29,7 +29,7 @@ public class ClosureOpenItems {
     private final Contributions contributions;
     private final FundedProjectLookup funded;
     private final ConditionList conditions;
-    private final ObjectProvider<OpenItemsAtClosure> others;
+    private final ObjectProvider<OpenItemsAtClosure> openItemsAtClosure;
     private final Amounts amounts;
     private final MessageSource messages;
     private final ContributionBalances contributionBalances;
@@ -39,7 +39,7 @@ public class ClosureOpenItems {
             Contributions contributions,
             FundedProjectLookup funded,
             ConditionList conditions,
-            ObjectProvider<OpenItemsAtClosure> others,
+            ObjectProvider<OpenItemsAtClosure> openItemsAtClosure,
             Amounts amounts,
             MessageSource messages,
             ContributionBalances contributionBalances) {
@@ -47,7 +47,7 @@ public class ClosureOpenItems {
         this.contributions = contributions;
         this.funded = funded;
         this.conditions = conditions;
-        this.others = others;
+        this.openItemsAtClosure = openItemsAtClosure;
         this.amounts = amounts;
         this.messages = messages;
         this.contributionBalances = contributionBalances;
@@ -75,7 +75,7 @@ public class ClosureOpenItems {
                 .page(new ConditionList.Filter(initiative, null, true), null, PageLimit.MAX)
                 .items()
                 .forEach(it -> open.add(OpenItem.of(List.of(it.id()), say("condition", it.text()))));
-        others.orderedStream().forEach(it -> open.addAll(it.openItems(initiative)));
+        openItemsAtClosure.orderedStream().forEach(it -> open.addAll(it.openItems(initiative)));
         open.add(new OpenItem(List.of(), say("papers")));
         return open;
     }

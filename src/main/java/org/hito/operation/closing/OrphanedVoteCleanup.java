@@ -17,19 +17,19 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Component
 class OrphanedVoteCleanup {
 
-    private final RoundProcess token;
+    private final RoundProcess process;
     private final InitiativeRoundUpdater rounds;
     private final Initiatives initiatives;
     private final CurrentUser currentUser;
     private final TransactionTemplate transaction;
 
     OrphanedVoteCleanup(
-            RoundProcess token,
+            RoundProcess process,
             InitiativeRoundUpdater rounds,
             Initiatives initiatives,
             CurrentUser currentUser,
             TransactionTemplate transaction) {
-        this.token = token;
+        this.process = process;
         this.rounds = rounds;
         this.initiatives = initiatives;
         this.currentUser = currentUser;
@@ -38,7 +38,7 @@ class OrphanedVoteCleanup {
 
     @EventListener(ApplicationReadyEvent.class)
     void end() {
-        List<UUID> over = initiatives.statuses(token.initiativesWithOpenTasks()).entrySet().stream()
+        List<UUID> over = initiatives.statuses(process.initiativesWithOpenTasks()).entrySet().stream()
                 .filter(it -> it.getValue() == InitiativeStatus.CLOSED)
                 .map(it -> it.getKey())
                 .toList();

@@ -27,8 +27,8 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 public class WindUpInitiative {
 
-    private final YearLifecycle work;
-    private final ClosureOutcomes settled;
+    private final YearLifecycle lifecycle;
+    private final ClosureOutcomes outcomes;
     private final InitiativeRoundUpdater rounds;
     private final Initiatives initiatives;
     private final AuditLog auditLog;
@@ -36,15 +36,15 @@ public class WindUpInitiative {
     private final Clock clock;
 
     WindUpInitiative(
-            YearLifecycle work,
-            ClosureOutcomes settled,
+            YearLifecycle lifecycle,
+            ClosureOutcomes outcomes,
             InitiativeRoundUpdater rounds,
             Initiatives initiatives,
             AuditLog auditLog,
             ApplicationEventPublisher events,
             Clock clock) {
-        this.work = work;
-        this.settled = settled;
+        this.lifecycle = lifecycle;
+        this.outcomes = outcomes;
         this.rounds = rounds;
         this.initiatives = initiatives;
         this.auditLog = auditLog;
@@ -62,9 +62,9 @@ public class WindUpInitiative {
     /** @param farewell what the initiative leaves behind */
     @Transactional(propagation = Propagation.MANDATORY)
     public void execute(UUID year, List<ItemOutcome> decided, String farewell) {
-        UUID initiative = work.end(year).initiative();
+        UUID initiative = lifecycle.end(year).initiative();
         rounds.lockSessionsAndRounds(initiative);
-        decided.forEach(it -> settled.settle(initiative, it.things(), it.money(), it.how()));
+        decided.forEach(it -> outcomes.settle(initiative, it.things(), it.money(), it.how()));
         Instant now = clock.instant();
         initiatives.change(initiative, it -> {
             it.withdraw(now);

@@ -23,15 +23,15 @@ public class AddBacking implements InputCommand<Initiative, BackingRequest, Back
 
     private static final int MAX_NAME = 200;
 
-    private final BackingPreparations ends;
+    private final BackingPreparations preparations;
 
-    AddBacking(BackingPreparations ends) {
-        this.ends = ends;
+    AddBacking(BackingPreparations preparations) {
+        this.preparations = preparations;
     }
 
     @Override
     public Permission permission(Initiative initiative) {
-        return ends.permission(initiative);
+        return preparations.permission(initiative);
     }
 
     @Override
@@ -45,6 +45,6 @@ public class AddBacking implements InputCommand<Initiative, BackingRequest, Back
         String name = check.line("name", input.name(), MAX_NAME);
         LocalDate lastDay = check.day("ends", input.ends());
         check.validate();
-        return ends.add(initiative.id(), kind.orElseThrow(), name, lastDay);
+        return preparations.add(initiative.id(), kind.orElseThrow(), name, lastDay);
     }
 }

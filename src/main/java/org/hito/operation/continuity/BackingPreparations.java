@@ -32,7 +32,7 @@ public class BackingPreparations {
     private final InitiativeAccess access;
     private final Backings backings;
     private final BackingTable table;
-    private final ExpiringBackings coming;
+    private final ExpiringBackings expiringBackings;
     private final AuditLog auditLog;
     private final CurrentUser currentUser;
     private final Clock clock;
@@ -41,14 +41,14 @@ public class BackingPreparations {
             InitiativeAccess access,
             Backings backings,
             BackingTable table,
-            ExpiringBackings coming,
+            ExpiringBackings expiringBackings,
             AuditLog auditLog,
             CurrentUser currentUser,
             Clock clock) {
         this.access = access;
         this.backings = backings;
         this.table = table;
-        this.coming = coming;
+        this.expiringBackings = expiringBackings;
         this.auditLog = auditLog;
         this.currentUser = currentUser;
         this.clock = clock;
@@ -72,7 +72,7 @@ public class BackingPreparations {
         Backing added = new Backing(UUID.randomUUID(), initiative, kind, name, ends, null, null);
         table.store(added, currentUser.person());
         auditLog.record(entry(added, "operation.backing-added"));
-        coming.openIfDue(added);
+        expiringBackings.openIfDue(added);
         return added;
     }
 
@@ -80,15 +80,15 @@ public class BackingPreparations {
     @Transactional(propagation = Propagation.MANDATORY)
     Backing prepare(Backing backing, String how) {
         Backing prepared = store(backing, how);
-        coming.cancelTask(backing.id());
+        expiringBackings.cancelTask(backing.id());
         return prepared;
     }
 
     /** Records the preparation that was entered in the backing's task. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void prepareFromTask(UUID id, String how) {
-        coming.backingOfTask(id).ifPresent(it -> store(it, how));
-        coming.taskCompleted(id);
+        expiringBackings.backingOfTask(id).ifPresent(it -> store(it, how));
+        expiringBackings.taskCompleted(id);
     }
 
     private Backing store(Backing backing, String how) {

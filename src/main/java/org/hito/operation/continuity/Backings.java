@@ -26,18 +26,18 @@ class Backings {
     private final BackingTable table;
     private final GovernmentTermsSetting terms;
     private final CommunityCalendar calendar;
-    private final BackingLeadTimeSetting months;
+    private final BackingLeadTimeSetting backingLeadTimeSetting;
 
-    /** @param months how many months before its end a backing needs a preparation */
+    /** @param backingLeadTimeSetting how many months before its end a backing needs a preparation */
     Backings(
             BackingTable table,
             GovernmentTermsSetting terms,
             CommunityCalendar calendar,
-            BackingLeadTimeSetting months) {
+            BackingLeadTimeSetting backingLeadTimeSetting) {
         this.table = table;
         this.terms = terms;
         this.calendar = calendar;
-        this.months = months;
+        this.backingLeadTimeSetting = backingLeadTimeSetting;
     }
 
     /** The backings of these initiatives, earliest end first. */
@@ -81,6 +81,6 @@ class Backings {
     boolean due(Backing it) {
         return it.prepared() == null
                 && !calendar.past(it.ends())
-                && !it.ends().minusMonths(months.number()).isAfter(calendar.today());
+                && !it.ends().minusMonths(backingLeadTimeSetting.number()).isAfter(calendar.today());
     }
 }

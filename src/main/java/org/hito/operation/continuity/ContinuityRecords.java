@@ -40,19 +40,20 @@ class ContinuityRecords implements RecordDeclaration {
     static RowCorrections backingRegister(
             Registers registers,
             Initiatives initiatives,
-            BackingPreparations ends,
+            BackingPreparations preparations,
             BackingTable table,
-            ExpiringBackings coming) {
+            ExpiringBackings expiringBackings) {
         return registers
                 .corrections("backing")
                 .titledBy("it.name")
                 .shownOn("/initiatives/{it.initiative}/continuity")
-                .writableBy(row -> ends.permission(initiatives.get(row.initiative()))
+                .writableBy(row -> preparations
+                        .permission(initiatives.get(row.initiative()))
                         .unless(
                                 table.of(List.of(row.initiative())).stream()
                                         .anyMatch(it -> it.id().equals(row.id()) && !it.added()),
                                 () -> new StateConflict("problem.backing-derived")))
-                .beforeAnnul(row -> coming.cancelTask(row.id()))
+                .beforeAnnul(row -> expiringBackings.cancelTask(row.id()))
                 .clearing("operation_coming_end");
     }
 }

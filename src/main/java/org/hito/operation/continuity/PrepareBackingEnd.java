@@ -32,12 +32,12 @@ public class PrepareBackingEnd
     private static final String NOT_FOUND = "problem.backing-not-found";
     private static final int MAX_PREPARATION = 2_000;
 
-    private final BackingPreparations ends;
+    private final BackingPreparations preparations;
     private final Backings backings;
     private final InitiativeAccess access;
 
-    PrepareBackingEnd(BackingPreparations ends, Backings backings, InitiativeAccess access) {
-        this.ends = ends;
+    PrepareBackingEnd(BackingPreparations preparations, Backings backings, InitiativeAccess access) {
+        this.preparations = preparations;
         this.backings = backings;
         this.access = access;
     }
@@ -61,7 +61,7 @@ public class PrepareBackingEnd
 
     @Override
     public Permission permission(Subject subject) {
-        return ends.permission(subject.initiative());
+        return preparations.permission(subject.initiative());
     }
 
     @Override
@@ -80,6 +80,6 @@ public class PrepareBackingEnd
     public Backing execute(Subject subject, BackingPreparationRequest input, InputCheck check) {
         String preparation = check.text("prepared", input.prepared(), MAX_PREPARATION);
         check.validate();
-        return ends.prepare(subject.backing(), preparation);
+        return preparations.prepare(subject.backing(), preparation);
     }
 }

@@ -51,7 +51,7 @@ public class AdvisersDraft {
     private final Design design;
     private final Team team;
     private final People people;
-    private final SeatPlaceholders toName;
+    private final SeatPlaceholders seatPlaceholders;
 
     AdvisersDraft(
             Initiatives initiatives,
@@ -60,14 +60,14 @@ public class AdvisersDraft {
             Design design,
             Team team,
             People people,
-            SeatPlaceholders toName) {
+            SeatPlaceholders seatPlaceholders) {
         this.initiatives = initiatives;
         this.bodies = bodies;
         this.firms = firms;
         this.design = design;
         this.team = team;
         this.people = people;
-        this.toName = toName;
+        this.seatPlaceholders = seatPlaceholders;
     }
 
     public Draft of(UUID id) {
@@ -87,7 +87,7 @@ public class AdvisersDraft {
         return of(id).places().stream()
                 .filter(it -> it.firm() != null
                         && !it.holder().isEmpty()
-                        && !toName.isPlaceholder(it.holder())
+                        && !seatPlaceholders.isPlaceholder(it.holder())
                         && !known.contains(FirmsOfCluster.plain(it.holder())))
                 .map(Place::holder)
                 .distinct()

@@ -35,7 +35,7 @@ public class FoundDesignedStructures {
 
     private final Foundings foundings;
     private final OpenFoundings open;
-    private final FoundingProgress soFar;
+    private final FoundingProgress progress;
     private final AdvisersDraft draft;
     private final Appointments appointments;
     private final SeatAdvisers seatAdvisers;
@@ -48,7 +48,7 @@ public class FoundDesignedStructures {
     FoundDesignedStructures(
             Foundings foundings,
             OpenFoundings open,
-            FoundingProgress soFar,
+            FoundingProgress progress,
             AdvisersDraft draft,
             Appointments appointments,
             SeatAdvisers seatAdvisers,
@@ -59,7 +59,7 @@ public class FoundDesignedStructures {
             Clock clock) {
         this.foundings = foundings;
         this.open = open;
-        this.soFar = soFar;
+        this.progress = progress;
         this.draft = draft;
         this.appointments = appointments;
         this.seatAdvisers = seatAdvisers;
@@ -83,7 +83,7 @@ public class FoundDesignedStructures {
                             .map(it -> new Adviser(firms.getOrDefault(it.firm(), ""), it.person(), it.post()))
                             .toList());
         }
-        int held = soFar.advisers(initiatives.get(initiative.id())).size();
+        int held = progress.advisers(initiatives.get(initiative.id())).size();
         open.done(
                 founding,
                 OpenFoundings.entry(founding, "operation.advisers-named").with("held", held));

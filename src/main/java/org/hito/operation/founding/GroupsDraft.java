@@ -16,19 +16,19 @@ public class GroupsDraft {
 
     public record Proposed(String theme, String purpose, UUID member) {}
 
-    private final FoundingProgress soFar;
+    private final FoundingProgress progress;
     private final Initiatives initiatives;
     private final MessageSource messages;
 
-    GroupsDraft(FoundingProgress soFar, Initiatives initiatives, MessageSource messages) {
-        this.soFar = soFar;
+    GroupsDraft(FoundingProgress progress, Initiatives initiatives, MessageSource messages) {
+        this.progress = progress;
         this.initiatives = initiatives;
         this.messages = messages;
     }
 
     public List<Proposed> of(UUID initiative) {
         UUID director = initiatives.get(initiative).director();
-        return soFar.unformedGroups(initiative).stream()
+        return progress.unformedGroups(initiative).stream()
                 .map(it -> new Proposed(it.theme(), purpose(it), director))
                 .toList();
     }

@@ -31,7 +31,7 @@ import org.springframework.transaction.annotation.Transactional;
 class OpenFoundings {
 
     private final Foundings foundings;
-    private final FoundingProgress soFar;
+    private final FoundingProgress progress;
     private final Initiatives initiatives;
     private final TaskOperations tasks;
     private final Processes processes;
@@ -40,14 +40,14 @@ class OpenFoundings {
 
     OpenFoundings(
             Foundings foundings,
-            FoundingProgress soFar,
+            FoundingProgress progress,
             Initiatives initiatives,
             TaskOperations tasks,
             Processes processes,
             AuditLog auditLog,
             Clock clock) {
         this.foundings = foundings;
-        this.soFar = soFar;
+        this.progress = progress;
         this.initiatives = initiatives;
         this.tasks = tasks;
         this.processes = processes;
@@ -63,7 +63,7 @@ class OpenFoundings {
     void execute(UUID id) {
         Initiative initiative = initiatives.get(id);
         for (Founded thing : Founded.values()) {
-            boolean exists = soFar.exists(initiative, thing);
+            boolean exists = progress.exists(initiative, thing);
             Founding founding =
                     new Founding(UUID.randomUUID(), id, thing, clock.instant(), exists ? clock.instant() : null);
             if (foundings.add(founding) && !exists) {

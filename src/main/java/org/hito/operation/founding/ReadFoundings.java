@@ -35,7 +35,7 @@ public class ReadFoundings implements OverviewFollowUps {
 
     private final InitiativeAccess access;
     private final Foundings foundings;
-    private final FoundingProgress soFar;
+    private final FoundingProgress progress;
     private final AdvisersDraft draft;
     private final Appointments appointments;
     private final DirectorProfileLabels profile;
@@ -49,7 +49,7 @@ public class ReadFoundings implements OverviewFollowUps {
     ReadFoundings(
             InitiativeAccess access,
             Foundings foundings,
-            FoundingProgress soFar,
+            FoundingProgress progress,
             AdvisersDraft draft,
             Appointments appointments,
             DirectorProfileLabels profile,
@@ -61,7 +61,7 @@ public class ReadFoundings implements OverviewFollowUps {
             Commands commands) {
         this.access = access;
         this.foundings = foundings;
-        this.soFar = soFar;
+        this.progress = progress;
         this.draft = draft;
         this.appointments = appointments;
         this.profile = profile;
@@ -84,7 +84,7 @@ public class ReadFoundings implements OverviewFollowUps {
     }
 
     private FoundingView.FoundingItem thing(Initiative initiative, Founding founding, Map<String, String> mine) {
-        boolean exists = soFar.exists(initiative, founding.thing());
+        boolean exists = progress.exists(initiative, founding.thing());
         List<String> details = details(initiative, founding.thing());
         return new FoundingView.FoundingItem(
                 founding.thing(),
@@ -97,7 +97,7 @@ public class ReadFoundings implements OverviewFollowUps {
 
     private List<String> details(Initiative initiative, Founded thing) {
         return switch (thing) {
-            case ADVISERS -> advisers(soFar.advisers(initiative));
+            case ADVISERS -> advisers(progress.advisers(initiative));
             case DIRECTION ->
                 appointments
                         .last(initiative.id())
@@ -146,7 +146,7 @@ public class ReadFoundings implements OverviewFollowUps {
 
     @Override
     public List<Line> beside(Initiative initiative) {
-        List<String> missing = foundings.of(initiative.id()).isEmpty() ? List.of() : soFar.missing(initiative.id());
+        List<String> missing = foundings.of(initiative.id()).isEmpty() ? List.of() : progress.missing(initiative.id());
         if (missing.isEmpty()) {
             return List.of();
         }

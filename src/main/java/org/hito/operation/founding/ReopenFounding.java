@@ -38,7 +38,7 @@ class ReopenFounding
     private final InitiativeAccess access;
     private final TeamAccess team;
     private final Foundings foundings;
-    private final FoundingProgress soFar;
+    private final FoundingProgress progress;
     private final OpenFoundings open;
     private final TaskOperations tasks;
     private final ReadFoundings read;
@@ -47,14 +47,14 @@ class ReopenFounding
             InitiativeAccess access,
             TeamAccess team,
             Foundings foundings,
-            FoundingProgress soFar,
+            FoundingProgress progress,
             OpenFoundings open,
             TaskOperations tasks,
             ReadFoundings read) {
         this.access = access;
         this.team = team;
         this.foundings = foundings;
-        this.soFar = soFar;
+        this.progress = progress;
         this.open = open;
         this.tasks = tasks;
         this.read = read;
@@ -81,7 +81,7 @@ class ReopenFounding
         Founding founding = subject.founding();
         return team.permission(initiative)
                 .unless(
-                        soFar.exists(initiative, founding.thing()),
+                        progress.exists(initiative, founding.thing()),
                         () -> StateConflict.harmless("problem.founded-already"))
                 .unless(
                         founding.open() || tasks.isOpen(founding.id().toString(), FoundingModel.TASKS),

@@ -41,7 +41,7 @@ public final class PlanCarryOver {
      * length, and a dependant starts after its predecessors.
      */
     public static List<YearAction> within(
-            List<YearAction> plan, LocalDate first, LocalDate last, WorkingDays calendar) {
+            List<YearAction> plan, LocalDate first, LocalDate last, WorkingDays workingDays) {
         ActionDependencies order = ActionDependencies.of(plan);
         Map<Integer, YearAction> placed = new HashMap<>();
         for (int at : order.topologicalOrder()) {
@@ -51,7 +51,7 @@ public final class PlanCarryOver {
                     .map(other -> placed.getOrDefault(other, plan.get(other)).end())
                     .max(Comparator.naturalOrder())
                     .orElse(LocalDate.MIN);
-            placed.put(at, placed(it, start.isAfter(free) ? start : calendar.plus(free, 1), last));
+            placed.put(at, placed(it, start.isAfter(free) ? start : workingDays.plus(free, 1), last));
         }
         return IntStream.range(0, plan.size())
                 .mapToObj(it -> placed.getOrDefault(it, plan.get(it)))

@@ -35,7 +35,7 @@ public class ActionLinks {
 
     private record Found(UUID action, UUID year) {}
 
-    private final ReportActionProgress tell;
+    private final ReportActionProgress reportActionProgress;
     private final OperatingYearRepository operatingYearRepository;
     private final YearActions actions;
     private final JdbcClient jdbc;
@@ -45,7 +45,7 @@ public class ActionLinks {
     private final ActionAccess access;
 
     ActionLinks(
-            ReportActionProgress tell,
+            ReportActionProgress reportActionProgress,
             OperatingYearRepository operatingYearRepository,
             YearActions actions,
             JdbcClient jdbc,
@@ -53,7 +53,7 @@ public class ActionLinks {
             AuditLog auditLog,
             Clock clock,
             ActionAccess access) {
-        this.tell = tell;
+        this.reportActionProgress = reportActionProgress;
         this.operatingYearRepository = operatingYearRepository;
         this.actions = actions;
         this.jdbc = jdbc;
@@ -133,7 +133,7 @@ public class ActionLinks {
     public void reportProgress(String secret, int progress, @Nullable String note) {
         LinkedAction linkedAction = open(secret);
         currentUser.as(ActingUser.PROCESS, () -> {
-            tell.byOwner(linkedAction.year(), linkedAction.action(), progress, note);
+            reportActionProgress.byOwner(linkedAction.year(), linkedAction.action(), progress, note);
             return jdbc.sql("UPDATE operation_action_link SET used_at = ? WHERE action = ?")
                     .params(
                             Timestamp.from(clock.instant()),

@@ -18,12 +18,12 @@ class AnnualReportDeadlines implements DeadlineSource {
     /** The due dates depend on holidays, so they are computed here for the years that may still be running. */
     private static final int YEARS_BACK = 5;
 
-    private final YearDueDates days;
+    private final YearDueDates yearDueDates;
     private final CommunityCalendar calendar;
     private final ReadableYearDeadlines readable;
 
-    AnnualReportDeadlines(YearDueDates days, CommunityCalendar calendar, ReadableYearDeadlines readable) {
-        this.days = days;
+    AnnualReportDeadlines(YearDueDates yearDueDates, CommunityCalendar calendar, ReadableYearDeadlines readable) {
+        this.yearDueDates = yearDueDates;
         this.calendar = calendar;
         this.readable = readable;
     }
@@ -62,7 +62,7 @@ class AnnualReportDeadlines implements DeadlineSource {
                 .param(
                         "reportDays",
                         IntStream.of(years)
-                                .mapToObj(it -> days.reportDay(it).toString())
+                                .mapToObj(it -> yearDueDates.reportDay(it).toString())
                                 .toArray(String[]::new));
     }
 

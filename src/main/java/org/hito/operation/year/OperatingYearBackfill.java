@@ -20,7 +20,7 @@ class OperatingYearBackfill {
     private final Initiatives initiatives;
     private final OperatingYearRepository operatingYearRepository;
     private final BeginYear beginYear;
-    private final YearLifecycleListener fate;
+    private final YearLifecycleListener yearLifecycleListener;
     private final TaskOperations tasks;
     private final CurrentUser currentUser;
     private final TransactionTemplate transaction;
@@ -29,14 +29,14 @@ class OperatingYearBackfill {
             Initiatives initiatives,
             OperatingYearRepository operatingYearRepository,
             BeginYear beginYear,
-            YearLifecycleListener fate,
+            YearLifecycleListener yearLifecycleListener,
             TaskOperations tasks,
             CurrentUser currentUser,
             TransactionTemplate transaction) {
         this.initiatives = initiatives;
         this.operatingYearRepository = operatingYearRepository;
         this.beginYear = beginYear;
-        this.fate = fate;
+        this.yearLifecycleListener = yearLifecycleListener;
         this.tasks = tasks;
         this.currentUser = currentUser;
         this.transaction = transaction;
@@ -59,7 +59,7 @@ class OperatingYearBackfill {
     private void begin(UUID initiative) {
         beginYear.execute(initiative);
         if (initiatives.status(initiative) == InitiativeStatus.ON_HOLD) {
-            fate.pause(initiative);
+            yearLifecycleListener.pause(initiative);
             tasks.hold(initiative, true);
         }
     }

@@ -34,9 +34,9 @@ public class PlanDraft {
     private final Initiatives initiatives;
     private final People people;
     private final YearSubmissionTexts text;
-    private final WorkingDays calendar;
+    private final WorkingDays workingDays;
     private final ActionSpending spending;
-    private final CommunityCalendar dates;
+    private final CommunityCalendar communityCalendar;
 
     PlanDraft(
             OperatingYearRepository operatingYearRepository,
@@ -46,9 +46,9 @@ public class PlanDraft {
             Initiatives initiatives,
             People people,
             YearSubmissionTexts text,
-            WorkingDays calendar,
+            WorkingDays workingDays,
             ActionSpending spending,
-            CommunityCalendar dates) {
+            CommunityCalendar communityCalendar) {
         this.operatingYearRepository = operatingYearRepository;
         this.actions = actions;
         this.read = read;
@@ -56,9 +56,9 @@ public class PlanDraft {
         this.initiatives = initiatives;
         this.people = people;
         this.text = text;
-        this.calendar = calendar;
+        this.workingDays = workingDays;
         this.spending = spending;
-        this.dates = dates;
+        this.communityCalendar = communityCalendar;
     }
 
     public List<YearAction> of(UUID id) {
@@ -70,12 +70,12 @@ public class PlanDraft {
                 .before(operatingYear)
                 .map(before -> carriedOver(operatingYear, before))
                 .orElseGet(() -> scheduled(operatingYear));
-        return PlanCarryOver.within(draft, operatingYear.first(), operatingYear.last(), calendar);
+        return PlanCarryOver.within(draft, operatingYear.first(), operatingYear.last(), workingDays);
     }
 
     private List<YearAction> carriedOver(OperatingYear operatingYear, OperatingYear before) {
-        List<YearAction> draft =
-                new ArrayList<>(PlanCarryOver.of(spending.of(before, actions.of(before.id()), dates.today(), true)));
+        List<YearAction> draft = new ArrayList<>(
+                PlanCarryOver.of(spending.of(before, actions.of(before.id()), communityCalendar.today(), true)));
         String director = people.find(
                         initiatives.get(operatingYear.initiative()).director())
                 .map(PersonView::displayName)

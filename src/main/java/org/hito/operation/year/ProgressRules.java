@@ -19,11 +19,11 @@ public class ProgressRules {
     private static final int WHOLE = 100;
     private static final int LONGEST_NOTE = 300;
 
-    private final ActionBaselines start;
+    private final ActionBaselines baselines;
     private final InputChecks checks;
 
-    ProgressRules(ActionBaselines start, InputChecks checks) {
-        this.start = start;
+    ProgressRules(ActionBaselines baselines, InputChecks checks) {
+        this.baselines = baselines;
         this.checks = checks;
     }
 
@@ -64,7 +64,7 @@ public class ProgressRules {
             OperatingYear operatingYear, YearAction action, @Nullable Integer progress) {
         return progress == null || progress == 0
                 ? List.of()
-                : start.missing(operatingYear, action).stream()
+                : baselines.missing(operatingYear, action).stream()
                         .map(it -> new FieldError(
                                         "progress",
                                         "max",

@@ -57,10 +57,10 @@ public class ReportActionProgress
 
     private final OperatingYearRepository operatingYearRepository;
     private final YearActions actions;
-    private final ActionBaselines start;
-    private final UnfinishedPredecessors waiting;
-    private final WorkingDays calendar;
-    private final CommunityCalendar today;
+    private final ActionBaselines baselines;
+    private final UnfinishedPredecessors predecessors;
+    private final WorkingDays workingDays;
+    private final CommunityCalendar communityCalendar;
     private final AuditLog auditLog;
     private final ActionAccess access;
     private final ProgressRules rules;
@@ -71,10 +71,10 @@ public class ReportActionProgress
     ReportActionProgress(
             OperatingYearRepository operatingYearRepository,
             YearActions actions,
-            ActionBaselines start,
-            UnfinishedPredecessors waiting,
-            WorkingDays calendar,
-            CommunityCalendar today,
+            ActionBaselines baselines,
+            UnfinishedPredecessors predecessors,
+            WorkingDays workingDays,
+            CommunityCalendar communityCalendar,
             AuditLog auditLog,
             ActionAccess access,
             ProgressRules rules,
@@ -83,10 +83,10 @@ public class ReportActionProgress
             ContinuedProgress continued) {
         this.operatingYearRepository = operatingYearRepository;
         this.actions = actions;
-        this.start = start;
-        this.waiting = waiting;
-        this.calendar = calendar;
-        this.today = today;
+        this.baselines = baselines;
+        this.predecessors = predecessors;
+        this.workingDays = workingDays;
+        this.communityCalendar = communityCalendar;
         this.auditLog = auditLog;
         this.access = access;
         this.rules = rules;
@@ -173,17 +173,17 @@ public class ReportActionProgress
 
     private void store(OperatingYear operatingYear, UUID id, int progress, @Nullable String note, String event) {
         YearAction action = ActionAccess.in(actions.of(operatingYear.id()), id);
-        start.freezeIfStarting(operatingYear, action, progress);
-        YearAction reported = action.progressed(progress, note).begunBy(today.today());
+        baselines.freezeIfStarting(operatingYear, action, progress);
+        YearAction reported = action.progressed(progress, note).begunBy(communityCalendar.today());
         actions.change(reported);
         auditLog.record(PlanActionAudit.told(operatingYear, event, action, reported, note));
         continued.follow(operatingYear, action, reported);
-        waiting.logEarlyStarts(operatingYear, action.ahead() && progress > 0 ? List.of(id) : List.of());
+        predecessors.logEarlyStarts(operatingYear, action.ahead() && progress > 0 ? List.of(id) : List.of());
     }
 
     private List<ActionMove> moves(List<YearAction> plan, YearAction action, ProgressReport progressReport) {
         return progressReport.end() == null
                 ? List.of()
-                : ActionMove.of(plan, action, progressReport.end(), progressReport.following(), calendar);
+                : ActionMove.of(plan, action, progressReport.end(), progressReport.following(), workingDays);
     }
 }

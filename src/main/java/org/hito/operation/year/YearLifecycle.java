@@ -30,8 +30,8 @@ public class YearLifecycle {
 
     private final OperatingYearRepository operatingYearRepository;
     private final YearActions actions;
-    private final ActionBaselines start;
-    private final UnfinishedPredecessors waiting;
+    private final ActionBaselines baselines;
+    private final UnfinishedPredecessors predecessors;
     private final BeginYear beginYear;
     private final CommunityCalendar calendar;
     private final AuditLog auditLog;
@@ -44,8 +44,8 @@ public class YearLifecycle {
     YearLifecycle(
             OperatingYearRepository operatingYearRepository,
             YearActions actions,
-            ActionBaselines start,
-            UnfinishedPredecessors waiting,
+            ActionBaselines baselines,
+            UnfinishedPredecessors predecessors,
             BeginYear beginYear,
             CommunityCalendar calendar,
             AuditLog auditLog,
@@ -56,8 +56,8 @@ public class YearLifecycle {
             ContinuedProgress continued) {
         this.operatingYearRepository = operatingYearRepository;
         this.actions = actions;
-        this.start = start;
-        this.waiting = waiting;
+        this.baselines = baselines;
+        this.predecessors = predecessors;
         this.beginYear = beginYear;
         this.calendar = calendar;
         this.auditLog = auditLog;
@@ -115,7 +115,7 @@ public class YearLifecycle {
             }
             Progress now = progressReports.get(i);
             if (now.percent() != action.progress() || now.note() != null) {
-                start.freezeIfStarting(operatingYear, action, now.percent());
+                baselines.freezeIfStarting(operatingYear, action, now.percent());
                 YearAction reported =
                         action.progressed(now.percent(), now.note()).begunBy(calendar.today());
                 actions.change(reported);
@@ -128,7 +128,7 @@ public class YearLifecycle {
             }
         }
         actions.renumber(id);
-        waiting.logEarlyStarts(operatingYear, begun);
+        predecessors.logEarlyStarts(operatingYear, begun);
         return operatingYear.period(operatingYear.reported() - 1).countdown();
     }
 

@@ -45,7 +45,7 @@ public class YearSubmissions {
     private final WorkingDays days;
     private final JsonMapper json;
     private final Clock clock;
-    private final WaivedStepsNote waivers;
+    private final WaivedStepsNote waivedStepsNote;
     private final WithdrawUndecidedMatters withdrawal;
     private final PlanEdits edits;
     private final ApprovedPlans plans;
@@ -64,7 +64,7 @@ public class YearSubmissions {
             WorkingDays days,
             JsonMapper json,
             Clock clock,
-            WaivedStepsNote waivers,
+            WaivedStepsNote waivedStepsNote,
             PutToVote putToVote,
             ApprovedPlans plans,
             PlanEdits edits,
@@ -81,7 +81,7 @@ public class YearSubmissions {
         this.days = days;
         this.json = json;
         this.clock = clock;
-        this.waivers = waivers;
+        this.waivedStepsNote = waivedStepsNote;
         this.putToVote = putToVote;
         this.plans = plans;
         this.edits = edits;
@@ -174,7 +174,7 @@ public class YearSubmissions {
                 null,
                 submission,
                 text.title(draft.kind, initiative.name(), year.number()),
-                description + waivers.lines(initiative.id()),
+                description + waivedStepsNote.lines(initiative.id()),
                 List.of(draft.paper),
                 firms(initiative.id()),
                 initiative.directing()));

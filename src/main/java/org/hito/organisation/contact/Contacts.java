@@ -30,7 +30,7 @@ import org.springframework.stereotype.Component;
 public class Contacts implements SubjectLoader<Contact> {
 
     private final ContactTable table;
-    private final LegacyContacts earlier;
+    private final LegacyContacts legacyContacts;
     private final Organisations organisations;
     private final InitiativeAccess access;
     private final AsOfReader asOfReader;
@@ -39,7 +39,7 @@ public class Contacts implements SubjectLoader<Contact> {
 
     Contacts(
             ContactTable table,
-            LegacyContacts earlier,
+            LegacyContacts legacyContacts,
             Organisations organisations,
             InitiativeAccess access,
             AsOfReader asOfReader,
@@ -47,7 +47,7 @@ public class Contacts implements SubjectLoader<Contact> {
             People people) {
         this.asOfReader = asOfReader;
         this.table = table;
-        this.earlier = earlier;
+        this.legacyContacts = legacyContacts;
         this.organisations = organisations;
         this.access = access;
         this.team = team;
@@ -111,7 +111,7 @@ public class Contacts implements SubjectLoader<Contact> {
     /** The people whom forms named before Hito asked for consent. */
     public List<String> earlier(UUID organisation) {
         permission(organisations.get(organisation)).require();
-        return earlier.of(organisation);
+        return legacyContacts.of(organisation);
     }
 
     @Override

@@ -28,12 +28,12 @@ public class EraseEarlierContacts implements ButtonCommand<Organisation, EraseEa
     public record Earlier(List<String> items) {}
 
     private final Contacts contacts;
-    private final LegacyContacts earlier;
+    private final LegacyContacts legacyContacts;
     private final AuditLog auditLog;
 
-    EraseEarlierContacts(Contacts contacts, LegacyContacts earlier, AuditLog auditLog) {
+    EraseEarlierContacts(Contacts contacts, LegacyContacts legacyContacts, AuditLog auditLog) {
         this.contacts = contacts;
-        this.earlier = earlier;
+        this.legacyContacts = legacyContacts;
         this.auditLog = auditLog;
     }
 
@@ -44,7 +44,7 @@ public class EraseEarlierContacts implements ButtonCommand<Organisation, EraseEa
 
     @Override
     public Earlier execute(Organisation organisation) {
-        if (earlier.erase(organisation.id()) == 0) {
+        if (legacyContacts.erase(organisation.id()) == 0) {
             throw StateConflict.harmless("problem.contact-erased");
         }
         auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "actor.earlier-contacts-erased")

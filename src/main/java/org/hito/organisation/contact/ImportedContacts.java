@@ -56,19 +56,19 @@ public class ImportedContacts implements ImportReversal {
 
     private final CommunityProfile community;
     private final ObjectProvider<TaskForms> forms;
-    private final ImportedRecordAnnuller unchanged;
+    private final ImportedRecordAnnuller annuller;
     private final JdbcClient jdbc;
     private final ContactWriter writer;
 
     ImportedContacts(
             CommunityProfile community,
             ObjectProvider<TaskForms> forms,
-            ImportedRecordAnnuller unchanged,
+            ImportedRecordAnnuller annuller,
             JdbcClient jdbc,
             ContactWriter writer) {
         this.community = community;
         this.forms = forms;
-        this.unchanged = unchanged;
+        this.annuller = annuller;
         this.jdbc = jdbc;
         this.writer = writer;
     }
@@ -158,7 +158,7 @@ public class ImportedContacts implements ImportReversal {
                             row.getObject("id", UUID.class),
                             row.getBoolean("withdrawn") ? KeptReason.CHANGED : KeptReason.USED);
                 });
-        kept.putAll(unchanged.annul(
+        kept.putAll(annuller.annul(
                 items.stream().filter(it -> !kept.containsKey(it.record())).toList(), grounds));
         return kept;
     }

@@ -27,13 +27,13 @@ class ImportedOrganisationUses implements ParticipantUses {
 
     private final JdbcClient jdbc;
     private final ObjectProvider<RecordTypes> types;
-    private final ObjectProvider<OrganisationUses> documents;
+    private final ObjectProvider<OrganisationUses> organisationUses;
 
     ImportedOrganisationUses(
-            JdbcClient jdbc, ObjectProvider<RecordTypes> types, ObjectProvider<OrganisationUses> documents) {
+            JdbcClient jdbc, ObjectProvider<RecordTypes> types, ObjectProvider<OrganisationUses> organisationUses) {
         this.jdbc = jdbc;
         this.types = types;
-        this.documents = documents;
+        this.organisationUses = organisationUses;
     }
 
     /** The organisations to which any record refers. */
@@ -82,7 +82,7 @@ class ImportedOrganisationUses implements ParticipantUses {
 
     private boolean isInDocument(ImportedParticipant participant) {
         String[] terms = {participant.organisation().toString(), participant.name()};
-        return documents.stream()
+        return organisationUses.stream()
                 .anyMatch(it -> !it.of(participant.organisation(), terms, new UUID[] {participant.initiative()})
                         .isEmpty());
     }

@@ -53,7 +53,7 @@ public class ImportedOrganisations implements ImportReversal {
             """;
 
     private final Organisations organisations;
-    private final OrganisationBatches register;
+    private final OrganisationBatches batches;
     private final OrganisationRows rows;
     private final ImportedOrganisationUses uses;
     private final Annulments annulments;
@@ -64,7 +64,7 @@ public class ImportedOrganisations implements ImportReversal {
 
     ImportedOrganisations(
             Organisations organisations,
-            OrganisationBatches register,
+            OrganisationBatches batches,
             OrganisationRows rows,
             ImportedOrganisationUses uses,
             Annulments annulments,
@@ -73,7 +73,7 @@ public class ImportedOrganisations implements ImportReversal {
             JdbcClient jdbc,
             JsonMapper json) {
         this.organisations = organisations;
-        this.register = register;
+        this.batches = batches;
         this.rows = rows;
         this.uses = uses;
         this.annulments = annulments;
@@ -90,7 +90,7 @@ public class ImportedOrganisations implements ImportReversal {
     /** Changes a registered organisation, and returns the item that restores it. */
     @Transactional(propagation = Propagation.MANDATORY)
     public ImportItem correct(Organisation before, Organisation after) {
-        register.correct(before, after);
+        batches.correct(before, after);
         return new ImportItem(type(), before.id(), json.writeValueAsString(new Change(before, after)));
     }
 
@@ -101,7 +101,7 @@ public class ImportedOrganisations implements ImportReversal {
 
     @Override
     public Map<UUID, KeptReason> reverse(List<ImportItem> items, String grounds) {
-        register.lock();
+        batches.lock();
         List<UUID> created = items.stream()
                 .filter(it -> it.replaced() == null)
                 .map(ImportItem::record)
@@ -126,12 +126,12 @@ public class ImportedOrganisations implements ImportReversal {
 
     private void restore(List<ImportItem> items, Map<UUID, KeptReason> kept) {
         Map<UUID, Organisation> stored =
-                register.current(items.stream().map(ImportItem::record).toList());
+                batches.current(items.stream().map(ImportItem::record).toList());
         for (ImportItem item : items) {
             Organisation now = stored.get(item.record());
             Change change = json.readValue(item.replaced(), Change.class);
             if (change.after().equals(now)) {
-                register.correct(change.after(), change.before());
+                batches.correct(change.after(), change.before());
             } else if (now != null && !change.before().equals(now)) {
                 kept.put(item.record(), KeptReason.CHANGED);
             }

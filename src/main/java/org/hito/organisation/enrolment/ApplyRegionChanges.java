@@ -33,7 +33,7 @@ public class ApplyRegionChanges implements ButtonCommand<Initiative, ApplyRegion
 
     private final RegionChanges changes;
     private final Admission admission;
-    private final EligibilityRecheckListener enrolled;
+    private final EligibilityRecheckListener eligibilityRecheckListener;
     private final ParticipantRegister register;
     private final InitiativeAccess access;
     private final InitiativeLocks locks;
@@ -42,14 +42,14 @@ public class ApplyRegionChanges implements ButtonCommand<Initiative, ApplyRegion
     ApplyRegionChanges(
             RegionChanges changes,
             Admission admission,
-            EligibilityRecheckListener enrolled,
+            EligibilityRecheckListener eligibilityRecheckListener,
             ParticipantRegister register,
             InitiativeAccess access,
             InitiativeLocks locks,
             InAppNotifications inAppNotifications) {
         this.changes = changes;
         this.admission = admission;
-        this.enrolled = enrolled;
+        this.eligibilityRecheckListener = eligibilityRecheckListener;
         this.register = register;
         this.access = access;
         this.locks = locks;
@@ -70,7 +70,7 @@ public class ApplyRegionChanges implements ButtonCommand<Initiative, ApplyRegion
         Map<UUID, @Nullable ChainLink> toJudge = new HashMap<>();
         for (RegionChanges.Change it : all) {
             if (it.enrolment().takesPart()) {
-                enrolled.review(it.enrolment(), it.evaluation());
+                eligibilityRecheckListener.review(it.enrolment(), it.evaluation());
             } else {
                 toJudge.put(it.firm().id(), it.link());
             }

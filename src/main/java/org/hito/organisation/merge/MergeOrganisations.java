@@ -35,11 +35,11 @@ public class MergeOrganisations implements InputCommand<Organisation, MergeReque
     /** @param merged the organisation that now points to this one */
     public record Survivor(UUID id, String name, UUID merged) {}
 
-    private final OrganisationMerger merge;
+    private final OrganisationMerger merger;
     private final Organisations organisations;
 
-    MergeOrganisations(OrganisationMerger merge, Organisations organisations) {
-        this.merge = merge;
+    MergeOrganisations(OrganisationMerger merger, Organisations organisations) {
+        this.merger = merger;
         this.organisations = organisations;
     }
 
@@ -60,7 +60,7 @@ public class MergeOrganisations implements InputCommand<Organisation, MergeReque
         UUID primary = Optional.ofNullable(input.primaryInitiative())
                 .flatMap(Ids::find)
                 .orElse(null);
-        Organisation after = merge.execute(survivor.id(), merged, taken, primary, grounds);
+        Organisation after = merger.execute(survivor.id(), merged, taken, primary, grounds);
         return new Survivor(after.id(), after.name(), merged);
     }
 

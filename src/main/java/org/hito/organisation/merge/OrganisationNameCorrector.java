@@ -34,22 +34,22 @@ public class OrganisationNameCorrector {
     private final ParticipantRegister register;
     private final Organisations organisations;
     private final FormerNames formerNames;
-    private final OrganisationMerger merge;
-    private final ParticipantRemoval kept;
+    private final OrganisationMerger merger;
+    private final ParticipantRemoval participantRemoval;
     private final AuditLog auditLog;
 
     OrganisationNameCorrector(
             ParticipantRegister register,
             Organisations organisations,
             FormerNames formerNames,
-            OrganisationMerger merge,
-            ParticipantRemoval kept,
+            OrganisationMerger merger,
+            ParticipantRemoval participantRemoval,
             AuditLog auditLog) {
         this.register = register;
         this.organisations = organisations;
         this.formerNames = formerNames;
-        this.merge = merge;
-        this.kept = kept;
+        this.merger = merger;
+        this.participantRemoval = participantRemoval;
         this.auditLog = auditLog;
     }
 
@@ -65,10 +65,10 @@ public class OrganisationNameCorrector {
         if (own && name.now() != null && right.map(wrong::equals).orElse(true)) {
             organisations.rename(wrong, name.now());
         } else if (right.filter(wrong::equals).isEmpty()) {
-            boolean stays = name.elsewhere() || kept.hasRecords(initiative, wrong);
+            boolean stays = name.elsewhere() || participantRemoval.hasRecords(initiative, wrong);
             if (stays && own && right.isPresent()) {
                 organisations.requireEditor();
-                merge.execute(right.get(), wrong, Set.of(), null, grounds);
+                merger.execute(right.get(), wrong, Set.of(), null, grounds);
             } else if (!stays) {
                 leave(initiative, wrong, grounds);
             }
@@ -82,14 +82,14 @@ public class OrganisationNameCorrector {
         return right.filter(it -> wrong.filter(was -> !was.equals(it)
                                 && name.first()
                                 && formerNames.knownOnlyFrom(initiative, was)
-                                && (name.elsewhere() || kept.hasRecords(initiative, was)))
+                                && (name.elsewhere() || participantRemoval.hasRecords(initiative, was)))
                         .isPresent())
                 .map(organisations::name);
     }
 
     private void leave(UUID initiative, UUID organisation, String grounds) {
         String name = organisations.name(organisation);
-        if (kept.remove(initiative, organisation)) {
+        if (participantRemoval.remove(initiative, organisation)) {
             auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "actor.left-out")
                     .with("organisation", organisation.toString())
                     .with("name", name)

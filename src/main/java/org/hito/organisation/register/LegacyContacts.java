@@ -13,19 +13,19 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 public class LegacyContacts {
 
-    private final ParticipantTable store;
+    private final ParticipantTable participantTable;
 
-    LegacyContacts(ParticipantTable store) {
-        this.store = store;
+    LegacyContacts(ParticipantTable participantTable) {
+        this.participantTable = participantTable;
     }
 
     public List<String> of(UUID organisation) {
-        return store.earlierContacts(organisation);
+        return participantTable.earlierContacts(organisation);
     }
 
     /** Erases them and returns the number of initiatives in which one was named. */
     @Transactional(propagation = Propagation.MANDATORY)
     public int erase(UUID organisation) {
-        return store.eraseEarlierContacts(organisation);
+        return participantTable.eraseEarlierContacts(organisation);
     }
 }

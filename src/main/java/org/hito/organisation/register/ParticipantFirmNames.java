@@ -12,15 +12,15 @@ import org.springframework.stereotype.Component;
 @Component
 class ParticipantFirmNames implements FirmsOfCluster {
 
-    private final ParticipantTable store;
+    private final ParticipantTable participantTable;
 
-    ParticipantFirmNames(ParticipantTable store) {
-        this.store = store;
+    ParticipantFirmNames(ParticipantTable participantTable) {
+        this.participantTable = participantTable;
     }
 
     @Override
     public List<String> names(UUID initiative) {
-        return store.firms(initiative);
+        return participantTable.firms(initiative);
     }
 
     /** Includes former names. If two firms have had the same name, the one that has it today wins. */
@@ -28,7 +28,7 @@ class ParticipantFirmNames implements FirmsOfCluster {
     public KnownFirms known(UUID initiative) {
         Map<String, UUID> byName = new HashMap<>();
         Map<UUID, UUID> byId = new HashMap<>();
-        for (ParticipantTable.FirmName it : store.firmNames(initiative)) {
+        for (ParticipantTable.FirmName it : participantTable.firmNames(initiative)) {
             byName.put(FirmsOfCluster.plain(it.name()), it.living());
             byId.put(it.known(), it.living());
         }

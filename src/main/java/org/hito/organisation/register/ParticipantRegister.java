@@ -28,19 +28,19 @@ public class ParticipantRegister {
     /** It is not known whether the organisation is a firm, so no rule was evaluated. */
     public static final String KIND_UNKNOWN = "KIND_UNKNOWN";
 
-    private final ParticipantTable store;
+    private final ParticipantTable participantTable;
     private final Organisations organisations;
     private final FormerNames formerNames;
     private final AuditLog auditLog;
     private final ApplicationEventPublisher events;
 
     ParticipantRegister(
-            ParticipantTable store,
+            ParticipantTable participantTable,
             Organisations organisations,
             FormerNames formerNames,
             AuditLog auditLog,
             ApplicationEventPublisher events) {
-        this.store = store;
+        this.participantTable = participantTable;
         this.organisations = organisations;
         this.formerNames = formerNames;
         this.auditLog = auditLog;
@@ -71,7 +71,8 @@ public class ParticipantRegister {
         if (participants.isEmpty()) {
             return;
         }
-        store.joined(participants.stream().map(ClusterParticipant::id).toList());
+        participantTable.joined(
+                participants.stream().map(ClusterParticipant::id).toList());
         events.publishEvent(new ParticipantsNamed(
                 initiative,
                 participants.stream()
@@ -85,7 +86,7 @@ public class ParticipantRegister {
     @Transactional(propagation = Propagation.MANDATORY)
     public void commitments(UUID initiative, Collection<Commitment> commitments) {
         ParticipantLookup participantLookup = locked(initiative);
-        Map<Commitment, UUID> before = store.commitments(initiative);
+        Map<Commitment, UUID> before = participantTable.commitments(initiative);
         List<ClusterParticipant> joining = new ArrayList<>();
         for (Commitment reported : commitments) {
             ClusterParticipant participant =
@@ -95,7 +96,7 @@ public class ParticipantRegister {
                 joining.add(participant);
             }
             if (before.remove(commitment) == null) {
-                UUID id = store.add(initiative, participant.id(), commitment);
+                UUID id = participantTable.add(initiative, participant.id(), commitment);
                 auditLog.record(entry(initiative, "actor.commitment-recorded", commitment.actor())
                         .with("commitment", id.toString())
                         .with(
@@ -111,7 +112,7 @@ public class ParticipantRegister {
             }
         }
         before.forEach((gone, id) -> {
-            store.dropCommitment(id);
+            participantTable.dropCommitment(id);
             auditLog.record(entry(initiative, "actor.commitment-dropped", gone.actor())
                     .with("kind", gone.kind().name())
                     .with("description", gone.description()));
@@ -136,7 +137,7 @@ public class ParticipantRegister {
         Map<String, ClusterParticipant> named = new HashMap<>();
         names.forEach(name -> named.computeIfAbsent(
                 name, it -> merge(initiative, participantLookup, OrganisationFacts.named(it, null))));
-        Map<UUID, UUID> ids = store.organisations(initiative);
+        Map<UUID, UUID> ids = participantTable.organisations(initiative);
         Map<String, Part> parts = new HashMap<>();
         named.forEach((name, participant) ->
                 parts.put(name, new Part(Objects.requireNonNull(ids.get(participant.id())), participant.kind())));
@@ -161,7 +162,7 @@ public class ParticipantRegister {
         if (before != null) {
             changed(initiative, before, before.with(facts(firm, link)));
         }
-        store.joined(List.of((before == null ? insert(participantLookup, firm, link) : before).id()));
+        participantTable.joined(List.of((before == null ? insert(participantLookup, firm, link) : before).id()));
     }
 
     /**
@@ -171,7 +172,7 @@ public class ParticipantRegister {
     @Transactional(propagation = Propagation.MANDATORY)
     public void add(UUID initiative, List<Organisation> joining, Function<Organisation, @Nullable ChainLink> link) {
         ParticipantLookup participantLookup = locked(initiative);
-        store.joined(joining.stream()
+        participantTable.joined(joining.stream()
                 .map(it -> participantLookup
                         .of(it.id())
                         .orElseGet(() -> insert(participantLookup, it, link.apply(it)))
@@ -193,7 +194,7 @@ public class ParticipantRegister {
                                 organisation.taxId(), organisation.id().toString())
                 : name;
         ClusterParticipant added = ClusterParticipant.first(UUID.randomUUID(), facts(organisation, link));
-        store.insert(participantLookup.initiative, organisation.id(), key, added);
+        participantTable.insert(participantLookup.initiative, organisation.id(), key, added);
         participantLookup.participants.put(key, added);
         participantLookup.organisations.put(added.id(), organisation.id());
         identified(participantLookup.initiative, organisation.id(), added);
@@ -207,9 +208,9 @@ public class ParticipantRegister {
 
     /** All organisations in an initiative's register, by name. */
     public List<RegisteredParticipant> of(UUID initiative) {
-        var commitments = store.commitments(initiative).keySet();
-        Map<UUID, ParticipantTable.Part> parts = store.parts(initiative);
-        return store.actors(initiative).stream()
+        var commitments = participantTable.commitments(initiative).keySet();
+        Map<UUID, ParticipantTable.Part> parts = participantTable.parts(initiative);
+        return participantTable.actors(initiative).stream()
                 .map(participant -> {
                     ParticipantTable.Part part = Objects.requireNonNull(parts.get(participant.id()));
                     return new RegisteredParticipant(
@@ -234,13 +235,13 @@ public class ParticipantRegister {
     }
 
     private ParticipantLookup locked(UUID initiative) {
-        store.lock(initiative);
+        participantTable.lock(initiative);
         return known(initiative);
     }
 
     private ParticipantLookup known(UUID initiative) {
         ParticipantLookup participantLookup = new ParticipantLookup(initiative);
-        for (ClusterParticipant it : store.actors(initiative)) {
+        for (ClusterParticipant it : participantTable.actors(initiative)) {
             ClusterParticipant namesake =
                     participantLookup.participants.put(ClusterParticipant.normalised(it.name()), it);
             if (namesake != null) {
@@ -248,7 +249,7 @@ public class ParticipantRegister {
                 participantLookup.participants.put(namesake.id().toString(), namesake);
             }
         }
-        participantLookup.organisations.putAll(store.organisations(initiative));
+        participantLookup.organisations.putAll(participantTable.organisations(initiative));
         participantLookup.former.putAll(formerNames.participants(initiative));
         return participantLookup;
     }
@@ -313,7 +314,7 @@ public class ParticipantRegister {
         participantLookup.participants.put(key, after);
         if (before == null) {
             UUID registered = Objects.requireNonNull(organisation);
-            store.insert(initiative, registered, key, after);
+            participantTable.insert(initiative, registered, key, after);
             participantLookup.organisations.put(after.id(), registered);
             identified(initiative, registered, after);
         } else if ((changed(initiative, before, after) || facts.constituted() != null) && organisation == null) {
@@ -328,7 +329,7 @@ public class ParticipantRegister {
         if (before.equals(after)) {
             return false;
         }
-        store.update(after);
+        participantTable.update(after);
         auditLog.record(entry(initiative, "actor.changed", after.name())
                 .changed("facts", ParticipantTable.auditValues(before), ParticipantTable.auditValues(after)));
         return true;

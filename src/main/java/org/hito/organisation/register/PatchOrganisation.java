@@ -20,27 +20,27 @@ import tools.jackson.databind.node.ObjectNode;
 @CommandForm(title = "actor.change.title")
 class PatchOrganisation implements FormCommand<Organisation, Organisation>, Versioned<Organisation> {
 
-    private final ChangeOrganisation replace;
+    private final ChangeOrganisation changeOrganisation;
     private final OrganisationTable table;
 
-    PatchOrganisation(ChangeOrganisation replace, OrganisationTable table) {
-        this.replace = replace;
+    PatchOrganisation(ChangeOrganisation changeOrganisation, OrganisationTable table) {
+        this.changeOrganisation = changeOrganisation;
         this.table = table;
     }
 
     @Override
     public Permission permission(Organisation organisation) {
-        return replace.permission(organisation);
+        return changeOrganisation.permission(organisation);
     }
 
     @Override
     public Object state(Organisation organisation) {
-        return replace.state(organisation);
+        return changeOrganisation.state(organisation);
     }
 
     @Override
     public TaskForms.PreparedForm adjust(TaskForms.PreparedForm blank, Organisation organisation) {
-        return replace.adjust(blank, organisation);
+        return changeOrganisation.adjust(blank, organisation);
     }
 
     @Override
@@ -49,7 +49,7 @@ class PatchOrganisation implements FormCommand<Organisation, Organisation>, Vers
         table.lock();
         Organisation stored = table.all(List.of(found.id())).get(0);
         ObjectNode sent = input.raw().deepCopy();
-        ObjectNode merged = input.raw().setAll(replace.formData(stored));
+        ObjectNode merged = input.raw().setAll(changeOrganisation.formData(stored));
         merged.setAll(sent);
         // A firm that becomes another kind loses the fields that only firms have.
         for (FormField field : FormField.flatten(input.form().schema().fields())) {
@@ -57,6 +57,6 @@ class PatchOrganisation implements FormCommand<Organisation, Organisation>, Vers
                 merged.remove(field.key());
             }
         }
-        return replace.execute(stored, input);
+        return changeOrganisation.execute(stored, input);
     }
 }

@@ -24,7 +24,7 @@ final class ColumnProposal {
 
     private final Sheet sheet;
     private final OrganisationSheetLabels sheetLabels;
-    private final HeadingKeywordMatcher topics;
+    private final HeadingKeywordMatcher headingKeywordMatcher;
     private final List<@Nullable String> keys;
     private final List<ColumnChoice> choices = new ArrayList<>();
     private final boolean namesPeople;
@@ -34,10 +34,10 @@ final class ColumnProposal {
             Sheet sheet,
             List<@Nullable String> known,
             OrganisationSheetLabels sheetLabels,
-            HeadingKeywordMatcher topics) {
+            HeadingKeywordMatcher headingKeywordMatcher) {
         this.sheet = sheet;
         this.sheetLabels = sheetLabels;
-        this.topics = topics;
+        this.headingKeywordMatcher = headingKeywordMatcher;
         this.keys = new ArrayList<>(known);
         if (!keys.contains(Column.CHECK_DIGIT.name())) {
             first(Column.CHECK_DIGIT, free(it -> about(it, Topic.CHECK_DIGIT) && all(it, "[0-9]([.,]0)?")));
@@ -194,7 +194,7 @@ final class ColumnProposal {
     }
 
     private boolean about(int column, Topic topic) {
-        return topics.mentions(heading(column), topic);
+        return headingKeywordMatcher.mentions(heading(column), topic);
     }
 
     private String heading(int column) {

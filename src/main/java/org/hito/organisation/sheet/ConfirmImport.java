@@ -79,9 +79,9 @@ public class ConfirmImport
 
     private final OrganisationImportLoader imports;
     private final Organisations organisations;
-    private final UploadStore files;
+    private final UploadStore uploadStore;
     private final ImportProgress progress;
-    private final OrganisationBatches register;
+    private final OrganisationBatches organisationBatches;
     private final ImportedOrganisations imported;
     private final ImportEnrolment enrolment;
     private final ImportDetails details;
@@ -95,9 +95,9 @@ public class ConfirmImport
     ConfirmImport(
             OrganisationImportLoader imports,
             Organisations organisations,
-            UploadStore files,
+            UploadStore uploadStore,
             ImportProgress progress,
-            OrganisationBatches register,
+            OrganisationBatches organisationBatches,
             ImportedOrganisations imported,
             ImportEnrolment enrolment,
             ImportDetails details,
@@ -109,9 +109,9 @@ public class ConfirmImport
             TransactionTemplate transaction) {
         this.imports = imports;
         this.organisations = organisations;
-        this.files = files;
+        this.uploadStore = uploadStore;
         this.progress = progress;
-        this.register = register;
+        this.organisationBatches = organisationBatches;
         this.imported = imported;
         this.enrolment = enrolment;
         this.details = details;
@@ -183,7 +183,7 @@ public class ConfirmImport
             ImportConfirmationRequest input,
             @Nullable GivenConsent importedConsent,
             ImportProgress.Task running) {
-        register.lock();
+        organisationBatches.lock();
         table.lock(id);
         OrganisationImport file = imports.get(id);
         OrganisationImportLoader.mustBeOpen(file);
@@ -204,7 +204,7 @@ public class ConfirmImport
                     made.add(organisation(id, line, joining.get(line.number())));
                 }
             }
-            register.add(made, id);
+            organisationBatches.add(made, id);
             items.accept(made.stream().map(imported::created).toList());
             running.advance(lines.size());
         });
@@ -225,7 +225,7 @@ public class ConfirmImport
     private boolean markConflicts(UUID id) {
         AtomicBoolean found = new AtomicBoolean();
         table.inBatches(id, ImportTable.LineFilter.GOOD, lines -> {
-            List<ImportLine> taken = new DuplicateLineFinder(register)
+            List<ImportLine> taken = new DuplicateLineFinder(organisationBatches)
                     .markDuplicates(lines).stream().filter(it -> !it.isValid()).toList();
             if (!taken.isEmpty()) {
                 table.markInvalid(id, taken);
@@ -263,7 +263,7 @@ public class ConfirmImport
         table.batch(file.id(), batch);
         details.deletePreviewData(file);
         if (file.bad() == 0) {
-            files.delete(file.file());
+            uploadStore.delete(file.file());
         }
         auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "actor.organisations-imported")
                 .with("import", file.id().toString())

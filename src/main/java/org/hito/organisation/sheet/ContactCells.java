@@ -41,12 +41,12 @@ final class ContactCells {
 
     private final MappedSheet mapped;
     private final FormSchema form;
-    private final HeadingKeywordMatcher topics;
+    private final HeadingKeywordMatcher headingKeywordMatcher;
 
-    ContactCells(MappedSheet mapped, FormSchema form, HeadingKeywordMatcher topics) {
+    ContactCells(MappedSheet mapped, FormSchema form, HeadingKeywordMatcher headingKeywordMatcher) {
         this.mapped = mapped;
         this.form = form;
-        this.topics = topics;
+        this.headingKeywordMatcher = headingKeywordMatcher;
     }
 
     boolean present() {
@@ -99,8 +99,9 @@ final class ContactCells {
 
     /** An empty answer is no consent. */
     private boolean agrees(Cell answer) {
-        return !topics.mentions(answer.text(), Topic.REFUSED)
-                && (Boolean.TRUE.equals(YesNo.read(answer).value()) || topics.mentions(answer.text(), Topic.AGREED));
+        return !headingKeywordMatcher.mentions(answer.text(), Topic.REFUSED)
+                && (Boolean.TRUE.equals(YesNo.read(answer).value())
+                        || headingKeywordMatcher.mentions(answer.text(), Topic.AGREED));
     }
 
     /** A full name beside a column of surnames does not get them twice. */

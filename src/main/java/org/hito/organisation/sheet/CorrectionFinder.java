@@ -20,10 +20,10 @@ import org.springframework.stereotype.Component;
 @Component
 class CorrectionFinder {
 
-    private final OrganisationBatches register;
+    private final OrganisationBatches batches;
 
-    CorrectionFinder(OrganisationBatches register) {
-        this.register = register;
+    CorrectionFinder(OrganisationBatches batches) {
+        this.batches = batches;
     }
 
     /**
@@ -35,12 +35,12 @@ class CorrectionFinder {
     /** @param seen the organisations of earlier lines; those of these lines are added */
     Found in(List<ImportLine> lines, boolean kindGiven, Set<UUID> seen) {
         List<ImportLine> good = lines.stream().filter(ImportLine::isValid).toList();
-        Map<String, Organisation> numbered = register.numbered(good.stream()
+        Map<String, Organisation> numbered = batches.numbered(good.stream()
                 .map(CorrectionFinder::taxId)
                 .filter(Objects::nonNull)
                 .toList());
         Map<String, Organisation> named = new HashMap<>();
-        register.named(good.stream().map(CorrectionFinder::name).toList())
+        batches.named(good.stream().map(CorrectionFinder::name).toList())
                 .forEach(it -> named.putIfAbsent(NameNormaliser.of(it.name()), it));
         Found found = new Found(new HashMap<>(), new HashMap<>());
         for (ImportLine line : good) {

@@ -25,13 +25,14 @@ class DiscardImport implements ButtonCommand<OrganisationImport, None> {
     private final OrganisationImportLoader imports;
     private final Organisations organisations;
     private final ImportTable table;
-    private final UploadStore files;
+    private final UploadStore uploadStore;
 
-    DiscardImport(OrganisationImportLoader imports, Organisations organisations, ImportTable table, UploadStore files) {
+    DiscardImport(
+            OrganisationImportLoader imports, Organisations organisations, ImportTable table, UploadStore uploadStore) {
         this.imports = imports;
         this.organisations = organisations;
         this.table = table;
-        this.files = files;
+        this.uploadStore = uploadStore;
     }
 
     @Override
@@ -45,7 +46,7 @@ class DiscardImport implements ButtonCommand<OrganisationImport, None> {
         OrganisationImport locked = imports.get(file.id());
         OrganisationImportLoader.mustBeOpen(locked);
         table.drop(locked.id());
-        files.delete(locked.file());
+        uploadStore.delete(locked.file());
         return None.NONE;
     }
 }

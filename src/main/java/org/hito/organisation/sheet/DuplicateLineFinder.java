@@ -24,24 +24,24 @@ import org.springframework.util.function.SingletonSupplier;
  */
 final class DuplicateLineFinder {
 
-    private final OrganisationBatches register;
+    private final OrganisationBatches batches;
     private final Supplier<Function<String, Optional<String>>> registeredNames;
     private final Map<String, Integer> seenTaxIds = new HashMap<>();
     private final Map<String, Integer> seenNames = new HashMap<>();
     private final Map<String, String> seenBareNames = new HashMap<>();
 
-    DuplicateLineFinder(OrganisationBatches register) {
-        this.register = register;
-        this.registeredNames = SingletonSupplier.of(register::similarNames);
+    DuplicateLineFinder(OrganisationBatches batches) {
+        this.batches = batches;
+        this.registeredNames = SingletonSupplier.of(batches::similarNames);
     }
 
     /** Returns the lines, marking those whose tax id or name is already taken as invalid. */
     List<ImportLine> markDuplicates(List<ImportLine> lines) {
-        Map<String, String> taxIds = register.byTaxIds(lines.stream()
+        Map<String, String> taxIds = batches.byTaxIds(lines.stream()
                 .map(DuplicateLineFinder::taxId)
                 .filter(Objects::nonNull)
                 .toList());
-        Map<String, String> names = register.byNames(lines.stream()
+        Map<String, String> names = batches.byNames(lines.stream()
                 .filter(ImportLine::isValid)
                 .map(DuplicateLineFinder::name)
                 .toList());

@@ -41,7 +41,7 @@ public class ImportEnrolment {
 
     private final ImportTable table;
     private final ImportDetailTable details;
-    private final OrganisationBatches register;
+    private final OrganisationBatches batches;
     private final BulkEnrolment enrolment;
     private final ImportedOrganisations imported;
     private final InitiativeAccess access;
@@ -49,13 +49,13 @@ public class ImportEnrolment {
     ImportEnrolment(
             ImportTable table,
             ImportDetailTable details,
-            OrganisationBatches register,
+            OrganisationBatches batches,
             BulkEnrolment enrolment,
             ImportedOrganisations imported,
             InitiativeAccess access) {
         this.table = table;
         this.details = details;
-        this.register = register;
+        this.batches = batches;
         this.enrolment = enrolment;
         this.imported = imported;
         this.access = access;
@@ -88,7 +88,7 @@ public class ImportEnrolment {
             return List.of();
         }
         List<ImportDetailTable.Row> rows = details.rows(file.id(), BulkEnrolment.MAX_ORGANISATIONS);
-        Map<UUID, Organisation> stored = register.current(
+        Map<UUID, Organisation> stored = batches.current(
                 rows.stream().map(ImportDetailTable.Row::organisation).toList());
         Map<Integer, RegisterActorForm> fresh =
                 table.lines(file.id(), ImportTable.LineFilter.GOOD, 0, BulkEnrolment.MAX_ORGANISATIONS).stream()

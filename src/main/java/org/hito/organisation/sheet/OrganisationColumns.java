@@ -25,12 +25,13 @@ public class OrganisationColumns {
     public static final Set<String> REMEMBERED = Set.of(TaxIdCells.OWNER);
 
     private final OrganisationSheetLabels sheetLabels;
-    private final HeadingKeywordMatcher topics;
+    private final HeadingKeywordMatcher headingKeywordMatcher;
     private final ImportTarget target;
 
-    OrganisationColumns(OrganisationSheetLabels sheetLabels, HeadingKeywordMatcher topics, MessageSource texts) {
+    OrganisationColumns(
+            OrganisationSheetLabels sheetLabels, HeadingKeywordMatcher headingKeywordMatcher, MessageSource texts) {
         this.sheetLabels = sheetLabels;
-        this.topics = topics;
+        this.headingKeywordMatcher = headingKeywordMatcher;
         Vocabulary<String> headings = sheetLabels.columns().map(Column::name);
         for (DetailColumn it : DetailColumn.values()) {
             String key = Message.of(it).key();
@@ -79,6 +80,6 @@ public class OrganisationColumns {
     }
 
     private ColumnProposal proposal(Sheet sheet) {
-        return new ColumnProposal(sheet, sheetLabels.recognise(target, sheet), sheetLabels, topics);
+        return new ColumnProposal(sheet, sheetLabels.recognise(target, sheet), sheetLabels, headingKeywordMatcher);
     }
 }

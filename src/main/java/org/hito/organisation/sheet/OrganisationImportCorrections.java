@@ -32,7 +32,7 @@ public class OrganisationImportCorrections {
 
     private final OrganisationImportLoader imports;
     private final ImportTable table;
-    private final OrganisationBatches register;
+    private final OrganisationBatches organisationBatches;
     private final RegisterExport export;
     private final ImportedOrganisations imported;
     private final ImportBatches batches;
@@ -40,13 +40,13 @@ public class OrganisationImportCorrections {
     OrganisationImportCorrections(
             OrganisationImportLoader imports,
             ImportTable table,
-            OrganisationBatches register,
+            OrganisationBatches organisationBatches,
             RegisterExport export,
             ImportedOrganisations imported,
             ImportBatches batches) {
         this.imports = imports;
         this.table = table;
-        this.register = register;
+        this.organisationBatches = organisationBatches;
         this.export = export;
         this.imported = imported;
         this.batches = batches;
@@ -89,7 +89,7 @@ public class OrganisationImportCorrections {
 
     /** @param taken null to apply all corrections in the file */
     OrganisationImport apply(UUID id, @Nullable List<SelectedCorrection> taken) {
-        register.lock();
+        organisationBatches.lock();
         table.lock(id);
         Map<Integer, SelectedCorrection> selected = taken == null
                 ? Map.of()
@@ -133,7 +133,8 @@ public class OrganisationImportCorrections {
     private ImportItem correct(Organisation before, Organisation after) {
         TaxId taxId = after.taxId();
         if (taxId != null && !taxId.equals(before.taxId())) {
-            Organisation other = register.numbered(List.of(taxId.digits())).get(taxId.digits());
+            Organisation other =
+                    organisationBatches.numbered(List.of(taxId.digits())).get(taxId.digits());
             if (other != null) {
                 throw StateConflict.harmless("problem.actor-import-tax-id-taken", taxId.toString(), other.name());
             }
@@ -156,7 +157,7 @@ public class OrganisationImportCorrections {
     }
 
     private Map<UUID, Organisation> registered(List<ImportLine> lines) {
-        return register.standing(
+        return organisationBatches.standing(
                 lines.stream().map(it -> correction(it).organisation()).toList());
     }
 

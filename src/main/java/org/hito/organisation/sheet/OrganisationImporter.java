@@ -23,23 +23,23 @@ import org.springframework.stereotype.Component;
 @Component
 public class OrganisationImporter implements Importer {
 
-    private final Imports flow;
+    private final Imports imports;
     private final OrganisationSchema schema;
-    private final ReadOrganisationFile reading;
+    private final ReadOrganisationFile readOrganisationFile;
     private final Organisations organisations;
     private final MessageSource texts;
     private final ImportEnrolment enrolment;
 
     OrganisationImporter(
-            Imports flow,
+            Imports imports,
             OrganisationSchema schema,
-            ReadOrganisationFile reading,
+            ReadOrganisationFile readOrganisationFile,
             Organisations organisations,
             MessageSource texts,
             ImportEnrolment enrolment) {
-        this.flow = flow;
+        this.imports = imports;
         this.schema = schema;
-        this.reading = reading;
+        this.readOrganisationFile = readOrganisationFile;
         this.organisations = organisations;
         this.texts = texts;
         this.enrolment = enrolment;
@@ -53,16 +53,16 @@ public class OrganisationImporter implements Importer {
      */
     public OrganisationImport read(
             UploadedFile file, Answers answers, @Nullable ActorKind kind, @Nullable UUID initiative) {
-        return flow.store(
+        return imports.store(
                 this, initiative, List.of(file), answers.with(OrganisationSchema.KIND, kind), (upload, progress) -> {
                     upload.mapping().requireValid(texts);
-                    return reading.read(upload, progress);
+                    return readOrganisationFile.read(upload, progress);
                 });
     }
 
     /** Parses a stored upload again. */
     Sheet sheet(UUID upload) {
-        return flow.open(this, upload).mapping().sheet().sheet();
+        return imports.open(this, upload).mapping().sheet().sheet();
     }
 
     @Override
@@ -86,6 +86,7 @@ public class OrganisationImporter implements Importer {
 
     @Override
     public String preview(Upload upload, ImportProgress.Task progress) {
-        return uploadPath(null) + "/" + reading.read(upload, progress).id();
+        return uploadPath(null) + "/"
+                + readOrganisationFile.read(upload, progress).id();
     }
 }

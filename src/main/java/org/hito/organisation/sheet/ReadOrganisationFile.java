@@ -56,11 +56,11 @@ class ReadOrganisationFile {
             "actor.import.contact-value-ignored");
 
     private final OrganisationSheetLabels sheetLabels;
-    private final HeadingKeywordMatcher topics;
-    private final OrganisationColumns proposals;
-    private final UnchangedRowFinder known;
+    private final HeadingKeywordMatcher headingKeywordMatcher;
+    private final OrganisationColumns organisationColumns;
+    private final UnchangedRowFinder unchangedRowFinder;
     private final CorrectionFinder corrections;
-    private final OrganisationBatches register;
+    private final OrganisationBatches batches;
     private final ImportedContacts contacts;
     private final ImportTable table;
     private final ImportDetailTable details;
@@ -71,11 +71,11 @@ class ReadOrganisationFile {
 
     ReadOrganisationFile(
             OrganisationSheetLabels sheetLabels,
-            HeadingKeywordMatcher topics,
-            OrganisationColumns proposals,
-            UnchangedRowFinder known,
+            HeadingKeywordMatcher headingKeywordMatcher,
+            OrganisationColumns organisationColumns,
+            UnchangedRowFinder unchangedRowFinder,
             CorrectionFinder corrections,
-            OrganisationBatches register,
+            OrganisationBatches batches,
             ImportedContacts contacts,
             ImportTable table,
             ImportDetailTable details,
@@ -84,11 +84,11 @@ class ReadOrganisationFile {
             JsonMapper json,
             FormCommands commands) {
         this.sheetLabels = sheetLabels;
-        this.topics = topics;
-        this.proposals = proposals;
-        this.known = known;
+        this.headingKeywordMatcher = headingKeywordMatcher;
+        this.organisationColumns = organisationColumns;
+        this.unchangedRowFinder = unchangedRowFinder;
         this.corrections = corrections;
-        this.register = register;
+        this.batches = batches;
         this.contacts = contacts;
         this.table = table;
         this.details = details;
@@ -102,7 +102,7 @@ class ReadOrganisationFile {
     OrganisationImport read(Upload upload, ImportProgress.Task progress) {
         MappedSheet mapped = upload.mapping().sheet();
         OrganisationSheetColumns organisationSheetColumns =
-                OrganisationSheetColumns.of(mapped, proposals.taxIds(mapped));
+                OrganisationSheetColumns.of(mapped, organisationColumns.taxIds(mapped));
         UUID person = people.current().id();
         UUID id = UUID.randomUUID();
         EnrolmentChoice enrolment = table.last(person)
@@ -181,14 +181,15 @@ class ReadOrganisationFile {
                     sheetLabels,
                     json);
             activities = new ActivityCells(organisationSheetColumns.mapped());
-            persons = new ContactCells(organisationSheetColumns.mapped(), contacts.personFields(), topics);
+            persons =
+                    new ContactCells(organisationSheetColumns.mapped(), contacts.personFields(), headingKeywordMatcher);
             comparison = new RowComparison(
                     id,
                     organisationSheetColumns,
                     check,
-                    known,
+                    unchangedRowFinder,
                     corrections,
-                    new DuplicateLineFinder(register),
+                    new DuplicateLineFinder(batches),
                     persons.present());
         }
 

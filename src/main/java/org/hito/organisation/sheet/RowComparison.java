@@ -28,7 +28,7 @@ final class RowComparison {
     private final UUID file;
     private final OrganisationSheetColumns organisationSheetColumns;
     private final OrganisationRowValidator check;
-    private final UnchangedRowFinder known;
+    private final UnchangedRowFinder unchangedRowFinder;
     private final CorrectionFinder corrections;
     private final DuplicateLineFinder duplicateLineFinder;
     private final Set<UUID> registered = new HashSet<>();
@@ -40,21 +40,21 @@ final class RowComparison {
             UUID file,
             OrganisationSheetColumns organisationSheetColumns,
             OrganisationRowValidator check,
-            UnchangedRowFinder known,
+            UnchangedRowFinder unchangedRowFinder,
             CorrectionFinder corrections,
             DuplicateLineFinder duplicateLineFinder,
             boolean namesPeople) {
         this.file = file;
         this.organisationSheetColumns = organisationSheetColumns;
         this.check = check;
-        this.known = known;
+        this.unchangedRowFinder = unchangedRowFinder;
         this.corrections = corrections;
         this.duplicateLineFinder = duplicateLineFinder;
         this.earlier = namesPeople ? new HashMap<>() : null;
     }
 
     Batch of(List<Sheet.Line> rows) {
-        Map<Integer, UUID> organisations = new HashMap<>(known.of(rows, organisationSheetColumns));
+        Map<Integer, UUID> organisations = new HashMap<>(unchangedRowFinder.of(rows, organisationSheetColumns));
         Map<String, Integer> firstRows = new HashMap<>();
         Map<Integer, String> repeated = new HashMap<>();
         List<ImportLine> checked = new ArrayList<>();

@@ -22,11 +22,11 @@ import org.springframework.stereotype.Component;
 @Component
 class UnchangedRowFinder {
 
-    private final OrganisationBatches register;
+    private final OrganisationBatches batches;
     private final OrganisationSheetLabels sheetLabels;
 
-    UnchangedRowFinder(OrganisationBatches register, OrganisationSheetLabels sheetLabels) {
-        this.register = register;
+    UnchangedRowFinder(OrganisationBatches batches, OrganisationSheetLabels sheetLabels) {
+        this.batches = batches;
         this.sheetLabels = sheetLabels;
     }
 
@@ -35,7 +35,7 @@ class UnchangedRowFinder {
         Map<String, List<Sheet.Line>> byName = lines.stream()
                 .collect(Collectors.groupingBy(it -> NameNormaliser.of(organisationSheetColumns.of(it, Column.NAME))));
         Map<Integer, UUID> found = new HashMap<>();
-        for (Organisation known : register.namedIncludingMerged(byName.keySet())) {
+        for (Organisation known : batches.namedIncludingMerged(byName.keySet())) {
             byName.getOrDefault(NameNormaliser.of(known.name()), List.of()).stream()
                     .filter(line -> Stream.of(Column.values())
                             .filter(organisationSheetColumns::has)

@@ -23,11 +23,11 @@ public final class ConfiguredDatabase implements AutoCloseable {
         this.started = started;
     }
 
-    public static ConfiguredDatabase open(Environment settings) {
-        if (DemoByDefault.hasExternalDatabase(settings)) {
-            return new ConfiguredDatabase(named(settings), null);
+    public static ConfiguredDatabase open(Environment environment) {
+        if (DemoByDefault.hasExternalDatabase(environment)) {
+            return new ConfiguredDatabase(named(environment), null);
         }
-        Path data = data(settings);
+        Path data = data(environment);
         if (!Files.exists(data.resolve("postgres/data"))) {
             throw new StartupRefused(
                     "There are no data in %s: name their folder with --hito.data-dir, or their database with --spring.datasource.url."
@@ -42,20 +42,20 @@ public final class ConfiguredDatabase implements AutoCloseable {
     }
 
     /** The configured data folder. */
-    public static Path data(Environment settings) {
-        return Path.of(settings.getProperty("hito.data-dir", "./data"))
+    public static Path data(Environment environment) {
+        return Path.of(environment.getProperty("hito.data-dir", "./data"))
                 .toAbsolutePath()
                 .normalize();
     }
 
-    static DatabaseOwnerCredentials named(Environment settings) {
-        String url = settings.getProperty("spring.datasource.url", "");
-        String user = settings.getProperty("spring.datasource.username", "");
-        boolean owned = settings.containsProperty("spring.flyway.user");
+    static DatabaseOwnerCredentials named(Environment environment) {
+        String url = environment.getProperty("spring.datasource.url", "");
+        String user = environment.getProperty("spring.datasource.username", "");
+        boolean owned = environment.containsProperty("spring.flyway.user");
         return new DatabaseOwnerCredentials(
-                settings.getProperty("spring.flyway.url", url),
-                settings.getProperty("spring.flyway.user", user),
-                settings.getProperty(owned ? "spring.flyway.password" : "spring.datasource.password", ""),
+                environment.getProperty("spring.flyway.url", url),
+                environment.getProperty("spring.flyway.user", user),
+                environment.getProperty(owned ? "spring.flyway.password" : "spring.datasource.password", ""),
                 user);
     }
 

@@ -22,13 +22,14 @@ class DatabaseMetrics implements MeterBinder {
 
     private final FailFastDataSource source;
     private final DatabaseMonitor monitor;
-    private final DiskSpace room;
+    private final DiskSpace diskSpace;
     private final JdbcClient jdbc;
 
-    DatabaseMetrics(DataSource source, DatabaseMonitor monitor, DiskSpace room, JdbcClient jdbc) throws SQLException {
+    DatabaseMetrics(DataSource source, DatabaseMonitor monitor, DiskSpace diskSpace, JdbcClient jdbc)
+            throws SQLException {
         this.source = FailFastDataSource.unwrap(source);
         this.monitor = monitor;
-        this.room = room;
+        this.diskSpace = diskSpace;
         this.jdbc = jdbc;
     }
 
@@ -41,7 +42,7 @@ class DatabaseMetrics implements MeterBinder {
         FunctionCounter.builder("hito.database.outages", monitor, DatabaseMonitor::outages)
                 .description("Outages of the database since the start.")
                 .register(registry);
-        long free = room.freeMegabytes();
+        long free = diskSpace.freeMegabytes();
         Gauge.builder("hito.disk.free.megabytes", () -> free)
                 .description("Free space on the disk of the data folder.")
                 .register(registry);

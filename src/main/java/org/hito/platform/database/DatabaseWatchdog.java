@@ -22,17 +22,17 @@ class DatabaseWatchdog {
     /** Space for a few write-ahead log files. With less, the server would stop again immediately. */
     private static final long TO_GO_ON_MEGABYTES = 64;
 
-    private final DiskSpace room;
+    private final DiskSpace diskSpace;
     private final @Nullable EmbeddedDatabase database;
     private boolean reported;
 
     @Autowired
-    DatabaseWatchdog(DiskSpace room, ObjectProvider<EmbeddedDatabase> database) {
-        this(room, database.getIfAvailable());
+    DatabaseWatchdog(DiskSpace diskSpace, ObjectProvider<EmbeddedDatabase> database) {
+        this(diskSpace, database.getIfAvailable());
     }
 
-    DatabaseWatchdog(DiskSpace room, @Nullable EmbeddedDatabase database) {
-        this.room = room;
+    DatabaseWatchdog(DiskSpace diskSpace, @Nullable EmbeddedDatabase database) {
+        this.diskSpace = diskSpace;
         this.database = database;
     }
 
@@ -46,12 +46,12 @@ class DatabaseWatchdog {
     }
 
     void check() throws IOException {
-        room.check();
+        diskSpace.check();
         if (database == null || database.listens()) {
             reported = false;
             return;
         }
-        boolean full = room.freeMegabytes() < TO_GO_ON_MEGABYTES;
+        boolean full = diskSpace.freeMegabytes() < TO_GO_ON_MEGABYTES;
         if (!reported) {
             reported = true;
             LOG.error(

@@ -21,12 +21,12 @@ public final class ReplaceDatabase {
     private static final DateTimeFormatter MOMENT =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
 
-    private final Environment settings;
+    private final Environment environment;
     private final boolean replace;
 
     /** @param replace whether existing data may be moved aside */
-    public ReplaceDatabase(Environment settings, boolean replace) {
-        this.settings = settings;
+    public ReplaceDatabase(Environment environment, boolean replace) {
+        this.environment = environment;
         this.replace = replace;
     }
 
@@ -37,7 +37,7 @@ public final class ReplaceDatabase {
 
     /** @return the location of the old data, if there were any */
     public Path with(Loader loader) {
-        Path data = ConfiguredDatabase.data(settings);
+        Path data = ConfiguredDatabase.data(environment);
         try (DataFolder held = DataFolder.acquire(data)) {
             StagedData next = new StagedData(data);
             next.resume();
@@ -60,8 +60,8 @@ public final class ReplaceDatabase {
     }
 
     private void fill(DataFolder held, Path parts, Loader loader) throws IOException, SQLException {
-        if (DemoByDefault.hasExternalDatabase(settings)) {
-            loader.fill(ConfiguredDatabase.named(settings), parts);
+        if (DemoByDefault.hasExternalDatabase(environment)) {
+            loader.fill(ConfiguredDatabase.named(environment), parts);
             return;
         }
         Path place = held.resolve("postgres");

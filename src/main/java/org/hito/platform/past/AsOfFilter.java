@@ -20,13 +20,13 @@ import org.springframework.web.filter.OncePerRequestFilter;
 class AsOfFilter extends OncePerRequestFilter {
 
     private final AsOfReader asOfReader;
-    private final AsOfParameter day;
+    private final AsOfParameter asOfParameter;
     private final DateFormatter dateFormatter;
     private final AsOfPaths asOf;
 
-    AsOfFilter(AsOfReader asOfReader, AsOfParameter day, DateFormatter dateFormatter, AsOfPaths asOf) {
+    AsOfFilter(AsOfReader asOfReader, AsOfParameter asOfParameter, DateFormatter dateFormatter, AsOfPaths asOf) {
         this.asOfReader = asOfReader;
-        this.day = day;
+        this.asOfParameter = asOfParameter;
         this.dateFormatter = dateFormatter;
         this.asOf = asOf;
     }
@@ -39,7 +39,7 @@ class AsOfFilter extends OncePerRequestFilter {
     @Override
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
-        Optional<Instant> requested = day.past(request);
+        Optional<Instant> requested = asOfParameter.past(request);
         if (requested.isEmpty()) {
             chain.doFilter(request, response);
             return;

@@ -26,11 +26,11 @@ class TodayOnlyInterceptor implements HandlerInterceptor, WebMvcConfigurer {
 
     private static final Set<Class<?>> PAGES = Set.of(String.class, ModelAndView.class);
 
-    private final AsOfParameter day;
+    private final AsOfParameter asOfParameter;
     private final AsOfPaths asOf;
 
-    TodayOnlyInterceptor(AsOfParameter day, AsOfPaths asOf) {
-        this.day = day;
+    TodayOnlyInterceptor(AsOfParameter asOfParameter, AsOfPaths asOf) {
+        this.asOfParameter = asOfParameter;
         this.asOf = asOf;
     }
 
@@ -47,7 +47,7 @@ class TodayOnlyInterceptor implements HandlerInterceptor, WebMvcConfigurer {
                 && AsOfParameter.isPresent(request)
                 && !asOf.isAsOf(path)
                 && !asOf.isTimeless(path)) {
-            day.past(request).ifPresent(requested -> {
+            asOfParameter.past(request).ifPresent(requested -> {
                 if (!isPage(method)) {
                     throw new BadInput("problem.past-of-list");
                 }

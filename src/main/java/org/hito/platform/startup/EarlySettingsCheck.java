@@ -17,19 +17,19 @@ public class EarlySettingsCheck implements ApplicationContextInitializer<Configu
 
     @Override
     public void initialize(ConfigurableApplicationContext context) {
-        Environment settings = context.getEnvironment();
-        String port = settings.getProperty("server.port", "").strip();
+        Environment environment = context.getEnvironment();
+        String port = environment.getProperty("server.port", "").strip();
         if (!port.isEmpty() && !isPort(port)) {
             throw new StartupRefused(
                     "server.port is a number from 0 to %d, and was given as %s.".formatted(LAST_PORT, port));
         }
-        if (DemoByDefault.hasExternalDatabase(settings)
-                && !settings.getProperty("spring.datasource.url", "").startsWith(POSTGRES)) {
+        if (DemoByDefault.hasExternalDatabase(environment)
+                && !environment.getProperty("spring.datasource.url", "").startsWith(POSTGRES)) {
             throw new StartupRefused(
                     "Hito works with PostgreSQL only: spring.datasource.url has to look like %s//localhost:5432/hito."
                             .formatted(POSTGRES));
         }
-        FOLDERS.forEach(it -> requireFolderName(it, settings.getProperty(it, "")));
+        FOLDERS.forEach(it -> requireFolderName(it, environment.getProperty(it, "")));
     }
 
     /** On a system without a locale, Java cannot encode an accent in a file name. */

@@ -20,10 +20,10 @@ public class PortCheck implements ApplicationContextInitializer<ConfigurableAppl
 
     @Override
     public void initialize(ConfigurableApplicationContext context) {
-        Environment settings = context.getEnvironment();
-        int port = settings.getProperty("server.port", Integer.class, DEFAULT);
+        Environment environment = context.getEnvironment();
+        int port = environment.getProperty("server.port", Integer.class, DEFAULT);
         if (context instanceof WebServerApplicationContext && port > 0) {
-            mustBeFree(settings.getProperty("server.address", InetAddress.class), port);
+            mustBeFree(environment.getProperty("server.address", InetAddress.class), port);
         }
     }
 

@@ -28,15 +28,16 @@ class ReadyUrlLogger {
         }
     }
 
-    private static String address(Environment settings, int port) {
-        String scheme =
-                settings.containsProperty("server.ssl.bundle") || settings.containsProperty("server.ssl.key-store")
-                        ? "https"
-                        : "http";
-        InetAddress bound = settings.getProperty("server.address", InetAddress.class);
+    private static String address(Environment environment, int port) {
+        String scheme = environment.containsProperty("server.ssl.bundle")
+                        || environment.containsProperty("server.ssl.key-store")
+                ? "https"
+                : "http";
+        InetAddress bound = environment.getProperty("server.address", InetAddress.class);
         String host = bound == null || bound.isAnyLocalAddress() || bound.isLoopbackAddress()
                 ? "localhost"
                 : bound.getHostAddress();
-        return "%s://%s:%d%s".formatted(scheme, host, port, settings.getProperty("server.servlet.context-path", "/"));
+        return "%s://%s:%d%s"
+                .formatted(scheme, host, port, environment.getProperty("server.servlet.context-path", "/"));
     }
 }

@@ -15,10 +15,10 @@ import org.springframework.web.servlet.ModelAndView;
 @Controller
 class ErrorPages implements ErrorController {
 
-    private final ProblemRenderer answers;
+    private final ProblemRenderer problemRenderer;
 
-    ErrorPages(ProblemRenderer answers) {
-        this.answers = answers;
+    ErrorPages(ProblemRenderer problemRenderer) {
+        this.problemRenderer = problemRenderer;
     }
 
     @RequestMapping("${server.error.path:${error.path:/error}}")
@@ -27,7 +27,7 @@ class ErrorPages implements ErrorController {
         Object status = request.getAttribute(RequestDispatcher.ERROR_STATUS_CODE);
         Object failure = request.getAttribute(RequestDispatcher.ERROR_EXCEPTION);
         boolean askedForItself = request.getDispatcherType() != DispatcherType.ERROR;
-        return answers.renderStored(
+        return problemRenderer.renderStored(
                 askedForItself || !(status instanceof Integer) ? 404 : (Integer) status,
                 failure instanceof Throwable thrown ? thrown : null,
                 request,

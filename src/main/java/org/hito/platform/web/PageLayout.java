@@ -42,7 +42,7 @@ public class PageLayout {
 
     PageLayout(
             HttpServletRequest request,
-            ObjectProvider<LayoutUserProvider> people,
+            ObjectProvider<LayoutUserProvider> layoutUserProvider,
             ObjectProvider<OpenTaskCounter> taskCounter,
             ObjectProvider<MenuEntry> menu,
             CommunityProfile community,
@@ -50,7 +50,7 @@ public class PageLayout {
             MovableClock clock,
             AsOfPaths asOf) {
         this.request = request;
-        this.people = SingletonSupplier.of(() -> people.stream().findFirst());
+        this.people = SingletonSupplier.of(() -> layoutUserProvider.stream().findFirst());
         this.taskCounter = SingletonSupplier.of(() -> taskCounter.stream().findFirst());
         this.menu = menu.stream().toList();
         this.community = community;

@@ -11,15 +11,15 @@ import org.springframework.web.servlet.ModelAndView;
 @ControllerAdvice
 class ProblemAdvice {
 
-    private final ProblemRenderer answers;
+    private final ProblemRenderer problemRenderer;
 
-    ProblemAdvice(ProblemRenderer answers) {
-        this.answers = answers;
+    ProblemAdvice(ProblemRenderer problemRenderer) {
+        this.problemRenderer = problemRenderer;
     }
 
     @ExceptionHandler(Throwable.class)
     @Nullable
     ModelAndView refuse(Throwable failure, HttpServletRequest request, HttpServletResponse response) throws Exception {
-        return answers.render(failure, request, response);
+        return problemRenderer.render(failure, request, response);
     }
 }

@@ -15,11 +15,11 @@ import org.springframework.web.filter.OncePerRequestFilter;
 @Order(Ordered.HIGHEST_PRECEDENCE + 10)
 class ProblemFilter extends OncePerRequestFilter {
 
-    private final ProblemRenderer answers;
+    private final ProblemRenderer problemRenderer;
     private final BodyLimit limit;
 
-    ProblemFilter(ProblemRenderer answers, BodyLimit limit) {
-        this.answers = answers;
+    ProblemFilter(ProblemRenderer problemRenderer, BodyLimit limit) {
+        this.problemRenderer = problemRenderer;
         this.limit = limit;
     }
 
@@ -36,7 +36,7 @@ class ProblemFilter extends OncePerRequestFilter {
                 // makes the server close the connection; otherwise the partial response would look complete
                 throw e;
             }
-            answers.send(e, request, response);
+            problemRenderer.send(e, request, response);
         } finally {
             UserLogContext.clear();
         }

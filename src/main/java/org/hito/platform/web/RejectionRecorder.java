@@ -43,10 +43,13 @@ class RejectionRecorder {
 
     private final RejectionThrottle throttle;
     private final CurrentUser currentUser;
-    private final ObjectProvider<LayoutUserProvider> people;
+    private final ObjectProvider<LayoutUserProvider> layoutUserProvider;
 
-    RejectionRecorder(RejectionThrottle throttle, CurrentUser currentUser, ObjectProvider<LayoutUserProvider> people) {
-        this.people = people;
+    RejectionRecorder(
+            RejectionThrottle throttle,
+            CurrentUser currentUser,
+            ObjectProvider<LayoutUserProvider> layoutUserProvider) {
+        this.layoutUserProvider = layoutUserProvider;
         this.throttle = throttle;
         this.currentUser = currentUser;
     }
@@ -91,7 +94,8 @@ class RejectionRecorder {
 
     private boolean mistyped(Problem problem) {
         return SEEN_BY_AUDITORS.contains(problem.messageKey())
-                && people.stream().flatMap(it -> it.current().stream()).anyMatch(it -> it.roles()
-                        .contains("AUDITOR"));
+                && layoutUserProvider.stream()
+                        .flatMap(it -> it.current().stream())
+                        .anyMatch(it -> it.roles().contains("AUDITOR"));
     }
 }

@@ -39,7 +39,7 @@ class TomcatErrors implements WebServerFactoryCustomizer<ConfigurableTomcatWebSe
             <div class="actions"><a class="btn btn-primary btn-lg" href="%s/">%s</a></div></section></main></body></html>
             """;
 
-    private final ProblemRenderer answers;
+    private final ProblemRenderer problemRenderer;
     private final MessageSource texts;
     private final LocaleResolver locales;
     private final Assets assets;
@@ -47,13 +47,13 @@ class TomcatErrors implements WebServerFactoryCustomizer<ConfigurableTomcatWebSe
     private final String prefix;
 
     TomcatErrors(
-            ProblemRenderer answers,
+            ProblemRenderer problemRenderer,
             MessageSource texts,
             LocaleResolver locales,
             Assets assets,
             JsonMapper json,
             @Value("${server.servlet.context-path:}") String path) {
-        this.answers = answers;
+        this.problemRenderer = problemRenderer;
         this.texts = texts;
         this.locales = locales;
         this.assets = assets;
@@ -75,7 +75,7 @@ class TomcatErrors implements WebServerFactoryCustomizer<ConfigurableTomcatWebSe
             if (!ours || !response.setErrorReported()) {
                 return;
             }
-            Map<String, Object> body = answers.document(response.getStatus(), request);
+            Map<String, Object> body = problemRenderer.document(response.getStatus(), request);
             boolean document = String.valueOf(request.getRequestURI()).startsWith(prefix + "/api");
             response.setHeader("X-Content-Type-Options", "nosniff");
             response.setHeader("Content-Security-Policy", "default-src 'none'; style-src 'self'; font-src 'self'");

@@ -24,7 +24,7 @@ import org.springframework.stereotype.Component;
 class GateDeciderViews {
 
     private final GateDeciders deciders;
-    private final ProjectAuthorship makers;
+    private final ProjectAuthorship projectAuthorship;
     private final TaskOperations tasks;
     private final People people;
     private final CurrentUser currentUser;
@@ -32,13 +32,13 @@ class GateDeciderViews {
 
     GateDeciderViews(
             GateDeciders deciders,
-            ProjectAuthorship makers,
+            ProjectAuthorship projectAuthorship,
             TaskOperations tasks,
             People people,
             CurrentUser currentUser,
             Commands commands) {
         this.deciders = deciders;
-        this.makers = makers;
+        this.projectAuthorship = projectAuthorship;
         this.tasks = tasks;
         this.people = people;
         this.currentUser = currentUser;
@@ -48,7 +48,7 @@ class GateDeciderViews {
     ProjectView.Decider of(Project project) {
         GateDeciders.Decider decider = deciders.of(project);
         Collection<UUID> ids = decider.people();
-        List<AuthorRole> made = makers.of(project).entrySet().stream()
+        List<AuthorRole> made = projectAuthorship.of(project).entrySet().stream()
                 .filter(it -> ids.contains(it.getKey()))
                 .flatMap(it -> it.getValue().keySet().stream())
                 .distinct()

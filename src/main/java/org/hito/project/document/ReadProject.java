@@ -51,7 +51,7 @@ public class ReadProject {
     private final DirectorChanges directorChanges;
     private final FormEntries entries;
     private final People people;
-    private final ProjectAuthorship makers;
+    private final ProjectAuthorship projectAuthorship;
     private final GateDeciderViews gateDeciderViews;
     private final ProjectTexts projectTexts;
     private final JsonMapper json;
@@ -69,7 +69,7 @@ public class ReadProject {
             DirectorChanges directorChanges,
             FormEntries entries,
             People people,
-            ProjectAuthorship makers,
+            ProjectAuthorship projectAuthorship,
             GateDeciderViews gateDeciderViews,
             ProjectTexts projectTexts,
             JsonMapper json,
@@ -85,7 +85,7 @@ public class ReadProject {
         this.directorChanges = directorChanges;
         this.entries = entries;
         this.people = people;
-        this.makers = makers;
+        this.projectAuthorship = projectAuthorship;
         this.gateDeciderViews = gateDeciderViews;
         this.projectTexts = projectTexts;
         this.json = json;
@@ -123,7 +123,7 @@ public class ReadProject {
         UUID director = initiatives.get(project.initiative()).director();
         List<GateDecision> decided = decisions.of(project.id());
         WorkingGroup group = groups.find(project.workingGroup()).orElse(null);
-        Map<UUID, Map<AuthorRole, Instant>> made = makers.of(project);
+        Map<UUID, Map<AuthorRole, Instant>> made = projectAuthorship.of(project);
         List<DirectorChange> standIns = directorChanges.actingDirectorTerms(List.of(project.initiative()));
         Map<UUID, PersonView> known = people.all(named(project, director, decided, standIns, group));
         return new ProjectView(

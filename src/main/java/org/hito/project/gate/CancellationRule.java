@@ -13,17 +13,17 @@ import org.springframework.stereotype.Component;
 class CancellationRule {
 
     private final GateDeciders deciders;
-    private final RouteToGateDecider routing;
+    private final RouteToGateDecider routeToGateDecider;
     private final CurrentUser currentUser;
     private final DecidedProjects decidedProjects;
 
     CancellationRule(
             GateDeciders deciders,
-            RouteToGateDecider routing,
+            RouteToGateDecider routeToGateDecider,
             CurrentUser currentUser,
             DecidedProjects decidedProjects) {
         this.deciders = deciders;
-        this.routing = routing;
+        this.routeToGateDecider = routeToGateDecider;
         this.currentUser = currentUser;
         this.decidedProjects = decidedProjects;
     }
@@ -34,7 +34,7 @@ class CancellationRule {
 
     GateDeciders.Decider decider(Project project) {
         GateDeciders.Decider usual = deciders.of(project);
-        return usual.rule() != GateRule.DIRECTOR && routing.isForCouncil(project)
+        return usual.rule() != GateRule.DIRECTOR && routeToGateDecider.isForCouncil(project)
                 ? deciders.director(project)
                 : orDirector(usual, project);
     }

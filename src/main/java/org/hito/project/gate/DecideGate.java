@@ -44,7 +44,7 @@ public class DecideGate {
     private final ProjectSheets sheets;
     private final Assessments assessments;
     private final ProjectFunding funding;
-    private final PromisedBaselines results;
+    private final PromisedBaselines promisedBaselines;
     private final GateDecisions decisions;
     private final GateDeciders deciders;
     private final DropObsoleteConditions dropObsoleteConditions;
@@ -60,7 +60,7 @@ public class DecideGate {
             ProjectSheets sheets,
             Assessments assessments,
             ProjectFunding funding,
-            PromisedBaselines results,
+            PromisedBaselines promisedBaselines,
             GateDecisions decisions,
             GateDeciders deciders,
             DropObsoleteConditions dropObsoleteConditions,
@@ -74,7 +74,7 @@ public class DecideGate {
         this.sheets = sheets;
         this.assessments = assessments;
         this.funding = funding;
-        this.results = results;
+        this.promisedBaselines = promisedBaselines;
         this.decisions = decisions;
         this.deciders = deciders;
         this.dropObsoleteConditions = dropObsoleteConditions;
@@ -116,7 +116,7 @@ public class DecideGate {
             GateResult gateResult =
                     project.decide(verdict.outcome(), verdict.until(), mandatoryCriteriaMet(project), now);
             if (gate == Gate.G2 && verdict.outcome() == GateOutcome.GO) {
-                results.freeze(project);
+                promisedBaselines.freeze(project);
             }
             if (freed) {
                 auditLog.record(

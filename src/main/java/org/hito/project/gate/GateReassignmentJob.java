@@ -17,22 +17,24 @@ class GateReassignmentJob {
 
     private static final Logger LOG = LoggerFactory.getLogger(GateReassignmentJob.class);
 
-    private final ReassignGates passOn;
-    private final SeparationOfDuties byTwo;
+    private final ReassignGates reassignGates;
+    private final SeparationOfDuties separationOfDuties;
 
-    GateReassignmentJob(ReassignGates passOn, SeparationOfDuties byTwo) {
-        this.passOn = passOn;
-        this.byTwo = byTwo;
+    GateReassignmentJob(ReassignGates reassignGates, SeparationOfDuties separationOfDuties) {
+        this.reassignGates = reassignGates;
+        this.separationOfDuties = separationOfDuties;
     }
 
     @EventListener
     void start(ApplicationReadyEvent event) {
-        byTwo.deciderProblem()
-                .ifPresent(it -> LOG.warn("hito.projects.gate-decider={} is left aside: {}", byTwo.name(), it.words()));
+        separationOfDuties
+                .deciderProblem()
+                .ifPresent(it -> LOG.warn(
+                        "hito.projects.gate-decider={} is left aside: {}", separationOfDuties.name(), it.words()));
     }
 
     @Scheduled(fixedDelayString = "1h")
     void passOnGates() {
-        passOn.execute();
+        reassignGates.execute();
     }
 }

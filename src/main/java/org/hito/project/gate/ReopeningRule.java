@@ -25,7 +25,7 @@ class ReopeningRule {
     private final Initiatives initiatives;
     private final Bodies bodies;
     private final CurrentUser currentUser;
-    private final CancellationRule cancelling;
+    private final CancellationRule cancellationRule;
 
     ReopeningRule(
             GateDecisions decisions,
@@ -33,13 +33,13 @@ class ReopeningRule {
             Initiatives initiatives,
             Bodies bodies,
             CurrentUser currentUser,
-            CancellationRule cancelling) {
+            CancellationRule cancellationRule) {
         this.decisions = decisions;
         this.deciders = deciders;
         this.initiatives = initiatives;
         this.bodies = bodies;
         this.currentUser = currentUser;
-        this.cancelling = cancelling;
+        this.cancellationRule = cancellationRule;
     }
 
     Permission permission(Project project) {
@@ -52,8 +52,8 @@ class ReopeningRule {
         UUID person = currentUser.person();
         boolean decides = cancellation.get().item() == null
                 ? (cancellation.get().beforeGate()
-                                ? cancelling.decider(project)
-                                : cancelling.orDirector(deciders.of(project), project))
+                                ? cancellationRule.decider(project)
+                                : cancellationRule.orDirector(deciders.of(project), project))
                         .people()
                         .contains(person)
                 : initiative.body() != null && bodies.chairedBy(person).contains(initiative.body());

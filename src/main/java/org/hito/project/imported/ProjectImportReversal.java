@@ -35,7 +35,7 @@ class ProjectImportReversal implements CompoundImportReversal {
     private final Projects projects;
     private final RowRemoval removal;
     private final AuditLog auditLog;
-    private final ProjectRemoval preparation;
+    private final ProjectRemoval projectRemoval;
     private final Contributions contributions;
     private final FormEntries entries;
     private final History history;
@@ -45,7 +45,7 @@ class ProjectImportReversal implements CompoundImportReversal {
             Projects projects,
             RowRemoval removal,
             AuditLog auditLog,
-            ProjectRemoval preparation,
+            ProjectRemoval projectRemoval,
             Contributions contributions,
             FormEntries entries,
             History history,
@@ -53,7 +53,7 @@ class ProjectImportReversal implements CompoundImportReversal {
         this.projects = projects;
         this.removal = removal;
         this.auditLog = auditLog;
-        this.preparation = preparation;
+        this.projectRemoval = projectRemoval;
         this.contributions = contributions;
         this.entries = entries;
         this.history = history;
@@ -117,7 +117,7 @@ class ProjectImportReversal implements CompoundImportReversal {
 
     private boolean remove(Project project, String grounds) {
         UUID id = project.id();
-        preparation.prepare(id, grounds);
+        projectRemoval.prepare(id, grounds);
         if (!entries.about(id.toString()).isEmpty() || !removal.removeIfUnused("project", ProjectRemoval.PARTS, id)) {
             return false;
         }

@@ -78,7 +78,7 @@ class RecordInitiativeExpense implements FormCommand<Initiative, RecordInitiativ
     private final FormCommands commands;
     private final CommunityCalendar calendar;
     private final MessageSource messages;
-    private final ClosedYearGuard changes;
+    private final ClosedYearGuard closedYearGuard;
     private final ExpenseActions actions;
 
     RecordInitiativeExpense(
@@ -87,14 +87,14 @@ class RecordInitiativeExpense implements FormCommand<Initiative, RecordInitiativ
             FormCommands commands,
             CommunityCalendar calendar,
             MessageSource messages,
-            ClosedYearGuard changes,
+            ClosedYearGuard closedYearGuard,
             ExpenseActions actions) {
         this.team = team;
         this.sources = sources;
         this.commands = commands;
         this.calendar = calendar;
         this.messages = messages;
-        this.changes = changes;
+        this.closedYearGuard = closedYearGuard;
         this.actions = actions;
     }
 
@@ -118,7 +118,7 @@ class RecordInitiativeExpense implements FormCommand<Initiative, RecordInitiativ
             options.add(new FormOption(source.key(), source.label()));
             currencies.put(source.key(), source.currency());
         }
-        FormSchema schema = actions.offer(changes.adjust(form, initiative.id()), initiative.id(), null)
+        FormSchema schema = actions.offer(closedYearGuard.adjust(form, initiative.id()), initiative.id(), null)
                 .schema()
                 .withChoice(SOURCE, options)
                 .withUnits("amount", SOURCE, currencies);

@@ -46,7 +46,7 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
     private final Projects projects;
     private final ReleasedMoney money;
     private final ExpenseRules rules;
-    private final ClosedYearGuard changes;
+    private final ClosedYearGuard closedYearGuard;
     private final RejectedMovementLogger rejectionLogger;
     private final ProjectExpenses expenses;
     private final CurrentUser currentUser;
@@ -59,7 +59,7 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
             Projects projects,
             ReleasedMoney money,
             ExpenseRules rules,
-            ClosedYearGuard changes,
+            ClosedYearGuard closedYearGuard,
             RejectedMovementLogger rejectionLogger,
             ProjectExpenses expenses,
             CurrentUser currentUser,
@@ -70,7 +70,7 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
         this.projects = projects;
         this.money = money;
         this.rules = rules;
-        this.changes = changes;
+        this.closedYearGuard = closedYearGuard;
         this.rejectionLogger = rejectionLogger;
         this.expenses = expenses;
         this.currentUser = currentUser;
@@ -113,7 +113,7 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
 
     @Override
     public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Project project) {
-        return actions.offer(changes.adjust(form, project.initiative()), project.initiative(), null);
+        return actions.offer(closedYearGuard.adjust(form, project.initiative()), project.initiative(), null);
     }
 
     @Override
@@ -149,7 +149,7 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
                 currentUser.person(),
                 clock.instant());
         money.require(project, spending.amount());
-        changes.announce(project.initiative(), form.grounds(), spending.spentOn());
+        closedYearGuard.announce(project.initiative(), form.grounds(), spending.spentOn());
         expenses.check(project.initiative(), spending);
         expenses.add(
                 project.initiative(), project.name(), spending, input.form().reference());

@@ -15,20 +15,22 @@ import org.springframework.stereotype.Component;
 @Component
 class GateDeciderPendingActions implements PendingActions {
 
-    private final SeparationOfDuties byTwo;
+    private final SeparationOfDuties separationOfDuties;
     private final People people;
 
-    GateDeciderPendingActions(SeparationOfDuties byTwo, People people) {
-        this.byTwo = byTwo;
+    GateDeciderPendingActions(SeparationOfDuties separationOfDuties, People people) {
+        this.separationOfDuties = separationOfDuties;
         this.people = people;
     }
 
     @Override
     public List<PendingAction> mine() {
         return people.current().has(Role.ADMINISTRATOR)
-                ? byTwo.deciderProblem().stream()
+                ? separationOfDuties.deciderProblem().stream()
                         .map(it -> new PendingAction(
-                                "project.gate-decider." + it, Map.of("person", byTwo.name()), "/community"))
+                                "project.gate-decider." + it,
+                                Map.of("person", separationOfDuties.name()),
+                                "/community"))
                         .toList()
                 : List.of();
     }

@@ -18,11 +18,11 @@ class GateDeciderSetting implements CommunitySetting {
 
     static final String NOBODY = "NOBODY";
 
-    private final Environment settings;
+    private final Environment environment;
     private final People people;
 
-    GateDeciderSetting(Environment settings, People people) {
-        this.settings = settings;
+    GateDeciderSetting(Environment environment, People people) {
+        this.environment = environment;
         this.people = people;
     }
 
@@ -34,7 +34,7 @@ class GateDeciderSetting implements CommunitySetting {
     /** A username. */
     @Override
     public String configured() {
-        String named = settings.getProperty("hito.projects.gate-decider", "").strip();
+        String named = environment.getProperty("hito.projects.gate-decider", "").strip();
         return named.isEmpty() ? NOBODY : named;
     }
 

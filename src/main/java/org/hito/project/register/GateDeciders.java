@@ -42,14 +42,18 @@ public class GateDeciders {
         }
     }
 
-    private final SeparationOfDuties byTwo;
-    private final ProjectAuthorship makers;
+    private final SeparationOfDuties separationOfDuties;
+    private final ProjectAuthorship projectAuthorship;
     private final Initiatives initiatives;
     private final Bodies bodies;
 
-    GateDeciders(SeparationOfDuties byTwo, ProjectAuthorship makers, Initiatives initiatives, Bodies bodies) {
-        this.byTwo = byTwo;
-        this.makers = makers;
+    GateDeciders(
+            SeparationOfDuties separationOfDuties,
+            ProjectAuthorship projectAuthorship,
+            Initiatives initiatives,
+            Bodies bodies) {
+        this.separationOfDuties = separationOfDuties;
+        this.projectAuthorship = projectAuthorship;
         this.initiatives = initiatives;
         this.bodies = bodies;
     }
@@ -61,10 +65,10 @@ public class GateDeciders {
     /** @param seats returns a body's current or proposed seats */
     public Decider of(Project project, Function<UUID, List<Seat>> seats) {
         Initiative initiative = initiatives.get(project.initiative());
-        if (!byTwo.isEnabled()) {
+        if (!separationOfDuties.isEnabled()) {
             return director(GateRule.DIRECTOR, initiative);
         }
-        Set<UUID> had = new HashSet<>(makers.of(project).keySet());
+        Set<UUID> had = new HashSet<>(projectAuthorship.of(project).keySet());
         if (Collections.disjoint(had, initiative.directors())) {
             return director(GateRule.DIRECTOR, initiative);
         }
@@ -84,7 +88,8 @@ public class GateDeciders {
     }
 
     private Optional<Decider> named(Collection<UUID> had) {
-        return byTwo.named()
+        return separationOfDuties
+                .named()
                 .map(PersonView::id)
                 .filter(it -> !had.contains(it))
                 .map(it -> people(GateRule.NAMED, Set.of(it)));

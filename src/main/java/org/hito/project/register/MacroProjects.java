@@ -10,10 +10,10 @@ import org.springframework.stereotype.Component;
 @Component
 public class MacroProjects {
 
-    private final MacroProjectThresholdSetting amount;
+    private final MacroProjectThresholdSetting thresholdSetting;
 
-    MacroProjects(MacroProjectThresholdSetting amount) {
-        this.amount = amount;
+    MacroProjects(MacroProjectThresholdSetting thresholdSetting) {
+        this.thresholdSetting = thresholdSetting;
     }
 
     public boolean is(BigDecimal total) {
@@ -22,6 +22,6 @@ public class MacroProjects {
 
     /** The threshold in Colombian pesos, inclusive. */
     public BigDecimal amount() {
-        return BigDecimal.valueOf(amount.number());
+        return BigDecimal.valueOf(thresholdSetting.number());
     }
 }

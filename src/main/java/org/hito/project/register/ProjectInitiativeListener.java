@@ -23,7 +23,7 @@ class ProjectInitiativeListener {
     private final Projects projects;
     private final Processes processes;
     private final TaskOperations tasks;
-    private final ClosureOutcomes settled;
+    private final ClosureOutcomes outcomes;
     private final AuditLog auditLog;
     private final Clock clock;
 
@@ -31,13 +31,13 @@ class ProjectInitiativeListener {
             Projects projects,
             Processes processes,
             TaskOperations tasks,
-            ClosureOutcomes settled,
+            ClosureOutcomes outcomes,
             AuditLog auditLog,
             Clock clock) {
         this.projects = projects;
         this.processes = processes;
         this.tasks = tasks;
-        this.settled = settled;
+        this.outcomes = outcomes;
         this.auditLog = auditLog;
         this.clock = clock;
     }
@@ -65,7 +65,7 @@ class ProjectInitiativeListener {
                 it.kill(clock.instant());
                 return it;
             });
-            ClosureOutcome how = settled.of(event.initiative(), id);
+            ClosureOutcome how = outcomes.of(event.initiative(), id);
             auditLog.record(
                     how != null && how.fate() == ClosureOutcome.Fate.HANDED_OVER
                             ? ProjectAuditWriter.moved(project, "project.handed-over")

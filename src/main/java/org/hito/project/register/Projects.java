@@ -24,13 +24,17 @@ import org.springframework.transaction.annotation.Transactional;
 public class Projects implements ProjectNames {
 
     private final ProjectRepository repository;
-    private final ProjectAggregateReader whole;
+    private final ProjectAggregateReader projectAggregateReader;
     private final Initiatives initiatives;
     private final Clock clock;
 
-    Projects(ProjectRepository repository, ProjectAggregateReader whole, Initiatives initiatives, Clock clock) {
+    Projects(
+            ProjectRepository repository,
+            ProjectAggregateReader projectAggregateReader,
+            Initiatives initiatives,
+            Clock clock) {
         this.repository = repository;
-        this.whole = whole;
+        this.projectAggregateReader = projectAggregateReader;
         this.initiatives = initiatives;
         this.clock = clock;
     }
@@ -61,8 +65,8 @@ public class Projects implements ProjectNames {
         // Only single projects are cached for the request. A missing one, such as a project created after the as-of
         // date, is cached too.
         return ids.size() == 1
-                ? RequestCache.read(new One(ids.iterator().next()), () -> whole.all(ids))
-                : whole.all(ids);
+                ? RequestCache.read(new One(ids.iterator().next()), () -> projectAggregateReader.all(ids))
+                : projectAggregateReader.all(ids);
     }
 
     /** Returns the names of each working group's projects, in the order in which they were proposed. */

@@ -33,20 +33,23 @@ public class SeparationOfDuties {
     }
 
     private final CommunitySettings settings;
-    private final SeparationOfDutiesSetting byTwo;
+    private final SeparationOfDutiesSetting separationOfDutiesSetting;
     private final GateDeciderSetting decider;
     private final People people;
 
     SeparationOfDuties(
-            CommunitySettings settings, SeparationOfDutiesSetting byTwo, GateDeciderSetting decider, People people) {
+            CommunitySettings settings,
+            SeparationOfDutiesSetting separationOfDutiesSetting,
+            GateDeciderSetting decider,
+            People people) {
         this.settings = settings;
-        this.byTwo = byTwo;
+        this.separationOfDutiesSetting = separationOfDutiesSetting;
         this.decider = decider;
         this.people = people;
     }
 
     boolean isEnabled() {
-        return settings.value(byTwo).equals(SeparationOfDutiesSetting.ON);
+        return settings.value(separationOfDutiesSetting).equals(SeparationOfDutiesSetting.ON);
     }
 
     /** Returns the configured username, or an empty string if there is none. */

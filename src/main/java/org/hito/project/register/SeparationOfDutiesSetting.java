@@ -16,10 +16,10 @@ class SeparationOfDutiesSetting implements CommunitySetting {
     static final String ON = "ON";
     private static final String OFF = "OFF";
 
-    private final Environment settings;
+    private final Environment environment;
 
-    SeparationOfDutiesSetting(Environment settings) {
-        this.settings = settings;
+    SeparationOfDutiesSetting(Environment environment) {
+        this.environment = environment;
     }
 
     @Override
@@ -29,7 +29,7 @@ class SeparationOfDutiesSetting implements CommunitySetting {
 
     @Override
     public String configured() {
-        return settings.getProperty("hito.projects.gates-by-two", Boolean.class, false) ? ON : OFF;
+        return environment.getProperty("hito.projects.gates-by-two", Boolean.class, false) ? ON : OFF;
     }
 
     @Override

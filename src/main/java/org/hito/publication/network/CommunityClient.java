@@ -24,18 +24,18 @@ class CommunityClient {
     private static final int OK = 200;
 
     private final GuardedHttp http;
-    private final CommunitySchemaValidator shape;
+    private final CommunitySchemaValidator schemaValidator;
 
-    CommunityClient(GuardedHttp http, CommunitySchemaValidator shape) {
+    CommunityClient(GuardedHttp http, CommunitySchemaValidator schemaValidator) {
         this.http = http;
-        this.shape = shape;
+        this.schemaValidator = schemaValidator;
     }
 
     CommunitySnapshot fetch(String address) {
         byte[] body = download(URI.create(address));
         try {
             JsonNode data = JsonMapper.shared().readTree(body);
-            if (!shape.violations(data).isEmpty()) {
+            if (!schemaValidator.violations(data).isEmpty()) {
                 throw new CommunityUnreadable("shape");
             }
             return CommunitySnapshot.of(JsonMapper.shared().treeToValue(data, PublicCommunity.class));

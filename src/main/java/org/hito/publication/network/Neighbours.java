@@ -32,7 +32,7 @@ public class Neighbours {
     private static final Duration A_MOMENT = Duration.ofSeconds(10);
 
     private final NeighbourTable table;
-    private final CommunityClient ask;
+    private final CommunityClient communityClient;
     private final People people;
     private final AuditLog auditLog;
     private final TransactionTemplate transaction;
@@ -40,13 +40,13 @@ public class Neighbours {
 
     Neighbours(
             NeighbourTable table,
-            CommunityClient ask,
+            CommunityClient communityClient,
             People people,
             AuditLog auditLog,
             TransactionTemplate transaction,
             Clock clock) {
         this.table = table;
-        this.ask = ask;
+        this.communityClient = communityClient;
         this.people = people;
         this.auditLog = auditLog;
         this.transaction = transaction;
@@ -109,7 +109,7 @@ public class Neighbours {
             return;
         }
         try {
-            table.storeFetched(it.id(), ask.fetch(it.address()), now);
+            table.storeFetched(it.id(), communityClient.fetch(it.address()), now);
         } catch (CommunityUnreadable silent) {
             table.storeFailure(it.id(), silent.key());
         }

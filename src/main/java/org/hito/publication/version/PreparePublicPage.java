@@ -48,8 +48,8 @@ public class PreparePublicPage
 
     private final Initiatives initiatives;
     private final InitiativeAccess access;
-    private final PublicMetricsCalculator records;
-    private final PublicPagePrefill texts;
+    private final PublicMetricsCalculator publicMetricsCalculator;
+    private final PublicPagePrefill publicPagePrefill;
     private final MetricChoices choices;
     private final VersionTable table;
     private final CurrentUser currentUser;
@@ -60,8 +60,8 @@ public class PreparePublicPage
     PreparePublicPage(
             Initiatives initiatives,
             InitiativeAccess access,
-            PublicMetricsCalculator records,
-            PublicPagePrefill texts,
+            PublicMetricsCalculator publicMetricsCalculator,
+            PublicPagePrefill publicPagePrefill,
             MetricChoices choices,
             VersionTable table,
             CurrentUser currentUser,
@@ -70,8 +70,8 @@ public class PreparePublicPage
             JsonMapper json) {
         this.initiatives = initiatives;
         this.access = access;
-        this.records = records;
-        this.texts = texts;
+        this.publicMetricsCalculator = publicMetricsCalculator;
+        this.publicPagePrefill = publicPagePrefill;
         this.choices = choices;
         this.table = table;
         this.currentUser = currentUser;
@@ -124,8 +124,8 @@ public class PreparePublicPage
 
     @Override
     public FormPrefill prefill(Initiative it) {
-        List<FormOption> figures = choices.of(records.of(it.id()));
-        List<FormOption> organisations = records.organisations(it.id()).stream()
+        List<FormOption> figures = choices.of(publicMetricsCalculator.of(it.id()));
+        List<FormOption> organisations = publicMetricsCalculator.organisations(it.id()).stream()
                 .map(name -> new FormOption(name, name))
                 .toList();
         ObjectNode data = table.of(it.id()).stream()
@@ -136,7 +136,7 @@ public class PreparePublicPage
     }
 
     private ObjectNode first(Initiative it, List<FormOption> figures) {
-        ObjectNode data = texts.of(it);
+        ObjectNode data = publicPagePrefill.of(it);
         ArrayNode all = data.putArray("figures");
         figures.forEach(figure -> all.add(figure.value()));
         return data;
@@ -178,7 +178,7 @@ public class PreparePublicPage
 
     private PublicPage content(Initiative it, PreparePublicationForm form) {
         PublicMetrics figures = MetricChoices.chosen(
-                records.of(it.id()), Objects.requireNonNullElse(form.figures(), List.<String>of()));
+                publicMetricsCalculator.of(it.id()), Objects.requireNonNullElse(form.figures(), List.<String>of()));
         return new PublicPage(
                 it.name(),
                 it.activityName(),

@@ -21,13 +21,14 @@ class PublicPagePrefill {
     /** The longest text that is prefilled. A longer one must be rewritten for the page. */
     private static final int READABLE = 2000;
 
-    private final List<FormAnswerSource> given;
+    private final List<FormAnswerSource> formAnswerSources;
     private final VisibleYears years;
     private final MessageSource texts;
     private final JsonMapper json;
 
-    PublicPagePrefill(List<FormAnswerSource> given, VisibleYears years, MessageSource texts, JsonMapper json) {
-        this.given = given;
+    PublicPagePrefill(
+            List<FormAnswerSource> formAnswerSources, VisibleYears years, MessageSource texts, JsonMapper json) {
+        this.formAnswerSources = formAnswerSources;
         this.years = years;
         this.texts = texts;
         this.json = json;
@@ -58,7 +59,7 @@ class PublicPagePrefill {
     }
 
     private Optional<String> earlierAnswer(UUID initiative, String form, String field) {
-        return given.stream()
+        return formAnswerSources.stream()
                 .flatMap(it -> it.given(initiative, form).stream())
                 .map(it -> it.path(field).asString("").strip())
                 .filter(it -> !it.isEmpty())

@@ -43,35 +43,35 @@ public class ChangeBaseline implements FormCommand<Indicator, None> {
     private final BaselineChanges changes;
     private final BaselineQuestion question;
     private final Initiatives initiatives;
-    private final PutToVote council;
+    private final PutToVote putToVote;
     private final AuditLog auditLog;
     private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
     private final Clock clock;
     private final TeamAccess access;
-    private final IndicatorChanges corrections;
+    private final IndicatorChanges indicatorChanges;
 
     ChangeBaseline(
             BaselineChanges changes,
             BaselineQuestion question,
             Initiatives initiatives,
-            PutToVote council,
+            PutToVote putToVote,
             AuditLog auditLog,
             CurrentUser currentUser,
             CommunityCalendar calendar,
             Clock clock,
             TeamAccess access,
-            IndicatorChanges corrections) {
+            IndicatorChanges indicatorChanges) {
         this.changes = changes;
         this.question = question;
         this.initiatives = initiatives;
-        this.council = council;
+        this.putToVote = putToVote;
         this.auditLog = auditLog;
         this.currentUser = currentUser;
         this.calendar = calendar;
         this.clock = clock;
         this.access = access;
-        this.corrections = corrections;
+        this.indicatorChanges = indicatorChanges;
     }
 
     @Override
@@ -95,7 +95,7 @@ public class ChangeBaseline implements FormCommand<Indicator, None> {
                         changes.pending(it.id()).isPresent(),
                         () -> new StateConflict("problem.baseline-change-pending", it.name()))
                 .unless(
-                        corrections.pending(it).isPresent(),
+                        indicatorChanges.pending(it).isPresent(),
                         () -> new StateConflict("problem.indicator-change-pending", it.name()));
     }
 
@@ -103,7 +103,7 @@ public class ChangeBaseline implements FormCommand<Indicator, None> {
     public None execute(Indicator indicator, FormInput input) {
         UUID id = indicator.id();
         ChangeBaselineForm form = input.validate(ChangeBaselineForm.class, answers -> wrong(indicator, answers));
-        UUID item = council.execute(question.about(indicator, form));
+        UUID item = putToVote.execute(question.about(indicator, form));
         BaselineChange requested = new BaselineChange(
                 UUID.randomUUID(),
                 id,

@@ -33,7 +33,7 @@ class IndicatorApproval implements CorrectionApproval {
     private final BaselineChanges baselines;
     private final IndicatorChanges changes;
     private final IndicatorQuestion question;
-    private final PutToVote council;
+    private final PutToVote putToVote;
     private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
 
@@ -43,7 +43,7 @@ class IndicatorApproval implements CorrectionApproval {
             BaselineChanges baselines,
             IndicatorChanges changes,
             IndicatorQuestion question,
-            PutToVote council,
+            PutToVote putToVote,
             CurrentUser currentUser,
             CommunityCalendar calendar) {
         this.indicators = indicators;
@@ -51,7 +51,7 @@ class IndicatorApproval implements CorrectionApproval {
         this.baselines = baselines;
         this.changes = changes;
         this.question = question;
-        this.council = council;
+        this.putToVote = putToVote;
         this.currentUser = currentUser;
         this.calendar = calendar;
     }
@@ -116,7 +116,7 @@ class IndicatorApproval implements CorrectionApproval {
     }
 
     private UUID ask(Indicator indicator, IndicatorChange change) {
-        UUID item = council.execute(question.about(indicator, change));
+        UUID item = putToVote.execute(question.about(indicator, change));
         changes.add(indicator.initiative(), item, change);
         return item;
     }

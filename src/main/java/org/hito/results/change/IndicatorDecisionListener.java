@@ -32,7 +32,7 @@ class IndicatorDecisionListener implements Recallable {
 
     private final IndicatorChanges changes;
     private final Indicators indicators;
-    private final RowCorrections register;
+    private final RowCorrections rowCorrections;
     private final SupersededDecisions supersededDecisions;
     private final InAppNotifications inAppNotifications;
     private final CurrentUser currentUser;
@@ -50,7 +50,7 @@ class IndicatorDecisionListener implements Recallable {
             JsonMapper json) {
         this.changes = changes;
         this.indicators = indicators;
-        this.register = indicatorCorrectionRegister;
+        this.rowCorrections = indicatorCorrectionRegister;
         this.supersededDecisions = supersededDecisions;
         this.inAppNotifications = inAppNotifications;
         this.currentUser = currentUser;
@@ -82,7 +82,7 @@ class IndicatorDecisionListener implements Recallable {
         }
         Indicator indicator = indicators.locked(change.id());
         boolean approved = outcome == Outcome.APPROVED || outcome == Outcome.APPROVED_WITH_CONDITIONS;
-        boolean prevented = approved && change.annuls() && register.isUsed(change.id());
+        boolean prevented = approved && change.annuls() && rowCorrections.isUsed(change.id());
         String event = prevented
                 ? IndicatorChanges.NOT_APPLIED
                 : approved ? IndicatorChanges.ADOPTED : IndicatorChanges.REFUSED;
@@ -105,12 +105,12 @@ class IndicatorDecisionListener implements Recallable {
 
     private void apply(Indicator indicator, IndicatorChange change) {
         if (change.annuls()) {
-            register.annulApproved(change.id(), change.grounds());
+            rowCorrections.annulApproved(change.id(), change.grounds());
             return;
         }
         ObjectNode columns = json.valueToTree(change.columns());
         IndicatorRegister.putTargets(columns, change.applyTo(indicator.running().targets()));
-        register.correctApproved(change.id(), columns, change.grounds());
+        rowCorrections.correctApproved(change.id(), columns, change.grounds());
     }
 
     @Override

@@ -20,19 +20,19 @@ import org.springframework.stereotype.Component;
 @Component
 class IndicatorImportReversal implements ImportReversal {
 
-    private final ImportedRecordAnnuller unchanged;
+    private final ImportedRecordAnnuller annuller;
     private final Indicators indicators;
     private final Measurements measurements;
     private final FirmValues firmValues;
     private final History history;
 
     IndicatorImportReversal(
-            ImportedRecordAnnuller unchanged,
+            ImportedRecordAnnuller annuller,
             Indicators indicators,
             Measurements measurements,
             FirmValues firmValues,
             History history) {
-        this.unchanged = unchanged;
+        this.annuller = annuller;
         this.indicators = indicators;
         this.measurements = measurements;
         this.firmValues = firmValues;
@@ -62,7 +62,7 @@ class IndicatorImportReversal implements ImportReversal {
                 kept.put(id, KeptReason.CHANGED);
             }
         }
-        kept.putAll(unchanged.annul(
+        kept.putAll(annuller.annul(
                 items.stream().filter(it -> !kept.containsKey(it.record())).toList(), grounds));
         return kept;
     }

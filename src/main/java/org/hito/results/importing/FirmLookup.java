@@ -18,15 +18,15 @@ final class FirmLookup {
     private final Map<String, Organisation> byTaxId = new HashMap<>();
     private final Map<String, Organisation> byName = new HashMap<>();
 
-    FirmLookup(List<SheetValue> values, OrganisationBatches register) {
+    FirmLookup(List<SheetValue> values, OrganisationBatches batches) {
         List<ValueCell> cells = values.stream()
                 .map(SheetValue::cell)
                 .filter(ValueCell::isOfFirm)
                 .toList();
         if (!cells.isEmpty()) {
-            byTaxId.putAll(register.numbered(
+            byTaxId.putAll(batches.numbered(
                     cells.stream().flatMap(it -> taxId(it).stream()).distinct().toList()));
-            register.named(cells.stream()
+            batches.named(cells.stream()
                             .map(it -> NameNormaliser.of(it.firm()))
                             .distinct()
                             .toList())

@@ -45,21 +45,21 @@ class MeasurementCheck {
 
     private final RecordMeasurement record;
     private final Measurements measurements;
-    private final OrganisationBatches register;
+    private final OrganisationBatches batches;
     private final MessageSource texts;
 
     MeasurementCheck(
-            RecordMeasurement record, Measurements measurements, OrganisationBatches register, MessageSource texts) {
+            RecordMeasurement record, Measurements measurements, OrganisationBatches batches, MessageSource texts) {
         this.record = record;
         this.measurements = measurements;
-        this.register = register;
+        this.batches = batches;
         this.texts = texts;
     }
 
     MeasurementPreview preview(UUID initiative, Mapping mapping) {
         MeasurementSchema schema = (MeasurementSchema) mapping.schema();
         ParsedMeasurementSheet table = schema.read(mapping.sheet());
-        FirmLookup firms = new FirmLookup(table.values(), register);
+        FirmLookup firms = new FirmLookup(table.values(), batches);
         Map<UUID, List<Measurement>> stored = measurements.ofInitiative(initiative);
         Set<UUID> current = stored.values().stream()
                 .flatMap(List::stream)

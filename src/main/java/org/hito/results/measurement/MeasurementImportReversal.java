@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
 @Component
 class MeasurementImportReversal implements ImportReversal {
 
-    private final RowCorrections register;
+    private final RowCorrections rowCorrections;
     private final Indicators indicators;
     private final LateMeasurements late;
     private final ImportProgress progress;
@@ -26,7 +26,7 @@ class MeasurementImportReversal implements ImportReversal {
             Indicators indicators,
             LateMeasurements late,
             ImportProgress progress) {
-        this.register = measurementCorrectionRegister;
+        this.rowCorrections = measurementCorrectionRegister;
         this.indicators = indicators;
         this.late = late;
         this.progress = progress;
@@ -40,14 +40,14 @@ class MeasurementImportReversal implements ImportReversal {
     @Override
     public Map<UUID, KeptReason> reverse(List<ImportItem> items, String grounds) {
         List<StoredRow> rows = items.stream()
-                .flatMap(it -> register.stored(it.record()).stream())
+                .flatMap(it -> rowCorrections.stored(it.record()).stream())
                 .toList();
         List<UUID> measured =
                 rows.stream().map(it -> it.id("indicator")).distinct().sorted().toList();
         measured.forEach(indicators::locked);
         try (ImportProgress.Task task = progress.track("")) {
             task.expect(rows.size());
-            Map<UUID, KeptReason> kept = register.annulUnchanged(rows, grounds, () -> task.advance(1));
+            Map<UUID, KeptReason> kept = rowCorrections.annulUnchanged(rows, grounds, () -> task.advance(1));
             measured.forEach(late::review);
             return kept;
         }

@@ -33,7 +33,7 @@ class MeasurementRegister {
 
     private final Indicators indicators;
     private final Measurements measurements;
-    private final MeasurementPlausibilityCheck doubts;
+    private final MeasurementPlausibilityCheck plausibilityCheck;
     private final LateMeasurements late;
     private final TeamAccess team;
     private final CommunityCalendar calendar;
@@ -42,14 +42,14 @@ class MeasurementRegister {
     MeasurementRegister(
             Indicators indicators,
             Measurements measurements,
-            MeasurementPlausibilityCheck doubts,
+            MeasurementPlausibilityCheck plausibilityCheck,
             LateMeasurements late,
             TeamAccess team,
             CommunityCalendar calendar,
             Clock clock) {
         this.indicators = indicators;
         this.measurements = measurements;
-        this.doubts = doubts;
+        this.plausibilityCheck = plausibilityCheck;
         this.late = late;
         this.team = team;
         this.calendar = calendar;
@@ -116,7 +116,7 @@ class MeasurementRegister {
         LocalDate day = LocalDate.parse(columns.path("on_day").asString());
         BigDecimal value = columns.path("value").decimalValue();
         if (otherIndicator || value.compareTo(row.columns().path("value").decimalValue()) != 0) {
-            doubts.check(indicator, row.id(), day, value);
+            plausibilityCheck.check(indicator, row.id(), day, value);
         }
         if (otherIndicator) {
             columns.put("series", series).putNull("corrects");

@@ -60,7 +60,7 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
     private final JsonMapper json;
     private final TeamAccess access;
     private final Indicators indicators;
-    private final MeasurementPlausibilityCheck doubts;
+    private final MeasurementPlausibilityCheck plausibilityCheck;
 
     RecordMeasurement(
             Measurements measurements,
@@ -73,7 +73,7 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
             JsonMapper json,
             TeamAccess access,
             Indicators indicators,
-            MeasurementPlausibilityCheck doubts) {
+            MeasurementPlausibilityCheck plausibilityCheck) {
         this.measurements = measurements;
         this.corrections = corrections;
         this.late = late;
@@ -84,7 +84,7 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
         this.json = json;
         this.access = access;
         this.indicators = indicators;
-        this.doubts = doubts;
+        this.plausibilityCheck = plausibilityCheck;
     }
 
     @Override
@@ -150,7 +150,7 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
 
     private Measurement keep(Indicator indicator, RecordMeasurementForm form, Map<String, String> evidence) {
         Measurement made = createAndLog(indicator, form, evidence);
-        doubts.check(indicator, made.corrects(), made.on(), made.value());
+        plausibilityCheck.check(indicator, made.corrects(), made.on(), made.value());
         measurements.addAll(indicator.id(), List.of(made));
         return made;
     }
@@ -197,7 +197,7 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
 
     /** Raises the same plausibility warnings as entering this value by hand. */
     public void raiseDoubts(Indicator indicator, RecordMeasurementForm form) {
-        doubts.check(indicator, null, form.day(), form.value());
+        plausibilityCheck.check(indicator, null, form.day(), form.value());
     }
 
     /** An import also accepts historical values from before the baseline. */

@@ -35,7 +35,7 @@ class IssueStatement implements InputCommand<Funder, StatementScope, IssuedState
     private final FunderStatements statements;
     private final StatementFiles files;
     private final IssuedStatements issued;
-    private final StatementPermissions issuers;
+    private final StatementPermissions permissions;
     private final StatementNotifications notifications;
     private final CommunityCalendar calendar;
 
@@ -43,13 +43,13 @@ class IssueStatement implements InputCommand<Funder, StatementScope, IssuedState
             FunderStatements statements,
             StatementFiles files,
             IssuedStatements issued,
-            StatementPermissions issuers,
+            StatementPermissions permissions,
             StatementNotifications notifications,
             CommunityCalendar calendar) {
         this.statements = statements;
         this.files = files;
         this.issued = issued;
-        this.issuers = issuers;
+        this.permissions = permissions;
         this.notifications = notifications;
         this.calendar = calendar;
     }
@@ -67,7 +67,7 @@ class IssueStatement implements InputCommand<Funder, StatementScope, IssuedState
     /** The scope decides which initiatives are covered, so {@link #execute} checks those. */
     @Override
     public Permission permission(Funder funder) {
-        return issuers.ofAny();
+        return permissions.ofAny();
     }
 
     @Override
@@ -81,7 +81,7 @@ class IssueStatement implements InputCommand<Funder, StatementScope, IssuedState
         if (initiatives.isEmpty()) {
             throw StateConflict.harmless("problem.statement-empty");
         }
-        issuers.of(initiatives).require();
+        permissions.of(initiatives).require();
         IssuedStatement stored = issued.add(
                 new Draft(number, funder.id(), scope, initiatives, statement.contributions(), statement.differences()),
                 files.all(statement, scope));

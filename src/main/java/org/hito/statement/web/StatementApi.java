@@ -25,12 +25,12 @@ class StatementApi {
 
     private final FunderStatements statements;
     private final StatementFiles files;
-    private final AccessAuditWriter reading;
+    private final AccessAuditWriter accessLog;
 
-    StatementApi(FunderStatements statements, StatementFiles files, AccessAuditWriter reading) {
+    StatementApi(FunderStatements statements, StatementFiles files, AccessAuditWriter accessLog) {
         this.statements = statements;
         this.files = files;
-        this.reading = reading;
+        this.accessLog = accessLog;
     }
 
     @GetMapping("/api/actors/{id}/statement")
@@ -63,7 +63,7 @@ class StatementApi {
     }
 
     private ResponseEntity.BodyBuilder download(FunderStatement statement, StatementScope scope, String format) {
-        reading.exported("/actors/" + statement.funder().id() + "/statement" + scope.query(), format);
+        accessLog.exported("/actors/" + statement.funder().id() + "/statement" + scope.query(), format);
         return ResponseEntity.ok()
                 .header(
                         HttpHeaders.CONTENT_DISPOSITION,

@@ -39,7 +39,7 @@ class StatementPages {
     private final InitiativeAccess access;
     private final InitiativeFrames frames;
     private final IssuedStatements issued;
-    private final StatementPermissions issuers;
+    private final StatementPermissions permissions;
     private final People people;
     private final CommunityCalendar calendar;
 
@@ -50,7 +50,7 @@ class StatementPages {
             InitiativeAccess access,
             InitiativeFrames frames,
             IssuedStatements issued,
-            StatementPermissions issuers,
+            StatementPermissions permissions,
             People people,
             CommunityCalendar calendar) {
         this.funders = funders;
@@ -59,7 +59,7 @@ class StatementPages {
         this.access = access;
         this.frames = frames;
         this.issued = issued;
-        this.issuers = issuers;
+        this.permissions = permissions;
         this.people = people;
         this.calendar = calendar;
     }
@@ -88,7 +88,8 @@ class StatementPages {
         model.addAttribute("statement", statement);
         model.addAttribute("sheet", layout.of(statement, scope));
         List<UUID> covered = statement.coveredInitiatives();
-        model.addAttribute("mayIssue", !covered.isEmpty() && issuers.of(covered).isGranted());
+        model.addAttribute(
+                "mayIssue", !covered.isEmpty() && permissions.of(covered).isGranted());
         model.addAttribute(
                 "issued",
                 issued.page(statement.funder().id(), after, PageLimit.DEFAULT).map(this::row));
@@ -99,12 +100,12 @@ class StatementPages {
     @TodayOnly
     @GetMapping("/actors/{id}/statements/new")
     String confirm(@PathVariable String id, StatementScope typed, Model model) {
-        issuers.ofAny().require();
+        permissions.ofAny().require();
         StatementScope scope = typed.endingBy(calendar.today());
         FunderStatement statement = statements.of(id, scope);
         List<UUID> covered = statement.coveredInitiatives();
         if (!covered.isEmpty()) {
-            issuers.of(covered).require();
+            permissions.of(covered).require();
         }
         model.addAttribute("statement", statement);
         model.addAttribute("scope", scope);
@@ -116,6 +117,6 @@ class StatementPages {
         return new IssuedRow(
                 it,
                 people.find(it.person()).map(PersonView::displayName).orElse(""),
-                !it.annulled() && issuers.of(it.initiatives()).isGranted());
+                !it.annulled() && permissions.of(it.initiatives()).isGranted());
     }
 }

@@ -21,12 +21,12 @@ class StatementProofApi {
 
     private final FunderStatements statements;
     private final StatementProofs proofs;
-    private final ProofZipDownload send;
+    private final ProofZipDownload proofZipDownload;
 
-    StatementProofApi(FunderStatements statements, StatementProofs proofs, ProofZipDownload send) {
+    StatementProofApi(FunderStatements statements, StatementProofs proofs, ProofZipDownload proofZipDownload) {
         this.statements = statements;
         this.proofs = proofs;
-        this.send = send;
+        this.proofZipDownload = proofZipDownload;
     }
 
     @TodayOnly
@@ -41,7 +41,7 @@ class StatementProofApi {
     void download(@PathVariable String id, @ParameterObject StatementScope scope, HttpServletResponse response)
             throws IOException {
         FunderStatement statement = statements.of(id, scope);
-        send.to(
+        proofZipDownload.to(
                 response,
                 "/actors/" + statement.funder().id() + "/statement" + scope.query(),
                 proofs.of(statement, scope),

@@ -44,7 +44,7 @@ public class ModelDeployment implements SmartLifecycle {
     private final RepositoryService repository;
     private final AuditLog auditLog;
     private final TransactionTemplate transaction;
-    private final StartupModelSelector region;
+    private final StartupModelSelector startupModelSelector;
     private final SealedModels sealed;
     private boolean running;
     private final Deployments deployments;
@@ -55,7 +55,7 @@ public class ModelDeployment implements SmartLifecycle {
             RepositoryService repository,
             AuditLog auditLog,
             TransactionTemplate transaction,
-            StartupModelSelector region,
+            StartupModelSelector startupModelSelector,
             SealedModels sealed,
             Deployments deployments,
             ApplicationEventPublisher events,
@@ -63,7 +63,7 @@ public class ModelDeployment implements SmartLifecycle {
         this.repository = repository;
         this.auditLog = auditLog;
         this.transaction = transaction;
-        this.region = region;
+        this.startupModelSelector = startupModelSelector;
         this.sealed = sealed;
         this.deployments = deployments;
         this.events = events;
@@ -81,7 +81,7 @@ public class ModelDeployment implements SmartLifecycle {
         transaction.executeWithoutResult(status -> {
             deployments.lock();
             sealed.sealEarlier();
-            deploy(new RegionModels(shipped, region.choose(setting)).together());
+            deploy(new RegionModels(shipped, startupModelSelector.choose(setting)).together());
             events.publishEvent(new ModelsDeployed());
         });
     }

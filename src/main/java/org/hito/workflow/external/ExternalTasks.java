@@ -38,7 +38,7 @@ public class ExternalTasks {
             @Nullable String initiativeName) {}
 
     private final ExternalTaskTable table;
-    private final ExternalTaskService engine;
+    private final ExternalTaskService externalTaskService;
     private final ExternalTaskSettings settings;
     private final Models models;
     private final MessageSource texts;
@@ -46,13 +46,13 @@ public class ExternalTasks {
 
     ExternalTasks(
             ExternalTaskTable table,
-            ExternalTaskService engine,
+            ExternalTaskService externalTaskService,
             ExternalTaskSettings settings,
             Models models,
             MessageSource texts,
             Clock clock) {
         this.table = table;
-        this.engine = engine;
+        this.externalTaskService = externalTaskService;
         this.settings = settings;
         this.models = models;
         this.texts = texts;
@@ -101,7 +101,7 @@ public class ExternalTasks {
         Optional<ExternalTaskRow> task = table.lock(id).filter(this::isStuck);
         task.ifPresent(it -> {
             if (it.hasFailed()) {
-                engine.setRetries(id, 1);
+                externalTaskService.setRetries(id, 1);
             }
             table.restartTimeout(id, clock.instant(), false);
         });

@@ -26,7 +26,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 class TaskFetcher {
 
     private final ExternalTaskTable table;
-    private final ExternalTaskService engine;
+    private final ExternalTaskService externalTaskService;
     private final ProcessAnswers answers;
     private final WorkerInputs inputs;
     private final AuditLog auditLog;
@@ -37,7 +37,7 @@ class TaskFetcher {
 
     TaskFetcher(
             ExternalTaskTable table,
-            ExternalTaskService engine,
+            ExternalTaskService externalTaskService,
             ProcessAnswers answers,
             WorkerInputs inputs,
             AuditLog auditLog,
@@ -46,7 +46,7 @@ class TaskFetcher {
             Clock clock,
             CurrentWorker worker) {
         this.table = table;
-        this.engine = engine;
+        this.externalTaskService = externalTaskService;
         this.answers = answers;
         this.inputs = inputs;
         this.auditLog = auditLog;
@@ -88,7 +88,7 @@ class TaskFetcher {
             variables.keySet().retainAll(topic.variables());
         }
         Instant until = clock.instant().plusMillis(topic.lockDuration());
-        engine.lock(task.id(), workerId, topic.lockDuration());
+        externalTaskService.lock(task.id(), workerId, topic.lockDuration());
         // A worker that keeps fetching without finishing neither postpones the incident nor floods the audit log.
         if (!task.fetched()) {
             table.restartTimeout(task.id(), until, true);
@@ -110,7 +110,7 @@ class TaskFetcher {
                 task.businessKey(),
                 task.retries(),
                 task.errorMessage(),
-                task.retries() == null ? null : engine.getExternalTaskErrorDetails(task.id()),
+                task.retries() == null ? null : externalTaskService.getExternalTaskErrorDetails(task.id()),
                 variables,
                 Boolean.TRUE.equals(topic.includeExtensionProperties()) ? step.properties() : Map.of(),
                 null,

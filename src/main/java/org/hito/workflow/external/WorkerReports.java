@@ -55,7 +55,7 @@ class WorkerReports {
 
     private final CurrentWorker worker;
     private final ExternalTaskTable table;
-    private final ExternalTaskService engine;
+    private final ExternalTaskService externalTaskService;
     private final Processes processes;
     private final ProcessAnswers answers;
     private final Initiatives initiatives;
@@ -67,7 +67,7 @@ class WorkerReports {
     WorkerReports(
             CurrentWorker worker,
             ExternalTaskTable table,
-            ExternalTaskService engine,
+            ExternalTaskService externalTaskService,
             Processes processes,
             ProcessAnswers answers,
             Initiatives initiatives,
@@ -77,7 +77,7 @@ class WorkerReports {
             Clock clock) {
         this.worker = worker;
         this.table = table;
-        this.engine = engine;
+        this.externalTaskService = externalTaskService;
         this.processes = processes;
         this.answers = answers;
         this.initiatives = initiatives;
@@ -139,7 +139,7 @@ class WorkerReports {
         if (renewal && !workerId.equals(task.workerId())) {
             throw new BadInput("problem.worker.locked-by-other");
         }
-        engine.lock(id, workerId, duration);
+        externalTaskService.lock(id, workerId, duration);
         // As with a fetch, taking an abandoned task again does not postpone its incident.
         if (renewal || !task.fetched()) {
             table.restartTimeout(id, clock.instant().plusMillis(duration), true);
@@ -155,13 +155,13 @@ class WorkerReports {
         if (!task.isLockedAt(clock.instant())) {
             throw new BadInput("problem.worker.lock-expired");
         }
-        engine.lock(id, request.workerId(), duration);
+        externalTaskService.lock(id, request.workerId(), duration);
         table.restartTimeout(id, clock.instant().plusMillis(duration), true);
     }
 
     public void unlock(String id) {
         ExternalTaskRow task = lockRows(id);
-        engine.unlock(id);
+        externalTaskService.unlock(id);
         if (task.timeoutFrom().isAfter(clock.instant())) {
             table.restartTimeout(id, clock.instant(), task.fetched());
         }
@@ -178,7 +178,7 @@ class WorkerReports {
 
     private void fail(
             ExternalTaskRow task, @Nullable String message, @Nullable String details, int retries, long delay) {
-        engine.handleFailure(task.id(), task.workerId(), message, details, retries, delay);
+        externalTaskService.handleFailure(task.id(), task.workerId(), message, details, retries, delay);
         // A worker that never counts its retries down starts no new attempt, so the task still times out.
         if (task.retries() == null || retries < task.retries()) {
             table.restartTimeout(task.id(), clock.instant().plusMillis(delay), false);

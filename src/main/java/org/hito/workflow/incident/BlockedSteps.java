@@ -30,7 +30,7 @@ public class BlockedSteps {
 
     private final ModelIncidents incidents;
     private final ExternalTasks externalTasks;
-    private final ExternalTaskService engine;
+    private final ExternalTaskService externalTaskService;
     private final TaskRepairs tasks;
     private final TaskNames names;
     private final Models models;
@@ -42,7 +42,7 @@ public class BlockedSteps {
     BlockedSteps(
             ModelIncidents incidents,
             ExternalTasks externalTasks,
-            ExternalTaskService engine,
+            ExternalTaskService externalTaskService,
             TaskRepairs tasks,
             TaskNames names,
             Models models,
@@ -52,7 +52,7 @@ public class BlockedSteps {
             DuplicateSteps duplicates) {
         this.incidents = incidents;
         this.externalTasks = externalTasks;
-        this.engine = engine;
+        this.externalTaskService = externalTaskService;
         this.tasks = tasks;
         this.names = names;
         this.models = models;
@@ -87,7 +87,8 @@ public class BlockedSteps {
 
     /** Empty if a worker has just finished the task. */
     public Optional<BlockedStep> of(ExternalTasks.Stuck stuck) {
-        return Optional.ofNullable(engine.createExternalTaskQuery()
+        return Optional.ofNullable(externalTaskService
+                        .createExternalTaskQuery()
                         .externalTaskId(stuck.id())
                         .singleResult())
                 .map(it -> new BlockedStep.External(
@@ -140,8 +141,8 @@ public class BlockedSteps {
             tasks.skip(task.row());
         } else if (step instanceof BlockedStep.External external) {
             waivers.add(initiative, external.businessKey(), step.element(), name(step), grounds);
-            engine.unlock(step.id());
-            engine.lock(step.id(), WORKER, LOCK_MILLIS);
+            externalTaskService.unlock(step.id());
+            externalTaskService.lock(step.id(), WORKER, LOCK_MILLIS);
             processes.finishExternalTask(step.id(), WORKER, null, Map.of());
         }
     }

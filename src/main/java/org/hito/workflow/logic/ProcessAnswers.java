@@ -40,7 +40,7 @@ public class ProcessAnswers {
 
     private final RepositoryService repository;
     private final FormEntries entries;
-    private final List<FormAnswerSource> given;
+    private final List<FormAnswerSource> formAnswerSources;
     private final JdbcClient jdbc;
     private final JsonMapper json;
     private final FormRoles roles;
@@ -49,13 +49,13 @@ public class ProcessAnswers {
     ProcessAnswers(
             RepositoryService repository,
             FormEntries entries,
-            List<FormAnswerSource> given,
+            List<FormAnswerSource> formAnswerSources,
             JdbcClient jdbc,
             JsonMapper json,
             FormRoles roles) {
         this.repository = repository;
         this.entries = entries;
-        this.given = given;
+        this.formAnswerSources = formAnswerSources;
         this.jdbc = jdbc;
         this.json = json;
         this.roles = roles;
@@ -107,7 +107,9 @@ public class ProcessAnswers {
     }
 
     private Optional<ObjectNode> ofInitiative(UUID initiative, String form) {
-        return given.stream().flatMap(it -> it.given(initiative, form).stream()).findFirst();
+        return formAnswerSources.stream()
+                .flatMap(it -> it.given(initiative, form).stream())
+                .findFirst();
     }
 
     /** The answers of the step's last run, whose tasks were all open when the last of them was created. */

@@ -33,12 +33,12 @@ class InstanceState {
 
     private final ProcessEngineConfigurationImpl engine;
     private final DeployedForms forms;
-    private final TaskForms handlers;
+    private final TaskForms taskForms;
 
-    InstanceState(ProcessEngine engine, DeployedForms forms, TaskForms handlers) {
+    InstanceState(ProcessEngine engine, DeployedForms forms, TaskForms taskForms) {
         this.engine = (ProcessEngineConfigurationImpl) engine.getProcessEngineConfiguration();
         this.forms = forms;
-        this.handlers = handlers;
+        this.taskForms = taskForms;
     }
 
     FlowGraph graph(String definition) {
@@ -112,7 +112,7 @@ class InstanceState {
 
             @Override
             public boolean canRepeat(UserTask task) {
-                return CatchUpPlan.supports(task) && handlers.correctable(task.getCamundaFormRef());
+                return CatchUpPlan.supports(task) && taskForms.correctable(task.getCamundaFormRef());
             }
 
             @Override

@@ -41,7 +41,7 @@ class TaskChanges {
     private final TaskProjection projection;
     private final CatchUpTasks catchUp;
     private final TaskNames names;
-    private final NextStepFinder.AssigneeNames holders;
+    private final NextStepFinder.AssigneeNames assigneeNames;
     private final DeployedForms forms;
     private final DateFormatter dateFormatter;
     private final JdbcClient jdbc;
@@ -53,7 +53,7 @@ class TaskChanges {
             TaskProjection projection,
             CatchUpTasks catchUp,
             TaskNames names,
-            NextStepFinder.AssigneeNames holders,
+            NextStepFinder.AssigneeNames assigneeNames,
             DeployedForms forms,
             DateFormatter dateFormatter,
             JdbcClient jdbc,
@@ -63,7 +63,7 @@ class TaskChanges {
         this.projection = projection;
         this.catchUp = catchUp;
         this.names = names;
-        this.holders = holders;
+        this.assigneeNames = assigneeNames;
         this.forms = forms;
         this.dateFormatter = dateFormatter;
         this.jdbc = jdbc;
@@ -81,7 +81,7 @@ class TaskChanges {
                         it -> new OpenTask(
                                 it,
                                 names.of(it),
-                                holders.names(it),
+                                assigneeNames.names(it),
                                 forms.find(it.processDefinition(), it.form()).map(DeployedForms.DeployedForm::schema),
                                 draft(it))));
     }

@@ -42,11 +42,11 @@ public class EarlierAnswerFinder {
      */
     public record Known(ObjectNode data, Map<String, JsonNode> rows, Map<String, FormView.PrefilledAnswer> told) {}
 
-    private final List<FormAnswerSource> given;
+    private final List<FormAnswerSource> formAnswerSources;
     private final JsonMapper json;
 
-    EarlierAnswerFinder(List<FormAnswerSource> given, JsonMapper json) {
-        this.given = given;
+    EarlierAnswerFinder(List<FormAnswerSource> formAnswerSources, JsonMapper json) {
+        this.formAnswerSources = formAnswerSources;
         this.json = json;
     }
 
@@ -120,7 +120,7 @@ public class EarlierAnswerFinder {
         }
 
         private JsonNode answers(String form) {
-            return given.stream()
+            return formAnswerSources.stream()
                     .flatMap(it -> it.given(initiative, form).stream())
                     .findFirst()
                     .<JsonNode>map(it -> it)

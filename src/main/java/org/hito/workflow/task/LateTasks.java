@@ -36,13 +36,13 @@ public class LateTasks {
     private final JdbcClient jdbc;
     private final TaskTable table;
     private final TaskNames names;
-    private final TaskCaptions things;
+    private final TaskCaptions captions;
 
-    LateTasks(JdbcClient jdbc, TaskTable table, TaskNames names, TaskCaptions things) {
+    LateTasks(JdbcClient jdbc, TaskTable table, TaskNames names, TaskCaptions captions) {
         this.jdbc = jdbc;
         this.table = table;
         this.names = names;
-        this.things = things;
+        this.captions = captions;
     }
 
     /** Returns the tasks that became due in this period. */
@@ -69,7 +69,7 @@ public class LateTasks {
     /** Returns the task's subject. */
     public String about(Late late) {
         TaskRow row = row(late);
-        return Optional.ofNullable(things.of(List.of(row)).get(row.id()))
+        return Optional.ofNullable(captions.of(List.of(row)).get(row.id()))
                 .map(TaskCaptions.TaskCaption::said)
                 .orElse("");
     }

@@ -82,7 +82,7 @@ public class MyTasks {
     private final TaskTable table;
     private final Audience audience;
     private final CurrentUser currentUser;
-    private final TaskCaptions things;
+    private final TaskCaptions captions;
     private final People people;
     private final TaskNames taskNames;
 
@@ -90,13 +90,13 @@ public class MyTasks {
             TaskTable table,
             Audience audience,
             CurrentUser currentUser,
-            TaskCaptions things,
+            TaskCaptions captions,
             People people,
             TaskNames taskNames) {
         this.table = table;
         this.audience = audience;
         this.currentUser = currentUser;
-        this.things = things;
+        this.captions = captions;
         this.people = people;
         this.taskNames = taskNames;
     }
@@ -136,7 +136,7 @@ public class MyTasks {
     }
 
     private List<TaskView> views(List<TaskRow> rows, UUID person) {
-        Map<String, TaskCaption> about = things.of(rows);
+        Map<String, TaskCaption> about = captions.of(rows);
         String assignee = rows.stream().anyMatch(it -> it.assignee() != null)
                 ? people.find(person).map(it -> it.username()).orElse(null)
                 : null;
@@ -171,7 +171,7 @@ public class MyTasks {
         String assignee = row.assignee() == null
                 ? null
                 : people.find(row.assignee()).map(it -> it.username()).orElse(null);
-        return view(row, things.of(List.of(row)).get(row.id()), assignee);
+        return view(row, captions.of(List.of(row)).get(row.id()), assignee);
     }
 
     /** Returns the current user's open tasks with this business key, for the page of that record. */

@@ -41,8 +41,8 @@ public class NextStepFinder {
     private final TaskTable table;
     private final TaskForms forms;
     private final TaskNames names;
-    private final TaskCaptions things;
-    private final ObjectProvider<AssigneeNames> doers;
+    private final TaskCaptions captions;
+    private final ObjectProvider<AssigneeNames> assigneeNames;
     private final Audience audience;
     private final CurrentUser currentUser;
     private final DateFormatter dateFormatter;
@@ -53,8 +53,8 @@ public class NextStepFinder {
             TaskTable table,
             TaskForms forms,
             TaskNames names,
-            TaskCaptions things,
-            ObjectProvider<AssigneeNames> doers,
+            TaskCaptions captions,
+            ObjectProvider<AssigneeNames> assigneeNames,
             Audience audience,
             CurrentUser currentUser,
             DateFormatter dateFormatter,
@@ -63,8 +63,8 @@ public class NextStepFinder {
         this.table = table;
         this.forms = forms;
         this.names = names;
-        this.things = things;
-        this.doers = doers;
+        this.captions = captions;
+        this.assigneeNames = assigneeNames;
         this.audience = audience;
         this.currentUser = currentUser;
         this.dateFormatter = dateFormatter;
@@ -109,12 +109,12 @@ public class NextStepFinder {
 
     /** Describes the next task: its subject, who does it and its due date, as far as they are known. */
     private String next(TaskRow opened, String day) {
-        String about = things.of(List.of(opened)).values().stream()
+        String about = captions.of(List.of(opened)).values().stream()
                 .map(TaskCaptions.TaskCaption::textInInitiative)
                 .collect(Collectors.joining());
         String name = names.of(opened) + (about.isEmpty() ? "" : ": " + about);
         List<String> who =
-                doers.stream().flatMap(it -> it.names(opened).stream()).toList();
+                assigneeNames.stream().flatMap(it -> it.names(opened).stream()).toList();
         String rest = Stream.concat(
                         who.size() > MOST_NAMES ? Stream.of() : who.stream(),
                         day.isEmpty() ? Stream.of() : Stream.of(message("inbox.follows.until", day)))

@@ -7,13 +7,13 @@ import org.springframework.stereotype.Component;
 @Component
 public class PendingActionCollector {
 
-    private final List<PendingActions> all;
+    private final List<PendingActions> pendingActions;
 
-    PendingActionCollector(List<PendingActions> all) {
-        this.all = all;
+    PendingActionCollector(List<PendingActions> pendingActions) {
+        this.pendingActions = pendingActions;
     }
 
     public List<PendingAction> mine() {
-        return all.stream().flatMap(it -> it.mine().stream()).toList();
+        return pendingActions.stream().flatMap(it -> it.mine().stream()).toList();
     }
 }

@@ -27,7 +27,7 @@ public class Reminders {
 
     private final TaskTable table;
     private final TaskRouter router;
-    private final TaskCaptions things;
+    private final TaskCaptions captions;
     private final Models models;
     private final Initiatives initiatives;
     private final InAppNotifications inAppNotifications;
@@ -37,7 +37,7 @@ public class Reminders {
     Reminders(
             TaskTable table,
             TaskRouter router,
-            TaskCaptions things,
+            TaskCaptions captions,
             Models models,
             Initiatives initiatives,
             InAppNotifications inAppNotifications,
@@ -45,7 +45,7 @@ public class Reminders {
             ApplicationEventPublisher events) {
         this.table = table;
         this.router = router;
-        this.things = things;
+        this.captions = captions;
         this.models = models;
         this.initiatives = initiatives;
         this.inAppNotifications = inAppNotifications;
@@ -146,7 +146,7 @@ public class Reminders {
     public String subject(UUID initiative, @Nullable String task) {
         return task == null
                 ? initiatives.get(initiative).name()
-                : things.named(List.of(task), it -> it).getOrDefault(task, "");
+                : captions.named(List.of(task), it -> it).getOrDefault(task, "");
     }
 
     public boolean isOpen(String task) {

@@ -21,8 +21,8 @@ final class TaskLiveTable {
 
     private TaskLiveTable() {}
 
-    static LiveTable of(TaskTable table, TaskNames names, TaskCaptions things, Audience audience, People people) {
-        Lookup<Names> named = ids -> names(table.all(ids), names, things);
+    static LiveTable of(TaskTable table, TaskNames names, TaskCaptions captions, Audience audience, People people) {
+        Lookup<Names> named = ids -> names(table.all(ids), names, captions);
         // The page of a task opens only for those who may do it.
         return LiveTable.of("tasks", "inbox_task it", "/tasks/{it.id}")
                 .keyedByText("it.id")
@@ -57,8 +57,8 @@ final class TaskLiveTable {
                 .formatted(roles.to("a.key"));
     }
 
-    private static Map<String, Names> names(List<TaskRow> rows, TaskNames names, TaskCaptions things) {
-        Map<String, TaskCaptions.TaskCaption> about = things.of(rows);
+    private static Map<String, Names> names(List<TaskRow> rows, TaskNames names, TaskCaptions captions) {
+        Map<String, TaskCaptions.TaskCaption> about = captions.of(rows);
         return rows.stream().collect(Collectors.toMap(TaskRow::id, row -> {
             TaskCaptions.TaskCaption taskCaption = Objects.requireNonNull(about.get(row.id()));
             return new Names(

@@ -84,7 +84,7 @@ public class TaskPage {
     private final TaskContext context;
     private final Team team;
     private final UnavailableTasks unavailable;
-    private final ObjectProvider<NextStepFinder.AssigneeNames> doers;
+    private final ObjectProvider<NextStepFinder.AssigneeNames> assigneeNames;
 
     TaskPage(
             MyTasks myTasks,
@@ -96,7 +96,7 @@ public class TaskPage {
             TaskContext context,
             Team team,
             UnavailableTasks unavailable,
-            ObjectProvider<NextStepFinder.AssigneeNames> doers) {
+            ObjectProvider<NextStepFinder.AssigneeNames> assigneeNames) {
         this.myTasks = myTasks;
         this.models = models;
         this.processes = processes;
@@ -106,7 +106,7 @@ public class TaskPage {
         this.context = context;
         this.team = team;
         this.unavailable = unavailable;
-        this.doers = doers;
+        this.assigneeNames = assigneeNames;
     }
 
     @Transactional(readOnly = true)
@@ -171,7 +171,7 @@ public class TaskPage {
                     .toList();
         }
         return row.state() == TaskRow.State.OPEN
-                ? doers.stream().flatMap(it -> it.names(row).stream()).toList()
+                ? assigneeNames.stream().flatMap(it -> it.names(row).stream()).toList()
                 : List.of();
     }
 

@@ -31,14 +31,14 @@ class TaskRecords implements RecordDeclaration {
 
     private final TaskTable table;
     private final TaskNames names;
-    private final TaskCaptions things;
+    private final TaskCaptions captions;
     private final Audience audience;
     private final People people;
 
-    TaskRecords(TaskTable table, TaskNames names, TaskCaptions things, Audience audience, People people) {
+    TaskRecords(TaskTable table, TaskNames names, TaskCaptions captions, Audience audience, People people) {
         this.table = table;
         this.names = names;
-        this.things = things;
+        this.captions = captions;
         this.audience = audience;
         this.people = people;
     }
@@ -50,7 +50,7 @@ class TaskRecords implements RecordDeclaration {
                         .notCompared(
                                 "assignees and planned dates of tasks",
                                 "They are work planning. Who completed a step, and when, is compared.")
-                        .liveTable(TaskLiveTable.of(table, names, things, audience, people))
+                        .liveTable(TaskLiveTable.of(table, names, captions, audience, people))
                         .readableBy(READERS)
                         .events("task.claimed", "task.created", "task.given-back", REASSIGNED, FELL_BACK, REMINDED)
                         .with(taskEvents())

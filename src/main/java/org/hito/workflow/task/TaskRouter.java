@@ -48,7 +48,7 @@ class TaskRouter {
     record Route(Routing routing, List<String> audience) {}
 
     private final Map<String, TaskScopes> modules = new HashMap<>();
-    private final TaskScopes ownProcesses;
+    private final TaskScopes taskScopes;
     private final Assignees assignees;
     private final AudienceMembers members;
     private final Initiatives initiatives;
@@ -73,7 +73,7 @@ class TaskRouter {
             Reviews reviews,
             ReviewerRemovals removals) {
         scopes.forEach(it -> it.processes().forEach(process -> modules.put(process, it)));
-        this.ownProcesses = new CustomProcessTaskScopes(scopes);
+        this.taskScopes = new CustomProcessTaskScopes(scopes);
         this.assignees = assignees;
         this.members = members;
         this.initiatives = initiatives;
@@ -87,7 +87,7 @@ class TaskRouter {
     }
 
     TaskScopes module(String process) {
-        return modules.getOrDefault(process, ownProcesses);
+        return modules.getOrDefault(process, taskScopes);
     }
 
     /** A chamber's own process that another one calls works on the caller's record, with its roles and its dossier. */

@@ -26,7 +26,7 @@ public class TeamComments implements SubjectLoader<CommentSubject> {
     private static final String NOT_FOUND = "problem.conversation-not-found";
     private static final int LATEST = 10;
 
-    private final List<Commentable> kinds;
+    private final List<Commentable> commentables;
     private final TeamCommentTable table;
     private final Colleagues colleagues;
     private final RecordAccess access;
@@ -36,7 +36,7 @@ public class TeamComments implements SubjectLoader<CommentSubject> {
     private final MultipartProperties uploads;
 
     TeamComments(
-            List<Commentable> kinds,
+            List<Commentable> commentables,
             TeamCommentTable table,
             Colleagues colleagues,
             RecordAccess access,
@@ -44,7 +44,7 @@ public class TeamComments implements SubjectLoader<CommentSubject> {
             CurrentUser currentUser,
             Documents documents,
             MultipartProperties uploads) {
-        this.kinds = kinds;
+        this.commentables = commentables;
         this.table = table;
         this.colleagues = colleagues;
         this.access = access;
@@ -56,7 +56,7 @@ public class TeamComments implements SubjectLoader<CommentSubject> {
 
     public CommentSubject subject(String kind, String id) {
         UUID key = Ids.of(id, NOT_FOUND);
-        return kinds.stream()
+        return commentables.stream()
                 .filter(it -> it.kind().equals(kind))
                 .findFirst()
                 .flatMap(it -> it.find(key))

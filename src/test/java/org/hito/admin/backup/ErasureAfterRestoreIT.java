@@ -60,7 +60,7 @@ class ErasureAfterRestoreIT {
     PeopleRegister register;
 
     @Autowired
-    Environment settings;
+    Environment environment;
 
     private final String mark = UUID.randomUUID().toString().substring(0, 8);
 
@@ -72,12 +72,12 @@ class ErasureAfterRestoreIT {
                 () -> register.add(new NewPerson(
                         "rosa-" + mark, "Rosa Elena " + mark, "rosa." + mark + "@example.org", Set.of())));
         TestPostgres.Database now = new TestPostgres.Database(
-                settings.getRequiredProperty("spring.datasource.url"),
-                settings.getRequiredProperty("spring.flyway.user"),
-                settings.getRequiredProperty("spring.flyway.password"),
-                settings.getRequiredProperty("spring.datasource.username"),
-                settings.getRequiredProperty("spring.datasource.password"));
-        Path data = Path.of(settings.getRequiredProperty("hito.data-dir"));
+                environment.getRequiredProperty("spring.datasource.url"),
+                environment.getRequiredProperty("spring.flyway.user"),
+                environment.getRequiredProperty("spring.flyway.password"),
+                environment.getRequiredProperty("spring.datasource.username"),
+                environment.getRequiredProperty("spring.datasource.password"));
+        Path data = Path.of(environment.getRequiredProperty("hito.data-dir"));
         typed(now, data, "backup", folder.resolve("backups"));
         Answer.of(
                 mvc,

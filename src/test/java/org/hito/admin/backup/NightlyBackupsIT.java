@@ -59,16 +59,16 @@ class NightlyBackupsIT {
     Clock clock;
 
     @Autowired
-    ConfigurableEnvironment settings;
+    ConfigurableEnvironment environment;
 
     @Test
     void thinningDeletesOnlyTheEvidenceThatNoKeptBackupNeeds() throws Exception {
-        BackupFolder place = new BackupFolder(folder);
+        BackupFolder backupFolder = new BackupFolder(folder);
         Stage stage = scene.registered();
         scene.upload(stage);
         Instant noon = calendar.at(calendar.today(), LocalTime.NOON).minus(Duration.ofDays(3));
-        Path thinned = place.at(noon);
-        Path kept = place.at(noon.plusSeconds(60));
+        Path thinned = backupFolder.at(noon);
+        Path kept = backupFolder.at(noon.plusSeconds(60));
         Path onlyInThinned = backUpWithOneMore(stage, "thinned", thinned);
         Path onlyInKept = backUpWithOneMore(stage, "kept", kept);
         Path onlyInRenamed = backUpWithOneMore(stage, "renamed", folder.resolve("year-end.keep"));
@@ -76,7 +76,7 @@ class NightlyBackupsIT {
 
         Path unreadable = Files.writeString(folder.resolve("half-copied.zip"), "PK");
         Path aside = Files.move(thinned, folder.resolve("aside.part"));
-        place.deleteUnusedEvidence();
+        backupFolder.deleteUnusedEvidence();
         assertThat(onlyInThinned).as("the unreadable backup may need it").exists();
         Files.delete(unreadable);
         Files.move(aside, thinned);
@@ -91,10 +91,19 @@ class NightlyBackupsIT {
         Files.writeString(shared, "damaged");
 
         Backups backups = new Backups(
-                folder.toString(), "02:00", false, settings, place, database, checkpoints, people, calendar, clock);
+                folder.toString(),
+                "02:00",
+                false,
+                environment,
+                backupFolder,
+                database,
+                checkpoints,
+                people,
+                calendar,
+                clock);
         backups.next();
 
-        assertThat(place.all()).hasSize(2);
+        assertThat(backupFolder.all()).hasSize(2);
         assertThat(thinned).doesNotExist();
         assertThat(onlyInThinned).doesNotExist();
         assertThat(onlyInKept).hasContent("kept");
@@ -104,10 +113,10 @@ class NightlyBackupsIT {
         assertThat(backups.currentStatus().failure()).isNull();
 
         sql("UPDATE document SET name = 'confidential.pdf'");
-        Files.delete(place.all().get(0).file());
+        Files.delete(backupFolder.all().get(0).file());
         backups.next();
 
-        assertThat(place.all()).as("a backup with problems is kept").hasSize(2);
+        assertThat(backupFolder.all()).as("a backup with problems is kept").hasSize(2);
         assertThat(backups.currentStatus().late()).isTrue();
         assertThat(backups.currentStatus().failure()).contains("type 'file'").doesNotContain("confidential");
     }
@@ -126,7 +135,7 @@ class NightlyBackupsIT {
                 content.getBytes(StandardCharsets.UTF_8),
                 stage.director());
         checkpoints.make();
-        new TakeBackup(database, Path.of(settings.getRequiredProperty("hito.data-dir"))).sharingEvidence(file);
+        new TakeBackup(database, Path.of(environment.getRequiredProperty("hito.data-dir"))).sharingEvidence(file);
         sql("DELETE FROM document WHERE id = ?", id);
         sql("DELETE FROM hito_was.document WHERE id = ?", id);
         return folder.resolve("evidence/" + sha256.substring(0, 2) + "/" + sha256);

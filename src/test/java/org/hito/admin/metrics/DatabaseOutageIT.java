@@ -69,7 +69,7 @@ class DatabaseOutageIT {
     Community community;
 
     @Autowired
-    List<MeterBinder> modules;
+    List<MeterBinder> meterBinders;
 
     @Autowired
     JdbcClient jdbc;
@@ -89,7 +89,7 @@ class DatabaseOutageIT {
 
     @BeforeEach
     void openMetrics() {
-        metrics = new MetricsPort(0, modules);
+        metrics = new MetricsPort(0, meterBinders);
         metrics.open();
     }
 

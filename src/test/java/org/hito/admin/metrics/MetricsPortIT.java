@@ -28,7 +28,7 @@ class MetricsPortIT {
     int port;
 
     @Autowired
-    List<MeterBinder> modules;
+    List<MeterBinder> meterBinders;
 
     @Autowired
     MetricsPort asSet;
@@ -39,7 +39,7 @@ class MetricsPortIT {
         get(port, "/sign-in");
         get(port, "/sign-in");
 
-        MetricsPort metrics = new MetricsPort(0, modules);
+        MetricsPort metrics = new MetricsPort(0, meterBinders);
         metrics.open();
         try {
             assertThat(get(metrics.address(), "/metrics"))
@@ -56,7 +56,7 @@ class MetricsPortIT {
 
     @Test
     void keepsTheReleasedNamesAndLeavesOutAModuleThatFails() throws Exception {
-        List<MeterBinder> withFailure = new ArrayList<>(modules);
+        List<MeterBinder> withFailure = new ArrayList<>(meterBinders);
         withFailure.add(0, registry -> {
             throw new IllegalStateException("The database is down");
         });

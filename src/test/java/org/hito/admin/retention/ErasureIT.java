@@ -79,7 +79,7 @@ class ErasureIT {
     RecordCheck records;
 
     @Autowired
-    ErasureHistory standing;
+    ErasureHistory erasureHistory;
 
     @Autowired
     JdbcClient jdbc;
@@ -231,7 +231,7 @@ class ErasureIT {
         assertThat(proof.text("entries/initiative-" + stage.initiative() + ".jsonl"))
                 .contains("audit.value-erased", "stays as it is", "Lo dijo [borrado")
                 .doesNotContain(mark);
-        long erased = standing.inAuditLog().get(0).entry();
+        long erased = erasureHistory.inAuditLog().get(0).entry();
         assertThat(Answer.of(mvc, 200, get("/retention").with(as.visitor("auditor"))))
                 .contains("90 días desde que se envían", "Borrados por ", "/audit/streams/system/" + erased + "\"");
         assertThat(Answer.of(mvc, 200, get("/audit/streams/system/" + erased).with(as.visitor("auditor"))))
@@ -256,8 +256,8 @@ class ErasureIT {
                 .contains("[borrado");
         assertThat(send(200, "auditor", get("/api/audit/search?words=borró datos {entry}", entry), null))
                 .contains("audit.value-erased");
-        assertThat(standing.inAuditLog()).anyMatch(it -> it.id().equals(person));
-        assertThat(standing.lost()).noneMatch(it -> it.id().equals(person));
+        assertThat(erasureHistory.inAuditLog()).anyMatch(it -> it.id().equals(person));
+        assertThat(erasureHistory.lost()).noneMatch(it -> it.id().equals(person));
     }
 
     /** The account cannot be reused, or the person's actions would be attributed to another person. */
@@ -355,7 +355,7 @@ class ErasureIT {
     }
 
     private ErasureHistory.ErasureEntry erased(UUID who) {
-        return standing.inAuditLog().stream()
+        return erasureHistory.inAuditLog().stream()
                 .filter(it -> it.id().equals(who))
                 .findFirst()
                 .orElseThrow();
@@ -420,12 +420,12 @@ class ErasureIT {
                         .formatted(person),
                 StandardOpenOption.CREATE,
                 StandardOpenOption.APPEND);
-        assertThat(standing.lost()).anyMatch(it -> it.id().equals(person));
+        assertThat(erasureHistory.lost()).anyMatch(it -> it.id().equals(person));
 
-        assertThat(standing.repeat()).anyMatch(it -> it.id().equals(person));
+        assertThat(erasureHistory.repeat()).anyMatch(it -> it.id().equals(person));
 
         assertThat(tablesWith(mark)).isEmpty();
-        assertThat(standing.lost()).noneMatch(it -> it.id().equals(person));
+        assertThat(erasureHistory.lost()).noneMatch(it -> it.id().equals(person));
     }
 
     /** Returns every table that contains the text, including the audit log. */

@@ -46,7 +46,7 @@ class StepHistoryCompactorIT {
     HistoryCheck history;
 
     @Autowired
-    Commands runner;
+    Commands commands;
 
     @Autowired
     MovableClock clock;
@@ -83,7 +83,7 @@ class StepHistoryCompactorIT {
 
         clock.moveTo(now.plus(Duration.ofDays(731)));
         UUID admin = as.view("admin").id();
-        UUID hold = community.as(admin, () -> runner.run(
+        UUID hold = community.as(admin, () -> commands.run(
                         SetRetentionHold.class, Target.NONE, new SetRetentionHold.NewHold(null, "Caso 12"))
                 .id());
         steps.compact();
@@ -91,7 +91,7 @@ class StepHistoryCompactorIT {
                 .as("while a case holds everything")
                 .isZero();
         community.as(admin, () -> {
-            runner.run(LiftRetentionHold.class, Target.of(hold), new LiftRetentionHold.Lifting("Terminó"));
+            commands.run(LiftRetentionHold.class, Target.of(hold), new LiftRetentionHold.Lifting("Terminó"));
             return hold;
         });
         transaction.executeWithoutResult(status -> {

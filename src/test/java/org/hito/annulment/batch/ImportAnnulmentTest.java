@@ -41,13 +41,13 @@ import tools.jackson.databind.json.JsonMapper;
 class ImportAnnulmentTest {
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     private MoneyScene scene;
 
     @BeforeEach
     void anInitiative() {
-        scene = new MoneyScene(beans);
+        scene = new MoneyScene(context);
     }
 
     @Test

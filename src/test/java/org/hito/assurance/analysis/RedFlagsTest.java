@@ -51,10 +51,10 @@ class RedFlagsTest {
     MovableClock clock;
 
     @Autowired
-    RedFlagScanner look;
+    RedFlagScanner scanner;
 
     @Autowired
-    RedFlagTamperCheck hidden;
+    RedFlagTamperCheck redFlagTamperCheck;
 
     @Autowired
     JdbcClient jdbc;
@@ -231,15 +231,19 @@ class RedFlagsTest {
         send(contribution + "/spendings", movement("Con factura", ",\"payee\":\"Otra firma\"" + receipt));
 
         assertThat(read(found(RedFlag.NO_RECEIPT), ".entry.data.concept")).containsExactly("Hilos");
-        look.scanAll();
+        scanner.scanAll();
         String stream = "initiative:" + stage.initiative();
         jdbc.sql("DELETE FROM portfolio_clue WHERE stream = ?").param(stream).update();
-        assertThat(hidden.others(null)).extracting(Difference::stream).contains(stream);
-        hidden.rebuild();
+        assertThat(redFlagTamperCheck.others(null))
+                .extracting(Difference::stream)
+                .contains(stream);
+        redFlagTamperCheck.rebuild();
         assertThat(read(found(RedFlag.NO_RECEIPT), ".entry.data.concept"))
                 .as("whoever asks whether all matches has it back")
                 .containsExactly("Hilos");
-        assertThat(hidden.others(null)).extracting(Difference::stream).doesNotContain(stream);
+        assertThat(redFlagTamperCheck.others(null))
+                .extracting(Difference::stream)
+                .doesNotContain(stream);
         String found = found(RedFlag.SAME_FIRM);
         assertThat(read(found, ".entry.data.concept")).containsExactly("Hilos");
         assertThat(read(found, ".firm.name")).containsExactly("Hilos del Sur S.A.S.");
@@ -303,16 +307,20 @@ class RedFlagsTest {
     void deletedRedFlagIsDetectedAndRestoredByTheNextScan() {
         LocalDate day = calendar.today().minusDays(90);
         wrote(stage.director(), entry("operation.communicated").with("day", day.toString()));
-        look.scanAll();
+        scanner.scanAll();
         assertThat(read(found(RedFlag.DATED_BACK), ".day")).containsExactly(day.toString());
         String stream = "initiative:" + stage.initiative();
-        assertThat(look.hidden()).extracting(EntryRef::stream).doesNotContain(stream);
+        assertThat(scanner.hidden()).extracting(EntryRef::stream).doesNotContain(stream);
 
         jdbc.sql("DELETE FROM portfolio_clue WHERE stream = ?").param(stream).update();
-        assertThat(hidden.others(null)).extracting(Difference::stream).contains(stream);
-        look.scanAll();
+        assertThat(redFlagTamperCheck.others(null))
+                .extracting(Difference::stream)
+                .contains(stream);
+        scanner.scanAll();
         assertThat(read(found(RedFlag.DATED_BACK), ".day")).containsExactly(day.toString());
-        assertThat(hidden.others(null)).extracting(Difference::stream).doesNotContain(stream);
+        assertThat(redFlagTamperCheck.others(null))
+                .extracting(Difference::stream)
+                .doesNotContain(stream);
     }
 
     @Test

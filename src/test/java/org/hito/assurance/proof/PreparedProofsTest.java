@@ -24,24 +24,24 @@ import org.junit.jupiter.api.Test;
 class PreparedProofsTest {
 
     private final ErasureHistory erasures = mock(ErasureHistory.class);
-    private final PreparedProofs shelf = new PreparedProofs(erasures, TestClock.running());
+    private final PreparedProofs preparedProofs = new PreparedProofs(erasures, TestClock.running());
     private final UUID person = UUID.randomUUID();
 
     @AfterEach
     void end() {
-        shelf.stop();
+        preparedProofs.stop();
     }
 
     @Test
     void erasureInvalidatesStoredAndInProgressProofs() throws InterruptedException {
-        shelf.make(person, "/before", proof(() -> {}));
+        preparedProofs.make(person, "/before", proof(() -> {}));
         finish("/first");
         Path file = Objects.requireNonNull(kept("/before").file());
         assertThat(file).exists();
 
-        shelf.make(person, "/meanwhile", proof(() -> {
+        preparedProofs.make(person, "/meanwhile", proof(() -> {
             when(erasures.last()).thenReturn(7L);
-            shelf.outdate(new DataErased());
+            preparedProofs.outdate(new DataErased());
         }));
         finish("/after");
 
@@ -55,7 +55,7 @@ class PreparedProofsTest {
 
     @Test
     void erasureOnAnotherInstanceInvalidatesAndDeletesAStoredProof() throws InterruptedException {
-        shelf.make(person, "/before", proof(() -> {}));
+        preparedProofs.make(person, "/before", proof(() -> {}));
         finish("/first");
         Path file = Objects.requireNonNull(kept("/before").file());
 
@@ -68,12 +68,12 @@ class PreparedProofsTest {
     /** Proofs are written one at a time, so when this one begins, all earlier ones are done. */
     private void finish(String about) throws InterruptedException {
         CountDownLatch begun = new CountDownLatch(1);
-        shelf.make(person, about, proof(begun::countDown));
+        preparedProofs.make(person, about, proof(begun::countDown));
         assertThat(begun.await(30, TimeUnit.SECONDS)).isTrue();
     }
 
     private PreparedProof kept(String about) {
-        return shelf.find(person, about).orElseThrow();
+        return preparedProofs.find(person, about).orElseThrow();
     }
 
     private static Proofs.Proof proof(Runnable meanwhile) {

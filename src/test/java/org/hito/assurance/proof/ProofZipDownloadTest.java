@@ -16,7 +16,7 @@ import org.springframework.mock.web.MockHttpServletResponse;
 /** Checks that a proof (a ZIP file that auditors verify offline) is sent completely or not at all. */
 class ProofZipDownloadTest {
 
-    private final ProofZipDownload send = new ProofZipDownload(mock(AccessAuditWriter.class));
+    private final ProofZipDownload proofZipDownload = new ProofZipDownload(mock(AccessAuditWriter.class));
     private final Proof proof = mock(Proof.class);
     private final MockHttpServletResponse response = new MockHttpServletResponse();
 
@@ -29,7 +29,8 @@ class ProofZipDownloadTest {
                 .when(proof)
                 .writeTo(any(), any());
 
-        assertThatThrownBy(() -> send.to(response, "/audit", proof, null)).hasMessage("a paper cannot be read");
+        assertThatThrownBy(() -> proofZipDownload.to(response, "/audit", proof, null))
+                .hasMessage("a paper cannot be read");
 
         assertThat(response.isCommitted()).isFalse();
         assertThat(response.getContentAsByteArray()).isEmpty();
@@ -46,7 +47,7 @@ class ProofZipDownloadTest {
                 .when(proof)
                 .writeTo(any(), any());
 
-        send.to(response, "/audit", proof, null);
+        proofZipDownload.to(response, "/audit", proof, null);
 
         assertThat(response.getContentLength()).isEqualTo(100_000);
         assertThat(response.getContentAsByteArray()).hasSize(100_000);

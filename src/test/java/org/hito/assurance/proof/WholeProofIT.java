@@ -61,10 +61,10 @@ class WholeProofIT {
     JdbcTemplate jdbc;
 
     @Autowired
-    ProofContentsLoader gather;
+    ProofContentsLoader proofContentsLoader;
 
     @Autowired
-    CommunityProofScope everything;
+    CommunityProofScope communityProofScope;
 
     @Autowired
     PlatformTransactionManager transactions;
@@ -256,7 +256,7 @@ class WholeProofIT {
                       repeat('0123456789abcdef', 131072), '', past_change() FROM generate_series(1, ?) n
                     """,
                     dossiers);
-            ProofContents gathered = gather.of(everything());
+            ProofContents gathered = proofContentsLoader.of(everything());
             assertThat(gathered.scope().dossiers()).hasSizeGreaterThan(dossiers);
             long held = RetainedSize.by(gathered);
             assertThat(held).as("what the demonstration alone holds").isGreaterThan(100_000);
@@ -266,7 +266,7 @@ class WholeProofIT {
 
     private ProofScope everything() {
         UUID auditor = people.findByUsername("auditor").orElseThrow().id();
-        return currentUser.as(ActingUser.person(auditor), everything::all);
+        return currentUser.as(ActingUser.person(auditor), communityProofScope::all);
     }
 
     @Test

@@ -59,7 +59,7 @@ class ShownFilesTest {
             """);
 
     @Autowired
-    DisplayedRecordsCheck pages;
+    DisplayedRecordsCheck displayedRecordsCheck;
 
     @Autowired
     CreationScene scene;
@@ -123,6 +123,6 @@ class ShownFilesTest {
     private boolean tells(String page, UUID initiative, String file) {
         Difference changed = new Difference(
                 "file", Map.of("document", file), "evidence", "a", "b", "initiative:" + initiative, 1, "/");
-        return pages.shownOn(page).test(changed);
+        return displayedRecordsCheck.shownOn(page).test(changed);
     }
 }

@@ -67,7 +67,7 @@ class ForgedRecordWarningsIT {
             "task-group", "gen_random_uuid(), 'legal', 'Jurídica', '{}'");
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     @Autowired
     RecordTypes types;
@@ -97,7 +97,8 @@ class ForgedRecordWarningsIT {
         HoldsAndFindings.create(mvc, as);
         for (RecordSample sample : RecordSample.all()) {
             if (Set.of("closed-year", "statement").contains(sample.type())) {
-                assertThat(sample.prepare(new MoneyScene(beans)).enter().get()).isNotBlank();
+                assertThat(sample.prepare(new MoneyScene(context)).enter().get())
+                        .isNotBlank();
             }
         }
         List<RecordType<?>> compared = types.all().stream()

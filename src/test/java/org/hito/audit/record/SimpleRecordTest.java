@@ -53,7 +53,7 @@ class SimpleRecordTest {
     AuditLog auditLog;
 
     @Autowired
-    AuditLog.EngineHistory pending;
+    AuditLog.EngineHistory engineHistory;
 
     @Autowired
     AuditedRows rows;
@@ -116,7 +116,7 @@ class SimpleRecordTest {
 
     private void log(Notice notice) {
         auditLog.record(NOTICE.entry(EVENT, notice));
-        pending.write();
+        engineHistory.write();
     }
 
     private static List<Difference> differences(RecordCheck check, Stage stage) {

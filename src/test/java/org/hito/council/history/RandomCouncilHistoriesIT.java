@@ -84,7 +84,7 @@ class RandomCouncilHistoriesIT {
     TakeAttendance attendance;
 
     @Autowired
-    RoundContextLoader standings;
+    RoundContextLoader contextLoader;
 
     @Autowired
     MinutesList minutesList;
@@ -249,8 +249,8 @@ class RandomCouncilHistoriesIT {
         Round round = round();
         if (round.open() && (openSession == null || model.chair() != null)) {
             assertThat(everybody.stream()
-                            .filter(it ->
-                                    scene.as(it, () -> commands.permits(CloseRound.class, standings.context(round)))))
+                            .filter(it -> scene.as(
+                                    it, () -> commands.permits(CloseRound.class, contextLoader.context(round)))))
                     .as("%s", steps)
                     .containsExactlyElementsOf(Stream.ofNullable(model.chair()).toList());
         }

@@ -18,10 +18,10 @@ import org.springframework.context.annotation.Primary;
 public class HandMadeRecords implements SessionReader {
 
     private final Map<UUID, Session> made = new ConcurrentHashMap<>();
-    private final SessionReader held;
+    private final SessionReader sessionReader;
 
-    HandMadeRecords(@Qualifier("startedSessionReader") SessionReader held) {
-        this.held = held;
+    HandMadeRecords(@Qualifier("startedSessionReader") SessionReader sessionReader) {
+        this.sessionReader = sessionReader;
     }
 
     void put(Session session) {
@@ -31,6 +31,6 @@ public class HandMadeRecords implements SessionReader {
     @Override
     public Session of(UUID session) {
         Session found = made.get(session);
-        return found == null ? held.of(session) : found;
+        return found == null ? sessionReader.of(session) : found;
     }
 }

@@ -62,13 +62,13 @@ class MinutesEditingTest {
     MinutesList list;
 
     @Autowired
-    MinutesPdf paper;
+    MinutesPdf minutesPdf;
 
     @Autowired
     MinutesProofs proofs;
 
     @Autowired
-    Commands runner;
+    Commands commands;
 
     @Autowired
     MockMvc mvc;
@@ -86,7 +86,7 @@ class MinutesEditingTest {
     People people;
 
     @Autowired
-    EarlierActionItems before;
+    EarlierActionItems earlierActionItems;
 
     Council council;
     UUID id;
@@ -115,14 +115,14 @@ class MinutesEditingTest {
 
         assertThat(JsonPath.<List<Integer>>read(moved, "$.points[*].number")).containsExactly(2, 1, 0);
         Minutes worded = minutes();
-        String spanish = MinutesPdfText.text(paper.of(worded, "es"));
+        String spanish = MinutesPdfText.text(minutesPdf.of(worded, "es"));
         assertThat(spanish)
                 .contains("Punto 1. Movilizar la moda de Antioquia")
                 .contains("Desarrollo Ana expuso el plan. Se pidió un mapa.")
                 .contains("Además se trató Se agradeció a {la sede}.")
                 .contains("1. Movilizar la moda 2.");
         assertThat(spanish.indexOf("Punto 2.")).isLessThan(spanish.indexOf("Punto 1."));
-        assertThat(MinutesPdfText.text(paper.of(worded, "en")))
+        assertThat(MinutesPdfText.text(minutesPdf.of(worded, "en")))
                 .contains("Discussion Ana expuso el plan.")
                 .contains("Also discussed Se agradeció a {la sede}.");
         assertThat(worded.spanish().words()).containsAll(factsOf(drafted));
@@ -153,7 +153,7 @@ class MinutesEditingTest {
         String both = "Lo que oyó la presidencia. Lo que oyó la secretaria.";
         page(302, council.secretary(), typed(page, topic(refused), both));
 
-        assertThat(MinutesPdfText.text(paper.of(minutes(), "es"))).contains(both);
+        assertThat(MinutesPdfText.text(minutesPdf.of(minutes(), "es"))).contains(both);
         assertThat(page(200, council.secretary(), get(page))).contains(both);
         assertThat(page(200, council.chair(), get("/minutes/" + id + "/draft"))).contains(both);
     }
@@ -206,7 +206,7 @@ class MinutesEditingTest {
         api(422, council.secretary(), post(path() + "/points/1"), agreed(Map.of("text", "Nadie", "until", due)));
         api(200, council.secretary(), post(path() + "/points/1"), agreed(ofMember, ofOther));
 
-        assertThat(MinutesPdfText.text(paper.of(minutes(), "es")))
+        assertThat(MinutesPdfText.text(minutesPdf.of(minutes(), "es")))
                 .contains("Condiciones y compromisos")
                 .contains("Llamar al alcalde Compromiso 1 member3")
                 .contains("Traer el mapa Compromiso 1 Pedro de la Alcaldía");
@@ -219,7 +219,7 @@ class MinutesEditingTest {
                 member,
                 post("/api/tasks/" + task + "/complete"),
                 "{\"data\":{\"result\":\"DONE\",\"told\":\"Dijo que sí.\"}}");
-        assertThat(before.of(scene.session(council, List.of())))
+        assertThat(earlierActionItems.of(scene.session(council, List.of())))
                 .extracting(EarlierActionItems.AgreedLine::state)
                 .containsExactlyInAnyOrder("DONE", "OPEN");
 
@@ -249,7 +249,8 @@ class MinutesEditingTest {
 
         UUID minutes = UUID.fromString(JsonPath.read(told, "$.id"));
         assertThat(page(200, council.members().get(1), get("/rounds/" + vote))).contains("/minutes/" + minutes);
-        assertThat(MinutesPdfText.text(paper.of(community.as(council.secretary(), () -> list.visible(minutes)), "es")))
+        assertThat(MinutesPdfText.text(
+                        minutesPdf.of(community.as(council.secretary(), () -> list.visible(minutes)), "es")))
                 .contains(
                         "Acta núm. 2",
                         "Votación por escrito",
@@ -353,7 +354,7 @@ class MinutesEditingTest {
     }
 
     private void approve(UUID id, String digest) {
-        runner.run(
+        commands.run(
                 ApproveMinutes.class,
                 new Target(Map.of("id", id.toString()), MultiValueMap.fromSingleValue(Map.of("digest", digest))));
     }

@@ -57,7 +57,7 @@ class MinutesMayTest {
     Community community;
 
     @Autowired
-    Commands runner;
+    Commands commands;
 
     @Autowired
     MockMvc mvc;
@@ -74,12 +74,12 @@ class MinutesMayTest {
         Council council = scene.council();
         UUID id = scene.held(council);
         if (state != State.DRAFT) {
-            community.run(council.chair(), () -> runner.run(ApproveMinutes.class, Target.of(id)));
+            community.run(council.chair(), () -> commands.run(ApproveMinutes.class, Target.of(id)));
         }
         if (state == State.SIGNED_BY_CHAIR || state == State.SIGNED) {
             community.run(
                     council.chair(),
-                    () -> runner.run(
+                    () -> commands.run(
                             SignMinutes.class,
                             Target.of(id),
                             new MinutesSignatureRequest(MinutesScene.PASSWORD, "Firmo.", null)));
@@ -87,7 +87,7 @@ class MinutesMayTest {
         if (state == State.SIGNED) {
             community.run(
                     council.secretary(),
-                    () -> runner.run(
+                    () -> commands.run(
                             SignMinutes.class,
                             Target.of(id),
                             new MinutesSignatureRequest(MinutesScene.PASSWORD, "Firmo.", null)));

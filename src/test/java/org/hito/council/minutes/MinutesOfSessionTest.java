@@ -60,10 +60,10 @@ class MinutesOfSessionTest {
     ConveneSession convene;
 
     @Autowired
-    TakeAttendance attend;
+    TakeAttendance takeAttendance;
 
     @Autowired
-    Commands runner;
+    Commands commands;
 
     @Autowired
     CouncilCommands councils;
@@ -78,7 +78,7 @@ class MinutesOfSessionTest {
     MinutesList list;
 
     @Autowired
-    MinutesPdf paper;
+    MinutesPdf minutesPdf;
 
     Council council;
     UUID session;
@@ -133,7 +133,7 @@ class MinutesOfSessionTest {
         counted(first, 1);
         community.run(
                 council.members().get(1),
-                () -> runner.run(
+                () -> commands.run(
                         AddRemark.class,
                         Target.of(session),
                         new SessionTextRequest(null, null, "Pido que conste mi apoyo.", null, null, null, null)));
@@ -147,29 +147,30 @@ class MinutesOfSessionTest {
         point(3);
         clock.advance(Duration.ofMinutes(5));
         community.run(
-                council.secretary(), () -> runner.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE));
+                council.secretary(),
+                () -> commands.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE));
 
         UUID id = scene.ofSession(session);
-        byte[] draft = paper.of(as(council.chair(), id), "es");
-        assertThat(paper.of(as(council.chair(), id), "es")).isEqualTo(draft);
-        community.run(council.chair(), () -> runner.run(ApproveMinutes.class, Target.of(id)));
+        byte[] draft = minutesPdf.of(as(council.chair(), id), "es");
+        assertThat(minutesPdf.of(as(council.chair(), id), "es")).isEqualTo(draft);
+        community.run(council.chair(), () -> commands.run(ApproveMinutes.class, Target.of(id)));
         community.run(
                 council.chair(),
-                () -> runner.run(
+                () -> commands.run(
                         SignMinutes.class,
                         Target.of(id),
                         new MinutesSignatureRequest(MinutesScene.PASSWORD, "Así fue.", null)));
         community.run(
                 council.secretary(),
-                () -> runner.run(
+                () -> commands.run(
                         SignMinutes.class,
                         Target.of(id),
                         new MinutesSignatureRequest(MinutesScene.PASSWORD, "Doy fe.", null)));
 
         Minutes minutes = as(council.chair(), id);
-        byte[] pdf = paper.of(minutes, "es");
+        byte[] pdf = minutesPdf.of(minutes, "es");
         String read = MinutesPdfText.text(pdf)
-                + MinutesPdfText.text(paper.annex(minutes, "es").content());
+                + MinutesPdfText.text(minutesPdf.annex(minutes, "es").content());
         assertThat(minutes.spanish().words()).isNotEmpty().allSatisfy(word -> assertThat(MinutesPdfText.tight(read))
                 .contains(MinutesPdfText.tight(word)));
         assertThat(minutes.status()).isEqualTo(MinutesStatus.SIGNED);
@@ -210,20 +211,21 @@ class MinutesOfSessionTest {
     private void there(Map<Integer, AttendanceMode> modes) {
         Map<UUID, AttendanceMode> bySeat = new HashMap<>();
         modes.forEach((member, mode) -> bySeat.put(council.seats().get(member), mode));
-        community.run(council.secretary(), () -> attend.execute(session, bySeat));
+        community.run(council.secretary(), () -> takeAttendance.execute(session, bySeat));
     }
 
     private void point(int number) {
         community.run(
                 council.secretary(),
-                () -> runner.run(OpenPoint.class, Target.of(session).with("number", number), SessionTextRequest.NONE));
+                () -> commands.run(
+                        OpenPoint.class, Target.of(session).with("number", number), SessionTextRequest.NONE));
     }
 
     private void counted(Round of, int number) {
         if (voted(of).open()) {
             community.run(
                     council.chair(),
-                    () -> runner.run(CountPoint.class, Target.of(session).with("number", number)));
+                    () -> commands.run(CountPoint.class, Target.of(session).with("number", number)));
         }
     }
 

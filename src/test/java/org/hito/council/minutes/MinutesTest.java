@@ -55,10 +55,10 @@ class MinutesTest {
     MinutesList list;
 
     @Autowired
-    MinutesPdf paper;
+    MinutesPdf minutesPdf;
 
     @Autowired
-    Commands runner;
+    Commands commands;
 
     @Autowired
     History history;
@@ -83,9 +83,9 @@ class MinutesTest {
         Council council = scene.council();
         Minutes minutes = told(council);
 
-        byte[] pdf = paper.of(minutes, "es");
+        byte[] pdf = minutesPdf.of(minutes, "es");
         String read = MinutesPdfText.text(pdf)
-                + MinutesPdfText.text(paper.annex(minutes, "es").content());
+                + MinutesPdfText.text(minutesPdf.annex(minutes, "es").content());
 
         assertThat(minutes.spanish().words()).isNotEmpty().allSatisfy(word -> assertThat(MinutesPdfText.tight(read))
                 .contains(MinutesPdfText.tight(word)));
@@ -133,7 +133,7 @@ class MinutesTest {
 
     @Test
     void an_ordinary_session_takes_two_or_three_archival_pages() throws IOException {
-        byte[] pdf = paper.of(told(scene.council()), "es");
+        byte[] pdf = minutesPdf.of(told(scene.council()), "es");
 
         assertThat(MinutesPdfText.pages(pdf)).isBetween(2, 3);
         PdfUa.mustBeArchival(pdf);
@@ -143,16 +143,18 @@ class MinutesTest {
     void the_same_record_gives_the_same_bytes_in_each_language() {
         Minutes minutes = told(scene.council());
 
-        assertThat(paper.of(minutes, "es")).isEqualTo(paper.of(minutes, "es"));
-        assertThat(paper.of(minutes, "en")).isEqualTo(paper.of(minutes, "en")).isNotEqualTo(paper.of(minutes, "es"));
+        assertThat(minutesPdf.of(minutes, "es")).isEqualTo(minutesPdf.of(minutes, "es"));
+        assertThat(minutesPdf.of(minutes, "en"))
+                .isEqualTo(minutesPdf.of(minutes, "en"))
+                .isNotEqualTo(minutesPdf.of(minutes, "es"));
     }
 
     @Test
     void englishPdfIsCompleteAndHasAsManySectionsAsTheSpanish() throws IOException {
         Minutes minutes = told(scene.council());
 
-        String read = MinutesPdfText.text(paper.of(minutes, "en"))
-                + MinutesPdfText.text(paper.annex(minutes, "en").content());
+        String read = MinutesPdfText.text(minutesPdf.of(minutes, "en"))
+                + MinutesPdfText.text(minutesPdf.annex(minutes, "en").content());
 
         assertThat(minutes.english().words()).isNotEmpty().allSatisfy(word -> assertThat(MinutesPdfText.tight(read))
                 .contains(MinutesPdfText.tight(word)));
@@ -164,10 +166,10 @@ class MinutesTest {
     void minutesAreImmutableAfterBothSignatures() throws IOException {
         Council council = scene.council();
         UUID id = scene.held(council);
-        community.run(council.chair(), () -> runner.run(ApproveMinutes.class, Target.of(id)));
+        community.run(council.chair(), () -> commands.run(ApproveMinutes.class, Target.of(id)));
         community.run(
                 council.secretary(),
-                () -> runner.run(
+                () -> commands.run(
                         SignMinutes.class,
                         Target.of(id),
                         new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null)));
@@ -175,7 +177,7 @@ class MinutesTest {
         clock.advance(Duration.ofMinutes(1));
         community.run(
                 council.chair(),
-                () -> runner.run(
+                () -> commands.run(
                         SignMinutes.class,
                         Target.of(id),
                         new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null)));
@@ -185,7 +187,7 @@ class MinutesTest {
         assertThat(signed.signatures())
                 .extracting(Minutes.Signature::as)
                 .containsExactly(SignsAs.SECRETARY, SignsAs.CHAIR);
-        String read = MinutesPdfText.text(paper.of(signed, "es"));
+        String read = MinutesPdfText.text(minutesPdf.of(signed, "es"));
         assertThat(read)
                 .contains("El acta está firmada y no admite cambios.")
                 .contains("«" + STATEMENT + "» Firmó el")
@@ -198,7 +200,7 @@ class MinutesTest {
                         "council.minutes-signed",
                         "council.minutes-signed",
                         "council.minutes-closed");
-        assertThat(paper.of(signed, "es")).isEqualTo(paper.of(signed, "es"));
+        assertThat(minutesPdf.of(signed, "es")).isEqualTo(minutesPdf.of(signed, "es"));
         assertThatThrownBy(() -> jdbc.sql("UPDATE council_minutes SET status = 'DRAFT' WHERE id = ?")
                         .param(id)
                         .update())
@@ -238,7 +240,7 @@ class MinutesTest {
     void databaseRejectsChangesToTheTextOfApprovedMinutes() {
         Council council = scene.council();
         UUID id = scene.held(council);
-        community.run(council.chair(), () -> runner.run(ApproveMinutes.class, Target.of(id)));
+        community.run(council.chair(), () -> commands.run(ApproveMinutes.class, Target.of(id)));
 
         assertThatThrownBy(() -> jdbc.sql("UPDATE council_minutes SET text = '{}' WHERE id = ?")
                         .param(id)
@@ -250,35 +252,36 @@ class MinutesTest {
     void onlyTheChairApprovesAndOnlyChairAndSecretarySign() {
         Council council = scene.council();
         UUID id = scene.held(council);
-        assertThatThrownBy(
-                        () -> community.run(council.secretary(), () -> runner.run(ApproveMinutes.class, Target.of(id))))
+        assertThatThrownBy(() ->
+                        community.run(council.secretary(), () -> commands.run(ApproveMinutes.class, Target.of(id))))
                 .isInstanceOf(NotAllowed.class);
         assertThatThrownBy(() -> community.run(
                         council.chair(),
-                        () -> runner.run(
+                        () -> commands.run(
                                 SignMinutes.class,
                                 Target.of(id),
                                 new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null))))
                 .isInstanceOf(StateConflict.class);
-        community.run(council.chair(), () -> runner.run(ApproveMinutes.class, Target.of(id)));
-        assertThatThrownBy(() -> community.run(council.chair(), () -> runner.run(ApproveMinutes.class, Target.of(id))))
+        community.run(council.chair(), () -> commands.run(ApproveMinutes.class, Target.of(id)));
+        assertThatThrownBy(
+                        () -> community.run(council.chair(), () -> commands.run(ApproveMinutes.class, Target.of(id))))
                 .isInstanceOf(StateConflict.class);
         assertThatThrownBy(() -> community.run(
                         council.members().get(1),
-                        () -> runner.run(
+                        () -> commands.run(
                                 SignMinutes.class,
                                 Target.of(id),
                                 new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null))))
                 .isInstanceOf(NotAllowed.class);
         community.run(
                 council.chair(),
-                () -> runner.run(
+                () -> commands.run(
                         SignMinutes.class,
                         Target.of(id),
                         new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null)));
         assertThatThrownBy(() -> community.run(
                         council.chair(),
-                        () -> runner.run(
+                        () -> commands.run(
                                 SignMinutes.class,
                                 Target.of(id),
                                 new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null))))
@@ -289,10 +292,10 @@ class MinutesTest {
     void signingWithAWrongPasswordIsRejectedAuditedAndThrottled() {
         Council council = scene.council();
         UUID id = scene.held(council);
-        community.run(council.chair(), () -> runner.run(ApproveMinutes.class, Target.of(id)));
+        community.run(council.chair(), () -> commands.run(ApproveMinutes.class, Target.of(id)));
         assertThatThrownBy(() -> community.run(
                         council.chair(),
-                        () -> runner.run(
+                        () -> commands.run(
                                 SignMinutes.class,
                                 Target.of(id),
                                 new MinutesSignatureRequest("guess", STATEMENT, null))))
@@ -302,7 +305,7 @@ class MinutesTest {
         for (int i = 0; i < 4; i++) {
             assertThatThrownBy(() -> community.run(
                             council.chair(),
-                            () -> runner.run(
+                            () -> commands.run(
                                     SignMinutes.class,
                                     Target.of(id),
                                     new MinutesSignatureRequest("guess", STATEMENT, null))))
@@ -310,7 +313,7 @@ class MinutesTest {
         }
         assertThatThrownBy(() -> community.run(
                         council.chair(),
-                        () -> runner.run(
+                        () -> commands.run(
                                 SignMinutes.class,
                                 Target.of(id),
                                 new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null))))
@@ -322,20 +325,20 @@ class MinutesTest {
     void a_correction_is_additional_minutes_with_the_next_number_linked_both_ways() throws IOException {
         Council council = scene.council();
         UUID id = scene.held(council);
-        assertThatThrownBy(() -> community.run(council.secretary(), () -> runner.run(
+        assertThatThrownBy(() -> community.run(council.secretary(), () -> commands.run(
                                 CorrectMinutes.class,
                                 Target.of(id),
                                 new MinutesCorrectionRequest("Donde dice 15:04 son las 15:05.", null))
                         .id()))
                 .isInstanceOf(StateConflict.class);
         closed(council, id);
-        byte[] before = paper.of(as(council.chair(), id), "es");
-        assertThatThrownBy(() -> community.run(council.chair(), () -> runner.run(
+        byte[] before = minutesPdf.of(as(council.chair(), id), "es");
+        assertThatThrownBy(() -> community.run(council.chair(), () -> commands.run(
                                 CorrectMinutes.class, Target.of(id), new MinutesCorrectionRequest("x", null))
                         .id()))
                 .isInstanceOf(NotAllowed.class);
 
-        UUID additional = community.as(council.secretary(), () -> runner.run(
+        UUID additional = community.as(council.secretary(), () -> commands.run(
                         CorrectMinutes.class,
                         Target.of(id),
                         new MinutesCorrectionRequest("Donde dice 15:04 son las 15:05.", null))
@@ -346,9 +349,9 @@ class MinutesTest {
         assertThat(correction.number()).isEqualTo(2);
         assertThat(correction.corrects()).isEqualTo(new Minutes.Link(id, 1));
         assertThat(corrected.correctedBy()).containsExactly(new Minutes.Link(additional, 2));
-        assertThat(paper.of(corrected, "es")).isEqualTo(before);
+        assertThat(minutesPdf.of(corrected, "es")).isEqualTo(before);
         closed(council, additional);
-        assertThat(MinutesPdfText.text(paper.of(as(council.chair(), additional), "es")))
+        assertThat(MinutesPdfText.text(minutesPdf.of(as(council.chair(), additional), "es")))
                 .contains("Acta adicional núm. 2")
                 .contains("Corrige Acta núm. 1")
                 .contains("Donde dice 15:04 son las 15:05.")
@@ -436,16 +439,16 @@ class MinutesTest {
     }
 
     private void closed(Council council, UUID id) {
-        community.run(council.chair(), () -> runner.run(ApproveMinutes.class, Target.of(id)));
+        community.run(council.chair(), () -> commands.run(ApproveMinutes.class, Target.of(id)));
         community.run(
                 council.chair(),
-                () -> runner.run(
+                () -> commands.run(
                         SignMinutes.class,
                         Target.of(id),
                         new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null)));
         community.run(
                 council.secretary(),
-                () -> runner.run(
+                () -> commands.run(
                         SignMinutes.class,
                         Target.of(id),
                         new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null)));

@@ -51,7 +51,7 @@ class RecordInMinutesTest {
     MinutesList list;
 
     @Autowired
-    MinutesPdf paper;
+    MinutesPdf minutesPdf;
 
     @Autowired
     CommunityCalendar calendar;
@@ -214,7 +214,7 @@ class RecordInMinutesTest {
         String found = client.ok(secretary, get("/api/minutes?session=" + client.id(session)), null);
         UUID id = UUID.fromString(JsonPath.read(found, "$.items[0].id"));
         Minutes minutes = scene.as(council.chair(), () -> list.visible(id));
-        return MinutesPdfText.text(paper.of(minutes, "es"))
-                + MinutesPdfText.text(paper.annex(minutes, "es").content());
+        return MinutesPdfText.text(minutesPdf.of(minutes, "es"))
+                + MinutesPdfText.text(minutesPdf.annex(minutes, "es").content());
     }
 }

@@ -38,7 +38,7 @@ class RecusalTest {
     Community community;
 
     @Autowired
-    OrganisationMerger merge;
+    OrganisationMerger merger;
 
     @Autowired
     JdbcClient jdbc;
@@ -220,7 +220,7 @@ class RecusalTest {
         community.takesPart(council.initiative(), "Entidad 2", ActorKind.FIRM);
         scene.run(
                 council.director(),
-                () -> merge.execute(
+                () -> merger.execute(
                         organisation("Entidad 2"), organisation(before), Set.of(), null, "Cambió de nombre."));
         scene.run(council.chair(), () -> councils.close(scene.last(council).id(), null));
 

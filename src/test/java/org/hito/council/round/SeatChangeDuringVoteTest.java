@@ -184,7 +184,7 @@ class SeatChangeDuringVoteTest {
     @ParameterizedTest
     @EnumSource(names = {"ADMINISTRATOR", "AUDITOR"})
     void a_seat_must_be_vacated_before_its_holder_gets_a_non_voting_role(
-            Role role, @Autowired AccountProvisioning rules) {
+            Role role, @Autowired AccountProvisioning provisioning) {
         UUID member = council.members().get(1);
         UUID substitute = scene.person("substitute", "PROFESSIONAL");
         scene.run(
@@ -198,7 +198,7 @@ class SeatChangeDuringVoteTest {
             scene.run(
                     council.admin(),
                     () -> transaction.executeWithoutResult(
-                            status -> assertThat(rules.syncRoles(seated, Map.of(), Map.of(role, "groups=staff")))
+                            status -> assertThat(provisioning.syncRoles(seated, Map.of(), Map.of(role, "groups=staff")))
                                     .isEmpty()));
         }
 

@@ -35,7 +35,7 @@ import tools.jackson.databind.node.ObjectNode;
 class MinutesContentTest extends SessionFixture {
 
     @Autowired
-    MinutesList inProofs;
+    MinutesList minutesList;
 
     @Autowired
     JsonMapper json;
@@ -297,8 +297,8 @@ class MinutesContentTest extends SessionFixture {
         assertThat(client.text(member(3), get(minutes))).contains("Hubo debate.");
         assertThat(MinutesPdfText.text(file(member(1), minutes + "/annex.pdf"))).contains("reservada");
         List<UUID> round = List.of(scene.last(other).id());
-        assertThat(scene.as(member(3), () -> inProofs.ofRounds(round))).isEmpty();
-        assertThat(scene.as(member(1), () -> inProofs.ofRounds(round))).hasSize(1);
+        assertThat(scene.as(member(3), () -> minutesList.ofRounds(round))).isEmpty();
+        assertThat(scene.as(member(1), () -> minutesList.ofRounds(round))).hasSize(1);
     }
 
     @Test

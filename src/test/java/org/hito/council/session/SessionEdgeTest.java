@@ -58,7 +58,7 @@ class SessionEdgeTest {
     CommunityCalendar calendar;
 
     @Autowired
-    Commands runner;
+    Commands commands;
 
     @Autowired
     MovableClock clock;
@@ -253,20 +253,20 @@ class SessionEdgeTest {
         List<Throwable> opening = race(List.of(
                 () -> scene.run(
                         secretary,
-                        () -> runner.run(
+                        () -> commands.run(
                                 OpenPoint.class, Target.of(session).with("number", 1), SessionTextRequest.NONE)),
                 () -> scene.run(
                         council.chair(),
-                        () -> runner.run(
+                        () -> commands.run(
                                 OpenPoint.class, Target.of(session).with("number", 2), SessionTextRequest.NONE))));
         assertThat(opening).singleElement().isInstanceOf(StateConflict.class);
         List<Throwable> closing = race(List.of(
                 () -> scene.run(
                         council.chair(),
-                        () -> runner.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE)),
+                        () -> commands.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE)),
                 () -> scene.run(
                         council.chair(),
-                        () -> runner.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE))));
+                        () -> commands.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE))));
         assertThat(closing).singleElement().isInstanceOf(StateConflict.class);
         assertThat(client.auditLogOf(council.body())).containsOnlyOnce("council.session-closed");
     }
@@ -281,11 +281,11 @@ class SessionEdgeTest {
         List<Throwable> refused = race(List.of(
                 () -> scene.run(
                         secretary,
-                        () -> runner.run(
+                        () -> commands.run(
                                 OpenPoint.class, Target.of(session).with("number", 2), SessionTextRequest.NONE)),
                 () -> scene.run(
                         council.chair(),
-                        () -> runner.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE))));
+                        () -> commands.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE))));
 
         assertThat(refused).hasSizeLessThan(2).hasOnlyElementsOfType(StateConflict.class);
         String closed = client.ok(secretary, get(path), null);
@@ -303,7 +303,7 @@ class SessionEdgeTest {
         UUID session = client.id(path);
         scene.run(
                 secretary,
-                () -> runner.run(OpenPoint.class, Target.of(session).with("number", 1), SessionTextRequest.NONE));
+                () -> commands.run(OpenPoint.class, Target.of(session).with("number", 1), SessionTextRequest.NONE));
         UUID round = scene.last(council).id();
         scene.run(council.chair(), () -> scene.cast(round, Vote.APPROVE));
 
@@ -311,7 +311,7 @@ class SessionEdgeTest {
                 () -> scene.run(council.members().get(1), () -> scene.cast(round, Vote.APPROVE)),
                 () -> scene.run(
                         council.chair(),
-                        () -> runner.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE))));
+                        () -> commands.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE))));
 
         assertThat(refused).hasSizeLessThan(2).hasOnlyElementsOfType(StateConflict.class);
         boolean counted = scene.rounds(council).stream()
@@ -336,9 +336,10 @@ class SessionEdgeTest {
         List<Throwable> refused = race(List.of(
                 () -> scene.run(
                         council.chair(),
-                        () -> runner.run(CloseSession.class, Target.of(first), SessionTextRequest.NONE)),
+                        () -> commands.run(CloseSession.class, Target.of(first), SessionTextRequest.NONE)),
                 () -> scene.run(
-                        secretary, () -> runner.run(CloseSession.class, Target.of(second), SessionTextRequest.NONE))));
+                        secretary,
+                        () -> commands.run(CloseSession.class, Target.of(second), SessionTextRequest.NONE))));
 
         assertThat(refused).isEmpty();
         assertThat(numbers(council)).containsExactly(1, 2);

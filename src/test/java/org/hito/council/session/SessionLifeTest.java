@@ -45,7 +45,7 @@ class SessionLifeTest {
     CouncilCommands councils;
 
     @Autowired
-    SessionReader records;
+    SessionReader sessionReader;
 
     @Autowired
     MovableClock clock;
@@ -82,7 +82,7 @@ class SessionLifeTest {
         client.ok(secretary, post(session + "/close"), "{}");
         client.refused(409, secretary, post(session + "/close"), "{}");
         assertThat(client.tasks(secretary)).isEmpty();
-        Session record = records.of(client.id(session));
+        Session record = sessionReader.of(client.id(session));
         assertThat(record.agenda())
                 .extracting(AgendaPoint::status)
                 .containsExactly(AgendaStatus.DECIDED, AgendaStatus.DECIDED, AgendaStatus.NO_QUORUM);

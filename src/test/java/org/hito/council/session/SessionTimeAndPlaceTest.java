@@ -18,7 +18,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 class SessionTimeAndPlaceTest extends SessionFixture {
 
     @Autowired
-    List<PendingActions> awaited;
+    List<PendingActions> pendingActions;
 
     @Test
     void a_session_with_absentees_starts_at_most_half_an_hour_early() throws Exception {
@@ -107,7 +107,7 @@ class SessionTimeAndPlaceTest extends SessionFixture {
     }
 
     private List<PendingAction> reminders() {
-        return scene.as(council.chair(), () -> awaited.stream()
+        return scene.as(council.chair(), () -> pendingActions.stream()
                 .flatMap(it -> it.mine().stream())
                 .filter(it -> it.key().startsWith("portfolio.left.CHAIR"))
                 .toList());

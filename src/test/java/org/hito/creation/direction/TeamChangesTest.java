@@ -44,7 +44,7 @@ class TeamChangesTest extends AuditedCommandsCheck {
     People people;
 
     @Autowired
-    AccountProvisioning rules;
+    AccountProvisioning provisioning;
 
     @Autowired
     Mailbox mailbox;
@@ -143,7 +143,7 @@ class TeamChangesTest extends AuditedCommandsCheck {
         roles(secretary);
         api.call(200, admin, "PATCH /api/people/" + disabled, Map.of("enabled", false));
         api.call(200, admin, "PATCH /api/people/" + disabled, Map.of("enabled", true));
-        scene.inTransaction(() -> rules.syncRoles(byRule, Map.of(Role.PROFESSIONAL, "staff"), Map.of()));
+        scene.inTransaction(() -> provisioning.syncRoles(byRule, Map.of(Role.PROFESSIONAL, "staff"), Map.of()));
 
         for (UUID former : List.of(secretary, disabled, byRule)) {
             api.call(404, former, "GET " + initiative + "/contributions", null);

@@ -53,7 +53,7 @@ class InitiativeLifeTest {
     RecordCheck records;
 
     @Autowired
-    DossierVerifier seal;
+    DossierVerifier dossierVerifier;
 
     @Autowired
     CreationScene scene;
@@ -114,7 +114,7 @@ class InitiativeLifeTest {
         assertThat(scene.initiative(stage).phase()).isNull();
         assertThat(milestone(stage, Phase.STRATEGY)).isEqualTo(MilestoneStatus.APPROVED_WITH_CONDITIONS);
         assertThat(scene.trail(stage)).contains("initiative.launched", "initiative.operating");
-        assertThat(frozen.of(stage.initiative())).hasSize(4).allMatch(seal::intact);
+        assertThat(frozen.of(stage.initiative())).hasSize(4).allMatch(dossierVerifier::intact);
 
         act(
                 stage,
@@ -387,7 +387,7 @@ class InitiativeLifeTest {
         Stage stage = scene.registered();
         scene.workUntilNothingWaits(stage);
         FrozenDossier dossier = frozen.of(stage.initiative()).get(0);
-        assertThat(seal.intact(dossier)).isTrue();
+        assertThat(dossierVerifier.intact(dossier)).isTrue();
         assertThat(dossier.content()).contains("formulate-hypothesis", "justify-gaps", "ENVIRONMENT", "evidence");
         assertThat(scene.openRound(stage).item().parties()).isNotEmpty();
         assertThat(scene.openRound(stage).item().papers()).singleElement().satisfies(it -> assertThat(it.sha256())

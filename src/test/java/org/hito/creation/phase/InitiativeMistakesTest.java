@@ -48,7 +48,7 @@ class InitiativeMistakesTest {
     private static final Map<String, String> GROUNDS = Map.of("grounds", "Se hizo por error.");
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     @Autowired
     CreationScene scene;
@@ -77,7 +77,7 @@ class InitiativeMistakesTest {
 
     @BeforeEach
     void anInitiative() {
-        money = new MoneyScene(beans);
+        money = new MoneyScene(context);
         api = money.api;
         stage = money.stage;
         director = stage.director();
@@ -178,7 +178,7 @@ class InitiativeMistakesTest {
         UUID id = scene.openRound(stage).id();
         String round = openRound();
         scene.as(scene.chair(stage), () -> {
-            beans.getBean(CastBallot.class).execute(id, Community.said(Vote.APPROVE));
+            context.getBean(CastBallot.class).execute(id, Community.said(Vote.APPROVE));
             return id;
         });
 
@@ -358,7 +358,7 @@ class InitiativeMistakesTest {
 
     /** Returns its page. */
     private String proposeMacroProject() {
-        FormCommands commands = beans.getBean(FormCommands.class);
+        FormCommands commands = context.getBean(FormCommands.class);
         return "/projects/"
                 + scene.as(director, () -> {
                     TaskForms.PreparedForm form =
@@ -384,7 +384,7 @@ class InitiativeMistakesTest {
                 List.of(item.id()),
                 List.of());
         return scene.as(
-                scene.chair(stage), () -> beans.getBean(ConveneSession.class).execute(plan));
+                scene.chair(stage), () -> context.getBean(ConveneSession.class).execute(plan));
     }
 
     /** Moves the clock, and returns the day that has ended. */

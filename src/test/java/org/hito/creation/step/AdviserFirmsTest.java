@@ -63,7 +63,7 @@ class AdviserFirmsTest {
     AdvisorySeats seats;
 
     @Autowired
-    OrganisationFormPrefill draft;
+    OrganisationFormPrefill organisationFormPrefill;
 
     @Autowired
     Tokens tokens;
@@ -75,7 +75,7 @@ class AdviserFirmsTest {
     MockMvc mvc;
 
     @Autowired
-    OrganisationMerger merge;
+    OrganisationMerger merger;
 
     @Autowired
     JdbcClient jdbc;
@@ -172,8 +172,8 @@ class AdviserFirmsTest {
         Stage stage = scene.registered();
         tell(stage, "Mediciones Bello", ActorKind.FIRM);
         UUID initiative = stage.initiative();
-        ArrayNode rows = scene.as(
-                stage.director(), () -> (ArrayNode) draft.of(initiative).data().path("advisorySeats"));
+        ArrayNode rows = scene.as(stage.director(), () ->
+                (ArrayNode) organisationFormPrefill.of(initiative).data().path("advisorySeats"));
         List<String> names =
                 rows.valueStream().map(it -> it.path("firm").asString()).toList();
         List<String> holders =
@@ -295,7 +295,7 @@ class AdviserFirmsTest {
     private void merge(Stage stage, String survivor, String merged) {
         scene.as(
                 stage.director(),
-                () -> merge.execute(organisation(survivor), organisation(merged), Set.of(), null, "Es la misma."));
+                () -> merger.execute(organisation(survivor), organisation(merged), Set.of(), null, "Es la misma."));
     }
 
     /** Renames the organisation in both the community's register and the initiative. */

@@ -56,7 +56,7 @@ class SimulateDepartureTest {
     private static final CouncilRule FOUR_HEADS = new CouncilRule("simple", new HeadCount(4), Share.HALF, false, 5);
 
     @Autowired
-    SimulateDeparture run;
+    SimulateDeparture simulateDeparture;
 
     @Autowired
     CouncilScene scene;
@@ -86,7 +86,7 @@ class SimulateDepartureTest {
     RoundViews views;
 
     @Autowired
-    List<PendingActions> acts;
+    List<PendingActions> pendingActions;
 
     @Test
     void aLostQuorumIsPredictedAndTheVoteLapsesOnceTheSeatIsVacant() {
@@ -169,7 +169,7 @@ class SimulateDepartureTest {
     }
 
     private List<String> awaited(Before council) {
-        return scene.as(council.chair(), () -> acts.stream()
+        return scene.as(council.chair(), () -> pendingActions.stream()
                 .flatMap(it -> it.mine().stream())
                 .filter(it -> it.key().equals("council.round.without-quorum.awaited"))
                 .map(PendingAction::path)
@@ -228,17 +228,18 @@ class SimulateDepartureTest {
         Before council = scene.council(3);
         UUID stranger = scene.person("stranger", "DIRECTOR");
 
-        assertThatThrownBy(() -> scene.as(stranger, () -> run.execute(council.initiative(), "Entidad 1")))
+        assertThatThrownBy(() -> scene.as(stranger, () -> simulateDeparture.execute(council.initiative(), "Entidad 1")))
                 .isInstanceOf(NotFound.class);
         SimulateDeparture.Answer answer =
-                scene.as(council.members().get(1), () -> run.execute(council.initiative(), "Nadie"));
+                scene.as(council.members().get(1), () -> simulateDeparture.execute(council.initiative(), "Nadie"));
         assertThat(answer.drill()).isNull();
         assertThat(answer.institutions()).containsExactly("Entidad 1", "Entidad 2", "Entidad 3");
     }
 
     private DepartureImpact drill(Before council, String institution) {
-        return Objects.requireNonNull(scene.as(council.director(), () -> run.execute(council.initiative(), institution))
-                .drill());
+        return Objects.requireNonNull(
+                scene.as(council.director(), () -> simulateDeparture.execute(council.initiative(), institution))
+                        .drill());
     }
 
     private void leaves(Before council, int member) {

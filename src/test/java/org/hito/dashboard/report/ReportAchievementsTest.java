@@ -26,7 +26,7 @@ class ReportAchievementsTest {
     private static final String API = "/api/portfolio/achievements";
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     @Autowired
     CreationScene creation;
@@ -35,7 +35,7 @@ class ReportAchievementsTest {
 
     @BeforeEach
     void registerAnInitiative() {
-        scene = new MoneyScene(beans);
+        scene = new MoneyScene(context);
     }
 
     @Test
@@ -73,7 +73,7 @@ class ReportAchievementsTest {
 
     @Test
     void aFirmThatTwoInitiativesServedCountsOnce() {
-        MoneyScene other = new MoneyScene(beans);
+        MoneyScene other = new MoneyScene(context);
         String firm = scene.firm("Telares");
         serve(scene, firm);
         serve(other, firm);

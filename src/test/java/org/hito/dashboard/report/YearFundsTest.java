@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
 class YearFundsTest {
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     @Autowired
     JdbcClient jdbc;
@@ -30,7 +30,7 @@ class YearFundsTest {
 
     @BeforeEach
     void needSixHundredAYearForThreeYears() {
-        money = new MoneyScene(beans);
+        money = new MoneyScene(context);
         overview = "/initiatives/" + money.stage.initiative();
         jdbc.sql(
                         "INSERT INTO resource_plan (initiative, yearly_budget, currency, years, told_at) VALUES (?, 600, 'COP', 3, past_change())")

@@ -20,7 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 class EverydayWordsTest {
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     @ParameterizedTest
     @CsvSource({
@@ -29,7 +29,7 @@ class EverydayWordsTest {
         "Caleñita S.A. E.S.P., calenita sa esp"
     })
     void findsAFirmHoweverItsLegalFormIsWritten(String name, String typed) {
-        MoneyScene scene = new MoneyScene(beans);
+        MoneyScene scene = new MoneyScene(context);
         JsonNode data = JsonMapper.shared().readTree("{\"name\":\"" + name + "\"," + KnownFirm.JSON + "}");
         String firm =
                 scene.post(201, "/api/actors", Map.of("data", data)).path("id").asString();
@@ -40,7 +40,7 @@ class EverydayWordsTest {
 
     @Test
     void findsPagesByWhatPeopleDoThere() {
-        MoneyScene scene = new MoneyScene(beans);
+        MoneyScene scene = new MoneyScene(context);
 
         assertThat(scene.page("/search?q=presupuesto")).contains(scene.stage.initiative() + "/funding");
         assertThat(scene.page("/search?q=importar"))

@@ -43,7 +43,7 @@ class AccountingImportTest {
     private static final String HEADINGS = "Fecha;Tipo;Valor;Concepto;Pagado a;Factura;Aportante;Proyecto\n";
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     private MoneyScene money;
     private String pledge;
@@ -51,7 +51,7 @@ class AccountingImportTest {
 
     @BeforeEach
     void anInitiativeWithAPledge() {
-        money = new MoneyScene(beans);
+        money = new MoneyScene(context);
         pledge = money.pledge(1000);
         imports = "/initiatives/" + money.stage.initiative() + "/movements/imports";
     }
@@ -254,7 +254,7 @@ class AccountingImportTest {
                 money.api.mvc(),
                 200,
                 MockMvcRequestBuilders.get(ledger + "?export=xlsx"
-                                + (asOf ? "&at=" + beans.getBean(Clock.class).instant() : ""))
+                                + (asOf ? "&at=" + context.getBean(Clock.class).instant() : ""))
                         .with(money.api.as().visitor(director)));
         JsonNode preview = send(201, director, new MockMultipartFile("file", "movimientos.xlsx", null, export), "");
         confirm(200, preview);
@@ -277,7 +277,7 @@ class AccountingImportTest {
     @Test
     void anUploadBelongsToItsUserAndItsInitiative() {
         String id = upload(row(0, "Ingreso;5;Giro;;")).path("id").asString();
-        MoneyScene other = new MoneyScene(beans);
+        MoneyScene other = new MoneyScene(context);
 
         money.api.call(404, money.member("PROFESSIONAL"), "GET /api" + imports + "/" + id, null);
         other.post(404, other.path() + "/movements/imports/" + id + "/confirm", Map.of());
@@ -348,7 +348,7 @@ class AccountingImportTest {
     }
 
     private long moneyLogged() {
-        return beans.getBean(JdbcClient.class)
+        return context.getBean(JdbcClient.class)
                 .sql("SELECT count(*) FROM audit_entry WHERE stream = ?")
                 .param("initiative:" + money.stage.initiative())
                 .query(Long.class)

@@ -38,7 +38,7 @@ class PhaseContributionsTest {
     CreationScene scene;
 
     @Autowired
-    PhaseContributions resources;
+    PhaseContributions phaseContributions;
 
     @Autowired
     Contributions contributions;
@@ -240,7 +240,7 @@ class PhaseContributionsTest {
     void aFormThatChangesAClosedYearAsksToReopenIt() {
         LocalDate lastYear = calendar.today().minusYears(1);
         in(() -> {
-            resources.recordCommitments(stage.initiative(), List.of(money("Alcaldía", "30")), lastYear);
+            phaseContributions.recordCommitments(stage.initiative(), List.of(money("Alcaldía", "30")), lastYear);
             return true;
         });
         Answer.of(
@@ -280,14 +280,15 @@ class PhaseContributionsTest {
 
     private void committed(Commitment... commitments) {
         in(() -> {
-            resources.recordCommitments(stage.initiative(), List.of(commitments));
+            phaseContributions.recordCommitments(stage.initiative(), List.of(commitments));
             return true;
         });
     }
 
     private void secured(PhaseContributions.SecuredResource... told) {
         in(() -> {
-            resources.recordResources(stage.initiative(), new BigDecimal(200), new BigDecimal(2), List.of(told));
+            phaseContributions.recordResources(
+                    stage.initiative(), new BigDecimal(200), new BigDecimal(2), List.of(told));
             return true;
         });
     }

@@ -25,7 +25,7 @@ class AttendanceImportTest {
             "Id,Hora de inicio,Correo electrónico,Nombre,Nombres y apellidos,Nombre de su empresa,NIT,Asistió\n";
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     private ListScene list;
     private MoneyScene scene;
@@ -35,7 +35,7 @@ class AttendanceImportTest {
 
     @BeforeEach
     void convene() {
-        list = new ListScene(beans);
+        list = new ListScene(context);
         scene = list.scene;
         invited = scene.firm("Hilos");
         absent = scene.firm("Telares");
@@ -111,7 +111,7 @@ class AttendanceImportTest {
     void onlyThoseWhoCheckFirmsInMayImport() {
         byte[] file = list.csv("Empresa\nNueva #\n");
         list.upload(403, scene.member("SECRETARY"), uploads(), file);
-        list.upload(404, new MoneyScene(beans).stage.director(), uploads(), file);
+        list.upload(404, new MoneyScene(context).stage.director(), uploads(), file);
         scene.api.call(
                 404,
                 scene.member("PROFESSIONAL"),

@@ -28,7 +28,7 @@ import tools.jackson.databind.JsonNode;
 class InteractionsTest {
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     @Autowired
     MovableClock clock;
@@ -38,7 +38,7 @@ class InteractionsTest {
 
     @BeforeEach
     void enrolAFirm() {
-        scene = new MoneyScene(beans);
+        scene = new MoneyScene(context);
         firm = scene.firm("Telares");
     }
 

@@ -46,7 +46,7 @@ class NeedsTest {
     CommunityCalendar calendar;
 
     @Autowired
-    FormNeedsSynchroniser phases;
+    FormNeedsSynchroniser formNeedsSynchroniser;
 
     @Autowired
     TransactionTemplate transaction;
@@ -180,7 +180,8 @@ class NeedsTest {
     }
 
     private void tell(Stage stage, List<FormNeedsSynchroniser.NeedRow> told) {
-        transaction.executeWithoutResult(status -> phases.syncWithForm(stage.initiative(), "record-commitments", told));
+        transaction.executeWithoutResult(
+                status -> formNeedsSynchroniser.syncWithForm(stage.initiative(), "record-commitments", told));
     }
 
     private String firm(Stage stage, String name) {

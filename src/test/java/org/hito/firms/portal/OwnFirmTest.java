@@ -294,8 +294,8 @@ class OwnFirmTest {
     }
 
     @Test
-    void aFirmThatOwesMoneyIsToldHowToPay(@Autowired ApplicationContext beans) {
-        MoneyScene money = new MoneyScene(beans, stage);
+    void aFirmThatOwesMoneyIsToldHowToPay(@Autowired ApplicationContext context) {
+        MoneyScene money = new MoneyScene(context, stage);
         firm = firm(organisations.name(jdbc.sql("SELECT organisation FROM service_delivery WHERE id = ?::uuid")
                 .param(money.charge())
                 .query(UUID.class)

@@ -24,14 +24,14 @@ class DeliveryCorrectionTest {
     private static final String REMINDER = "Recordar un pago";
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     private MoneyScene scene;
     private String firm;
 
     @BeforeEach
     void addFirm() {
-        scene = new MoneyScene(beans);
+        scene = new MoneyScene(context);
         firm = scene.firm("Telares");
     }
 
@@ -129,7 +129,7 @@ class DeliveryCorrectionTest {
     @Test
     void aReminderThatHasLostItsDeliveryCanBeWithdrawnOnAPage() {
         String reminder = remind(deliver(ServiceSample.register(scene, "Curso", "CHARGED"), firm, scene.today));
-        beans.getBean(JdbcClient.class)
+        context.getBean(JdbcClient.class)
                 .sql("UPDATE business_question SET subject = gen_random_uuid() WHERE id = ?::uuid")
                 .param(reminder)
                 .update();
@@ -154,7 +154,7 @@ class DeliveryCorrectionTest {
     }
 
     private String pay(String delivery) {
-        String receipt = beans.getBean(CreationScene.class).upload(scene.stage);
+        String receipt = context.getBean(CreationScene.class).upload(scene.stage);
         Map<String, Object> data = Map.of("day", scene.today, "amount", 100_000, "evidence", List.of(receipt));
         scene.submit(200, "/api/charges/" + delivery + "/payments", data);
         return scene.get("/api/charges/" + delivery).at("/payments/0/id").asString();

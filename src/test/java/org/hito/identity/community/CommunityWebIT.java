@@ -60,7 +60,7 @@ class CommunityWebIT {
     JdbcClient jdbc;
 
     @Autowired
-    CommunityProfileRefresher keeper;
+    CommunityProfileRefresher communityProfileRefresher;
 
     @Autowired
     CommunityCalendar calendar;
@@ -78,7 +78,7 @@ class CommunityWebIT {
     @AfterEach
     void asBefore() {
         jdbc.sql("DELETE FROM community_setting").update();
-        keeper.afterSingletonsInstantiated();
+        communityProfileRefresher.afterSingletonsInstantiated();
     }
 
     @Test

@@ -75,7 +75,7 @@ class KeycloakIT {
     SessionClient api;
 
     @Autowired
-    ProviderReauthentication checks;
+    ProviderReauthentication providerReauthentication;
 
     @DynamicPropertySource
     static void start(DynamicPropertyRegistry settings) throws Exception {
@@ -260,10 +260,12 @@ class KeycloakIT {
         VerifiedAccount fresh = signer(Map.of("iat", now, "auth_time", now.minusSeconds(5)));
         externalSignIn.link(person, fresh);
 
-        assertThat(checks.problem(person, fresh)).isEmpty();
-        assertThat(checks.problem(UUID.randomUUID(), fresh)).contains("identity.check.other-account");
-        assertThat(checks.problem(person, signer(Map.of("iat", now)))).contains("identity.check.not-fresh");
-        assertThat(checks.problem(person, signer(Map.of("iat", now, "auth_time", now.minusSeconds(301)))))
+        assertThat(providerReauthentication.problem(person, fresh)).isEmpty();
+        assertThat(providerReauthentication.problem(UUID.randomUUID(), fresh)).contains("identity.check.other-account");
+        assertThat(providerReauthentication.problem(person, signer(Map.of("iat", now))))
+                .contains("identity.check.not-fresh");
+        assertThat(providerReauthentication.problem(
+                        person, signer(Map.of("iat", now, "auth_time", now.minusSeconds(301)))))
                 .contains("identity.check.not-fresh");
     }
 

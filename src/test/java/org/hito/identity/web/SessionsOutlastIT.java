@@ -43,7 +43,7 @@ class SessionsOutlastIT {
     TestPeople people;
 
     @Autowired
-    Environment settings;
+    Environment environment;
 
     @Autowired
     JdbcClient jdbc;
@@ -76,9 +76,9 @@ class SessionsOutlastIT {
 
     private ConfigurableApplicationContext anotherNode() {
         Map<String, Object> properties =
-                SHARED.stream().collect(Collectors.toMap(it -> "--" + it, it -> settings.getRequiredProperty(it)));
+                SHARED.stream().collect(Collectors.toMap(it -> "--" + it, it -> environment.getRequiredProperty(it)));
         properties.put("--server.port", "0");
-        properties.put("--hito.data-dir", settings.getRequiredProperty("hito.data-dir") + "-other");
+        properties.put("--hito.data-dir", environment.getRequiredProperty("hito.data-dir") + "-other");
         properties.put("--camunda.bpm.job-execution.enabled", "false");
         return new SpringApplicationBuilder(HitoApplication.class)
                 .profiles("test")

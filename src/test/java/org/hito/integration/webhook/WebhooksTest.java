@@ -77,7 +77,7 @@ class WebhooksTest {
     WebhookCipher cipher;
 
     @Autowired
-    WebhookReencryption conversion;
+    WebhookReencryption webhookReencryption;
 
     private WebhookReceiver receiver;
     private UUID admin;
@@ -501,7 +501,7 @@ class WebhooksTest {
 
     private void restartWithKeys(String key, String previous) {
         ReflectionTestUtils.setField(cipher, "settings", new WebhookSettings(false, Duration.ZERO, key, previous));
-        conversion.afterSingletonsInstantiated();
+        webhookReencryption.afterSingletonsInstantiated();
     }
 
     private String pagePath() {

@@ -48,7 +48,7 @@ class MigrationIT extends MigrationTestBase {
     private static final String SKIPPED = "STEP_SKIPPED Task_review";
 
     @Autowired
-    ManagementService jobs;
+    ManagementService management;
 
     @Autowired
     RuntimeService runtime;
@@ -440,7 +440,7 @@ class MigrationIT extends MigrationTestBase {
             assertThat(creation.waiting(stage)).containsExactlyInAnyOrder("convene-actors", "review");
         }
 
-        timers(late).stream().filter(it -> !standard.contains(it)).forEach(jobs::executeJob);
+        timers(late).stream().filter(it -> !standard.contains(it)).forEach(management::executeJob);
         assertThat(creation.waiting(late)).containsExactlyInAnyOrder("convene-actors", "escalate");
         creation.workOn(late, "escalate");
         creation.workOn(onTime, "review");
@@ -664,7 +664,7 @@ class MigrationIT extends MigrationTestBase {
         Stage fired = at("formulate-hypothesis");
         Stage waiting = at("formulate-hypothesis");
         List<String> pending = timers(waiting);
-        timers(fired).forEach(jobs::executeJob);
+        timers(fired).forEach(management::executeJob);
         activate(withReview().reminder(FIRST, "P2D", "remindDelegate", "").files());
 
         migrate(fired, "CATCH_UP");

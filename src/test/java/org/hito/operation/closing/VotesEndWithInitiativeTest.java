@@ -26,10 +26,10 @@ class VotesEndWithInitiativeTest {
     CreationScene scene;
 
     @Autowired
-    PutToVote council;
+    PutToVote putToVote;
 
     @Autowired
-    OrphanedVoteCleanup outlived;
+    OrphanedVoteCleanup orphanedVoteCleanup;
 
     @Autowired
     RoundList rounds;
@@ -59,7 +59,7 @@ class VotesEndWithInitiativeTest {
                 .param(stage.initiative())
                 .update();
 
-        outlived.end();
+        orphanedVoteCleanup.end();
 
         over(stage, item);
     }
@@ -68,7 +68,7 @@ class VotesEndWithInitiativeTest {
         UUID body = scene.initiative(stage).body();
         UUID item = scene.as(
                 stage.director(),
-                () -> scene.inTransaction(() -> council.execute(new Question(
+                () -> scene.inTransaction(() -> putToVote.execute(new Question(
                         body,
                         ItemKind.STRATEGIC,
                         stage.initiative(),

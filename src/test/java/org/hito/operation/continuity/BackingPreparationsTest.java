@@ -37,10 +37,10 @@ class BackingPreparationsTest {
     Commands commands;
 
     @Autowired
-    BackingPreparations ends;
+    BackingPreparations preparations;
 
     @Autowired
-    ExpiringBackings coming;
+    ExpiringBackings expiringBackings;
 
     @Autowired
     MyTasks tasks;
@@ -74,8 +74,8 @@ class BackingPreparationsTest {
         assertThat(waiting(council.director(), plan)).isEmpty();
 
         clock.advance(Duration.ofDays(40));
-        coming.openDueTasks();
-        coming.openDueTasks();
+        expiringBackings.openDueTasks();
+        expiringBackings.openDueTasks();
 
         assertThat(waiting(council.director(), plan)).singleElement().satisfies(task -> assertThat(task.due())
                 .isEqualTo(calendar.endOf(last)));
@@ -87,7 +87,7 @@ class BackingPreparationsTest {
                         Target.of(council.initiative()).with("backing", plan.id()),
                         new BackingPreparationRequest("Hablar con quien redacta el siguiente", null)));
         assertThat(waiting(council.director(), plan)).isEmpty();
-        assertThat(scene.as(council.chair(), () -> ends.lines(council.initiative())))
+        assertThat(scene.as(council.chair(), () -> preparations.lines(council.initiative())))
                 .filteredOn(it -> it.backing().id().equals(plan.id()))
                 .singleElement()
                 .satisfies(it -> assertThat(it.backing().prepared()).startsWith("Hablar"));
@@ -107,7 +107,7 @@ class BackingPreparationsTest {
                         task, JsonNodeFactory.instance.objectNode().put("prepared", "Presentarlo al nuevo concejo")));
 
         assertThat(waiting(council.director(), plan)).isEmpty();
-        assertThat(scene.as(council.director(), () -> ends.lines(council.initiative())))
+        assertThat(scene.as(council.director(), () -> preparations.lines(council.initiative())))
                 .filteredOn(it -> it.backing().id().equals(plan.id()))
                 .singleElement()
                 .satisfies(it -> assertThat(it.backing().prepared()).startsWith("Presentarlo"));
@@ -119,11 +119,11 @@ class BackingPreparationsTest {
     @Test
     void aTaskCanBeCompletedAfterItsGovernmentHasEnded() {
         Before council = scene.council(3);
-        Backing government = scene.as(council.director(), () -> ends.lines(council.initiative()))
+        Backing government = scene.as(council.director(), () -> preparations.lines(council.initiative()))
                 .get(0)
                 .backing();
         clock.moveTo(calendar.endOf(government.ends().minusDays(1)));
-        coming.openDueTasks();
+        expiringBackings.openDueTasks();
         String task = waiting(council.director(), government).get(0).id();
         clock.advance(Duration.ofDays(3));
 
@@ -157,7 +157,7 @@ class BackingPreparationsTest {
                 .param("author", council.director())
                 .update();
 
-        List<Backing> known = scene.as(council.director(), () -> ends.lines(council.initiative())).stream()
+        List<Backing> known = scene.as(council.director(), () -> preparations.lines(council.initiative())).stream()
                 .map(BackingPreparations.Line::backing)
                 .toList();
 

@@ -60,13 +60,13 @@ class FoundingTest {
     Bodies bodies;
 
     @Autowired
-    FoundingProgress soFar;
+    FoundingProgress progress;
 
     @Autowired
-    FoundingBackfill earlier;
+    FoundingBackfill foundingBackfill;
 
     @Autowired
-    DirectorHandover direction;
+    DirectorHandover handover;
 
     @Autowired
     Commands commands;
@@ -117,7 +117,7 @@ class FoundingTest {
                 .isEqualTo(FirmPost.PRESIDENT);
         does(stage, "appoint-director", data -> {});
         does(stage, "propose-groups", data -> {});
-        assertThat(soFar.missing(stage.initiative())).containsExactly("founding.missing.SOME_ADVISERS");
+        assertThat(progress.missing(stage.initiative())).containsExactly("founding.missing.SOME_ADVISERS");
         assertThat(scene.waiting(stage)).containsExactly("record-launch");
 
         scene.as(stage.director(), () -> {
@@ -143,11 +143,11 @@ class FoundingTest {
         scene.as(
                 stage.director(),
                 () -> scene.inTransaction(() -> {
-                    direction.nameSuccessor(stage.initiative(), successor, "Cambia de trabajo");
+                    handover.nameSuccessor(stage.initiative(), successor, "Cambia de trabajo");
                     return successor;
                 }));
         Stage next = new Stage(successor, stage.initiative(), stage.client());
-        assertThat(soFar.missing(stage.initiative())).contains("founding.missing.DIRECTION");
+        assertThat(progress.missing(stage.initiative())).contains("founding.missing.DIRECTION");
         assertThat(scene.waiting(next)).as("what opened meanwhile rests too").isEmpty();
         scene.as(successor, () -> {
             commands.run(
@@ -192,8 +192,8 @@ class FoundingTest {
                 .param(stage.initiative())
                 .update();
 
-        earlier.begin();
-        earlier.begin();
+        foundingBackfill.begin();
+        foundingBackfill.begin();
 
         assertThat(scene.waiting(stage))
                 .as("groups are there already")

@@ -50,7 +50,7 @@ class GoalsTest {
     CreationScene scene;
 
     @Autowired
-    YearLifecycle work;
+    YearLifecycle lifecycle;
 
     @Autowired
     Goals goals;
@@ -210,7 +210,7 @@ class GoalsTest {
         return scene.as(
                 stage.director(),
                 () -> scene.inTransaction(() -> {
-                    work.plan(id, "Crecer", List.of(action));
+                    lifecycle.plan(id, "Crecer", List.of(action));
                     return action.id();
                 }));
     }

@@ -14,7 +14,7 @@ class ActionMoveTest {
 
     private static final LocalDate MONDAY = LocalDate.of(2027, 2, 1);
 
-    private final WorkingDays calendar = TestClock.workingDays();
+    private final WorkingDays workingDays = TestClock.workingDays();
 
     private final YearAction study = action("Estudio", MONDAY, MONDAY, false);
     private final YearAction agreement = action("Convenio", MONDAY.plusDays(1), MONDAY.plusDays(4), true);
@@ -75,14 +75,14 @@ class ActionMoveTest {
         YearAction network = action("Red", friday.minusDays(30), friday, false);
         YearAction telling = action("Contar", friday.plusDays(3), LocalDate.of(2026, 11, 6), true);
 
-        assertThat(ActionMove.of(List.of(network, telling), network, LocalDate.of(2027, 2, 15), true, calendar))
+        assertThat(ActionMove.of(List.of(network, telling), network, LocalDate.of(2027, 2, 15), true, workingDays))
                 .as("the first Monday of November is a holiday")
                 .extracting(it -> it.after().start(), it -> it.after().end())
                 .contains(tuple(LocalDate.of(2027, 2, 16), LocalDate.of(2027, 2, 19)));
     }
 
     private List<ActionMove> moved(List<YearAction> plan, boolean following) {
-        return ActionMove.of(plan, study, MONDAY.plusDays(2), following, calendar);
+        return ActionMove.of(plan, study, MONDAY.plusDays(2), following, workingDays);
     }
 
     private static YearAction action(String name, LocalDate start, LocalDate end, boolean waits) {

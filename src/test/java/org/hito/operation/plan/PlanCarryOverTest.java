@@ -13,7 +13,7 @@ class PlanCarryOverTest {
 
     private static final LocalDate JANUARY = LocalDate.of(2027, 1, 1);
 
-    private final WorkingDays calendar = TestClock.workingDays();
+    private final WorkingDays workingDays = TestClock.workingDays();
 
     private final YearAction exporting = action("Exportar", "2026-02-01", "2026-03-03", false);
     private final YearAction laboratory =
@@ -40,7 +40,7 @@ class PlanCarryOverTest {
                 PlanCarryOver.of(List.of(exporting, laboratory, network, telling)),
                 JANUARY,
                 LocalDate.of(2027, 12, 31),
-                calendar);
+                workingDays);
 
         assertThat(plan)
                 .extracting(YearAction::start, YearAction::end)
@@ -56,7 +56,7 @@ class PlanCarryOverTest {
                 List.of(action("Feria", "2026-10-29", "2025-12-23", false)),
                 JANUARY,
                 LocalDate.of(2027, 12, 31),
-                calendar);
+                workingDays);
 
         assertThat(plan).extracting(YearAction::start, YearAction::end).containsExactly(tuple(JANUARY, JANUARY));
     }

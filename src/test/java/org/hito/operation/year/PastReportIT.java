@@ -33,7 +33,7 @@ class PastReportIT extends YearTestBase {
         moveTo(december);
         String pledge = pledge(90, december);
         move(pledge, "receipts", 50, december, Map.of());
-        MoneyScene money = new MoneyScene(beans, stage);
+        MoneyScene money = new MoneyScene(context, stage);
         String project = money.project();
         String indicator = indicator(december);
         money.api.call(

@@ -72,7 +72,7 @@ class PlanAheadIT extends YearTestBase {
                 .forEach((key, value) ->
                         fields.addAll(List.of("actions[0]." + key, key.equals("money") ? "730 millones" : value)));
 
-        assertThat(new MoneyScene(beans, stage).send(200, "/tasks/" + task, fields.toArray()))
+        assertThat(new MoneyScene(context, stage).send(200, "/tasks/" + task, fields.toArray()))
                 .contains("«Feria» cuesta 730.000.000 COP");
         assertThat(year(year + 1).path("actions")).isEmpty();
     }

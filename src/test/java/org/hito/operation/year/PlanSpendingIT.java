@@ -49,7 +49,7 @@ class PlanSpendingIT extends YearTestBase {
         assertThat(spent(year(year))).containsExactly("7000000", "0", "0");
         assertThat(spent(readByCouncil())).containsExactly("null", "0", "0");
 
-        String other = new MoneyScene(beans, stage).spend(pledge, 5_000_000);
+        String other = new MoneyScene(context, stage).spend(pledge, 5_000_000);
         send(
                 200,
                 "/records/movement/" + other + "/correct",
@@ -60,7 +60,7 @@ class PlanSpendingIT extends YearTestBase {
                 .isEmpty();
 
         send(201, home + "/years", Map.of("year", year + 1));
-        assertThat(beans.getBean(PlanDraft.class)
+        assertThat(context.getBean(PlanDraft.class)
                         .of(UUID.fromString(
                                 read(home + "/years").at("/items/0/id").asString()))
                         .get(0)
@@ -96,7 +96,7 @@ class PlanSpendingIT extends YearTestBase {
 
     @Test
     void aFileNamesAnActionAsPeopleWriteIt() {
-        ExpenseActions actions = beans.getBean(ExpenseActions.class);
+        ExpenseActions actions = context.getBean(ExpenseActions.class);
 
         assertThat(actions.named(stage.initiative(), " MISION", today)).hasToString(actionId(1));
         assertThatThrownBy(() -> actions.named(stage.initiative(), "Congreso", today))
@@ -107,7 +107,7 @@ class PlanSpendingIT extends YearTestBase {
     void theActionsOfSomebodyWhoLeavesGoToTheDirectorWhoIsAsked() {
         PersonView leaver = people.find(creation.member(stage, "PROFESSIONAL")).orElseThrow();
         String link = home + "/years/" + year + "/actions/" + actionId(1) + "/link";
-        ActionLinks links = beans.getBean(ActionLinks.class);
+        ActionLinks links = context.getBean(ActionLinks.class);
         send(201, link, Map.of());
         send(
                 200,

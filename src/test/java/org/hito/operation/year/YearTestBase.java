@@ -54,7 +54,7 @@ abstract class YearTestBase {
     JdbcClient jdbc;
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     Stage stage;
     String home;

@@ -27,7 +27,7 @@ import tools.jackson.databind.JsonNode;
 class ConsentLimitsTest {
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     @Autowired
     ReachableContacts reachable;
@@ -43,7 +43,7 @@ class ConsentLimitsTest {
 
     @BeforeEach
     void enrolAFirm() {
-        scene = new MoneyScene(beans);
+        scene = new MoneyScene(context);
         firm = UUID.fromString(scene.firm("Telares"));
         contacts = "/api/actors/" + firm + "/contacts";
     }
@@ -51,7 +51,7 @@ class ConsentLimitsTest {
     @Test
     void onlyTheRecordingTeamReadsAContactUntilTheFirmJoins() {
         scene.submit(201, contacts, data("name", "Otilia Brand", "mail", "o@ejemplo.org", "purpose", "PARTICIPATION"));
-        MoneyScene other = new MoneyScene(beans);
+        MoneyScene other = new MoneyScene(context);
         UUID initiative = other.stage.initiative();
         Map<String, Object> data = data("mail", mail, "otherPurposes", List.of("NEWS"));
         other.submit(403, contacts, data);
@@ -90,7 +90,7 @@ class ConsentLimitsTest {
 
     @Test
     void thePageKeepsTheRecordingInitiative() {
-        MoneyScene other = new MoneyScene(beans);
+        MoneyScene other = new MoneyScene(context);
         String form = "/actors/" + firm + "/contacts/new?initiative=" + other.stage.initiative();
         assertThat(other.page("/actors/" + firm)).contains(form);
         assertThat(other.page(form)).contains("action=\"" + form, "Si mi organización se vincula");

@@ -157,8 +157,8 @@ class OrganisationCorrectionsTest {
     }
 
     @Test
-    void aContributorLeavesWithItsLastPledgeAndCanThenBeAnnulled(@Autowired ApplicationContext beans) {
-        MoneyScene money = new MoneyScene(beans);
+    void aContributorLeavesWithItsLastPledgeAndCanThenBeAnnulled(@Autowired ApplicationContext context) {
+        MoneyScene money = new MoneyScene(context);
         stage = money.stage;
         director = stage.director();
         String first = money.pledge(1_000_000, "contributor", name);

@@ -53,7 +53,7 @@ class AdmissionTest {
     ParticipantRegister register;
 
     @Autowired
-    EligibilityBackfill earlier;
+    EligibilityBackfill eligibilityBackfill;
 
     @Autowired
     JdbcClient jdbc;
@@ -180,7 +180,7 @@ class AdmissionTest {
         jdbc.sql(ofMigration("INSERT INTO enrolment")).update();
         assertThat(standing(stage)).isEqualTo("TO_DECIDE []");
 
-        earlier.check();
+        eligibilityBackfill.check();
 
         assertThat(standing(stage)).isEqualTo("TO_DECIDE [\"OUTSIDE_REGION\",\"NOT_CONSTITUTED\"]");
         assertThat(page(stage)).contains("/keep");

@@ -44,7 +44,7 @@ class RegionChangesTest extends AuditedCommandsCheck {
     ParticipantRegister register;
 
     @Autowired
-    RepositoryService engine;
+    RepositoryService repositoryService;
 
     private Api api;
     private UUID admin;
@@ -145,7 +145,8 @@ class RegionChangesTest extends AuditedCommandsCheck {
     @Test
     void aRegionalTableWithItsOwnListDecidesAndTheSettingsPageSaysSo() throws IOException {
         assertThat(api.page(admin, "/community")).doesNotContain("su propia tabla");
-        String deployment = engine.createDeployment()
+        String deployment = repositoryService
+                .createDeployment()
                 .addString(
                         "firm-eligibility.dmn",
                         Files.readString(
@@ -165,7 +166,7 @@ class RegionChangesTest extends AuditedCommandsCheck {
                     .isEmpty();
             assertThat(api.page(admin, "/community")).contains("su propia tabla");
         } finally {
-            engine.deleteDeployment(deployment, true);
+            repositoryService.deleteDeployment(deployment, true);
         }
     }
 

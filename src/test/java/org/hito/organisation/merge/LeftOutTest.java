@@ -28,7 +28,7 @@ class LeftOutTest {
     ParticipantRegister register;
 
     @Autowired
-    OrganisationNameCorrector wrong;
+    OrganisationNameCorrector organisationNameCorrector;
 
     @Autowired
     RecordCheck records;
@@ -49,7 +49,8 @@ class LeftOutTest {
                     List.of(new Commitment(
                             name, CommitmentKind.MONEY, "Un aporte", null, BigDecimal.TEN, "COP", "Ana", null)));
             register.commitments(initiative, List.of());
-            wrong.correct(initiative, new OrganisationNameCorrector.Name(name, null, true, false), "No participa");
+            organisationNameCorrector.correct(
+                    initiative, new OrganisationNameCorrector.Name(name, null, true, false), "No participa");
         });
         assertThat(jdbc.queryForObject("SELECT count(*) FROM actor WHERE name = ?", Integer.class, name))
                 .isZero();

@@ -41,13 +41,13 @@ class FilesAsSavedTest {
     private static final Locale SPANISH = Locale.forLanguageTag("es");
 
     @Autowired
-    OrganisationSheetLabels words;
+    OrganisationSheetLabels organisationSheetLabels;
 
     @Autowired
     OrganisationSchema schema;
 
     @Autowired
-    OrganisationColumns proposals;
+    OrganisationColumns organisationColumns;
 
     @Autowired
     DeployedForms forms;
@@ -219,9 +219,12 @@ class FilesAsSavedTest {
     private ImportLine check(String text, ActorKind kind) {
         MappedSheet mapped = map(text, kind).sheet();
         OrganisationSheetColumns organisationSheetColumns =
-                OrganisationSheetColumns.of(mapped, proposals.taxIds(mapped));
+                OrganisationSheetColumns.of(mapped, organisationColumns.taxIds(mapped));
         return new OrganisationRowValidator(
-                        forms.latest("register-actor").schema(), organisationSheetColumns, words, json)
+                        forms.latest("register-actor").schema(),
+                        organisationSheetColumns,
+                        organisationSheetLabels,
+                        json)
                 .check(organisationSheetColumns.lines().get(0));
     }
 

@@ -38,7 +38,7 @@ class ListImportTest {
             "Razón social;NIT;Municipio;CIIU;Nombre del contacto;Correo;Autorizo el uso de mis datos\n";
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     @Autowired
     CreationScene creation;
@@ -54,7 +54,7 @@ class ListImportTest {
 
     @BeforeEach
     void start() {
-        list = new ListScene(beans);
+        list = new ListScene(context);
         scene = list.scene;
         scene.api.setting(
                 creation.person("admin", "ADMINISTRATOR"),
@@ -218,7 +218,7 @@ class ListImportTest {
 
     @Test
     void aFirmThatWasWaitingInTheInitiativeWaitsAgain() {
-        beans.getBean(Community.class).takesPart(scene.stage.initiative(), "Alfa " + list.mark, ActorKind.FIRM);
+        context.getBean(Community.class).takesPart(scene.stage.initiative(), "Alfa " + list.mark, ActorKind.FIRM);
         JsonNode read = list.upload(FIRMS, list.csv("Nombre\nAlfa #\n"));
         enrol(read, Map.of("chainLink", "MACHINERY", "constituted", true, "municipality", "Bello"));
         JsonNode done = confirm(200, read, Map.of());
@@ -233,7 +233,7 @@ class ListImportTest {
     @Test
     void anEarlierDepartureOutlivesTheAnnulment() {
         UUID initiative = scene.stage.initiative();
-        beans.getBean(Community.class).takesPart(initiative, "Alfa " + list.mark, ActorKind.FIRM);
+        context.getBean(Community.class).takesPart(initiative, "Alfa " + list.mark, ActorKind.FIRM);
         jdbc.sql(
                         """
                         INSERT INTO enrolment (id, initiative, organisation, requested_by, requested_at, status, proposed,
@@ -257,7 +257,7 @@ class ListImportTest {
     void onlyTheDirectorEnrolsAndASecondInitiativeNeedsAnIdentity() {
         byte[] file = list.csv("Nombre;Municipio;Eslabón;Constituida\nAlfa #;Bello;MACHINERY;Sí\n");
         String path = FIRMS + "&initiative=" + scene.stage.initiative();
-        ListScene other = new ListScene(beans);
+        ListScene other = new ListScene(context);
         list.upload(403, scene.member("PROFESSIONAL"), path, file);
         list.upload(404, other.scene.stage.director(), path, file);
         confirm(200, list.upload(path, file), Map.of());
@@ -401,7 +401,7 @@ class ListImportTest {
     }
 
     private List<ImportLine> ready(JsonNode read) {
-        return beans.getBean(ImportTable.class)
+        return context.getBean(ImportTable.class)
                 .lines(UUID.fromString(read.path("id").asString()), ImportTable.LineFilter.GOOD, 0, 10);
     }
 

@@ -35,8 +35,8 @@ public final class ListScene {
     public final MoneyScene scene;
     public final String mark = UUID.randomUUID().toString().substring(0, 8);
 
-    public ListScene(ApplicationContext beans) {
-        scene = new MoneyScene(beans);
+    public ListScene(ApplicationContext context) {
+        scene = new MoneyScene(context);
     }
 
     public static String taxId() {

@@ -28,24 +28,24 @@ class IndexedBeanFactoryTest {
     static class Numbers implements Source<Integer> {}
 
     @Autowired
-    ConfigurableListableBeanFactory application;
+    ConfigurableListableBeanFactory beanFactory;
 
     @Test
     void findsTheSameBeansAsSpringForEveryTypeOfTheApplication() {
         Set<Class<?>> types = new HashSet<>();
-        Arrays.stream(application.getBeanDefinitionNames())
-                .map(application::getType)
+        Arrays.stream(beanFactory.getBeanDefinitionNames())
+                .map(beanFactory::getType)
                 .filter(Objects::nonNull)
                 .forEach(it -> {
                     types.add(ClassUtils.getUserClass(it));
                     types.addAll(ClassUtils.getAllInterfacesForClassAsSet(it));
                 });
 
-        assertThat(application).isInstanceOf(IndexedBeanFactory.class);
+        assertThat(beanFactory).isInstanceOf(IndexedBeanFactory.class);
         // A lookup without eager initialisation bypasses the index, and all beans exist by now.
-        assertThat(types).hasSizeGreaterThan(1000).allSatisfy(it -> assertThat(application.getBeanNamesForType(it))
+        assertThat(types).hasSizeGreaterThan(1000).allSatisfy(it -> assertThat(beanFactory.getBeanNamesForType(it))
                 .as(it.getName())
-                .containsExactly(application.getBeanNamesForType(it, true, false)));
+                .containsExactly(beanFactory.getBeanNamesForType(it, true, false)));
     }
 
     @Test

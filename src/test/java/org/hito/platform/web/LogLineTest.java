@@ -27,7 +27,7 @@ import org.springframework.web.context.support.ServletRequestHandledEvent;
 class LogLineTest {
 
     @Autowired
-    Environment settings;
+    Environment environment;
 
     @Autowired
     ConfigurableApplicationContext context;
@@ -73,7 +73,7 @@ class LogLineTest {
         event.setInstant(Instant.parse("2027-01-01T03:04:05Z"));
         PatternLayout layout = new PatternLayout();
         layout.setContext(logs);
-        layout.setPattern(settings.getRequiredProperty("logging.pattern.console"));
+        layout.setPattern(environment.getRequiredProperty("logging.pattern.console"));
         layout.start();
         return layout.doLayout(event);
     }

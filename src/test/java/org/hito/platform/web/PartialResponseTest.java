@@ -18,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
 @ExtendWith(OutputCaptureExtension.class)
 class PartialResponseTest {
 
-    private final ProblemRenderer answers = new ProblemRenderer(
+    private final ProblemRenderer problemRenderer = new ProblemRenderer(
             mock(MessageSource.class),
             mock(LocaleResolver.class),
             new JsonMapper(),
@@ -32,7 +32,8 @@ class PartialResponseTest {
         response.setCommitted(true);
         IllegalStateException failure = new IllegalStateException("two of a kind");
 
-        assertThatThrownBy(() -> answers.render(failure, request, response)).isSameAs(failure);
+        assertThatThrownBy(() -> problemRenderer.render(failure, request, response))
+                .isSameAs(failure);
 
         assertThat(log.getAll()).contains("/api/community/export.zip", "two of a kind");
     }

@@ -64,7 +64,7 @@ class RateLimitsIT {
     MovableClock clock;
 
     @Autowired
-    RejectionThrottle floods;
+    RejectionThrottle rejectionThrottle;
 
     @Autowired
     Assets assets;
@@ -144,7 +144,7 @@ class RateLimitsIT {
         assertThat(refusals("flooder")).hasSize(3);
 
         clock.advance(RejectionCounts.WINDOW);
-        floods.summariseExpired();
+        rejectionThrottle.summariseExpired();
 
         assertThat(refusals("flooder"))
                 .hasSize(4)

@@ -14,14 +14,15 @@ class ProjectAggregateReaderTest {
     ProjectRepository repository;
 
     @Autowired
-    ProjectAggregateReader whole;
+    ProjectAggregateReader projectAggregateReader;
 
     /** The demo data have projects at every gate, so each of a project's lists is filled in at least one of them. */
     @Test
     void reads_what_the_repository_has_stored() {
         List<Project> stored = repository.findAll();
 
-        assertThat(stored).hasSizeGreaterThanOrEqualTo(12).allSatisfy(it -> assertThat(whole.all(List.of(it.id())))
+        assertThat(stored).hasSizeGreaterThanOrEqualTo(12).allSatisfy(it -> assertThat(
+                        projectAggregateReader.all(List.of(it.id())))
                 .singleElement()
                 .usingRecursiveComparison()
                 .isEqualTo(it));

@@ -28,26 +28,26 @@ class CommunitySchemaValidatorTest {
 
     private static final LocalDate DAY = LocalDate.of(2031, 5, 2);
 
-    private final CommunitySchemaValidator shape = new CommunitySchemaValidator();
+    private final CommunitySchemaValidator schemaValidator = new CommunitySchemaValidator();
 
     @Test
     void validCommunityDataHasNoViolations() {
-        assertThat(shape.violations(told(it -> {}))).isEmpty();
+        assertThat(schemaValidator.violations(told(it -> {}))).isEmpty();
     }
 
     @Test
     void reportsEachViolationWithItsJsonPath() {
-        assertThat(shape.violations(told(it -> it.put("schema", "urn:other:1"))))
+        assertThat(schemaValidator.violations(told(it -> it.put("schema", "urn:other:1"))))
                 .containsExactly("$.schema const");
-        assertThat(shape.violations(told(it -> it.remove("totals")))).containsExactly("$ required");
-        assertThat(shape.violations(told(it -> ((ObjectNode) it.get("totals")).put("firms", -1))))
+        assertThat(schemaValidator.violations(told(it -> it.remove("totals")))).containsExactly("$ required");
+        assertThat(schemaValidator.violations(told(it -> ((ObjectNode) it.get("totals")).put("firms", -1))))
                 .containsExactly("$.totals.firms minimum");
-        assertThat(shape.violations(told(it -> ((ObjectNode) it.get("totals")).put("firms", "many"))))
+        assertThat(schemaValidator.violations(told(it -> ((ObjectNode) it.get("totals")).put("firms", "many"))))
                 .containsExactly("$.totals.firms type");
-        assertThat(shape.violations(
+        assertThat(schemaValidator.violations(
                         told(it -> ((ObjectNode) it.get("initiatives").get(0)).put("path", "//elsewhere"))))
                 .containsExactly("$.initiatives[0].path pattern");
-        assertThat(shape.violations(told(it -> {
+        assertThat(schemaValidator.violations(told(it -> {
                     ArrayNode money = (ArrayNode) it.get("totals").get("money");
                     ((ObjectNode) money.get(0)).put("amount", new BigDecimal("1e999999"));
                 })))

@@ -52,10 +52,10 @@ class NeighboursTest {
     Neighbours asInstalled;
 
     @Autowired
-    Commands runner;
+    Commands commands;
 
     @Autowired
-    CommunitySchemaValidator shape;
+    CommunitySchemaValidator schemaValidator;
 
     @Autowired
     People people;
@@ -92,7 +92,8 @@ class NeighboursTest {
         });
         server.start();
         GuardedHttp any = new GuardedHttp(new AddressGuard(true));
-        neighbours = new Neighbours(table, new CommunityClient(any, shape), people, auditLog, transaction, clock);
+        neighbours =
+                new Neighbours(table, new CommunityClient(any, schemaValidator), people, auditLog, transaction, clock);
         admin = community.person("admin", "ADMINISTRATOR");
     }
 
@@ -163,7 +164,7 @@ class NeighboursTest {
         UUID director = community.person("director", "DIRECTOR");
         assertThatThrownBy(() -> community.as(
                         director,
-                        () -> runner.run(
+                        () -> commands.run(
                                 AddCommunity.class, Target.NONE, new AddCommunity.AddCommunityRequest(address()))))
                 .isInstanceOf(NotAllowed.class);
         for (String wrong : List.of(

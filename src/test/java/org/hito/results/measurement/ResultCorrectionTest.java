@@ -30,7 +30,7 @@ import tools.jackson.databind.JsonNode;
 class ResultCorrectionTest {
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     @Autowired
     RecordCheck check;
@@ -46,7 +46,7 @@ class ResultCorrectionTest {
 
     @BeforeEach
     void defineIndicator() {
-        scene = new MoneyScene(beans);
+        scene = new MoneyScene(context);
         indicator = IndicatorSample.define(scene, "Empresas certificadas");
     }
 
@@ -155,7 +155,7 @@ class ResultCorrectionTest {
         String other = IndicatorSample.define(scene, "Empleos");
 
         scene.correct(
-                422, "measurement", measurement, "indicator", IndicatorSample.define(new MoneyScene(beans), "Ajeno"));
+                422, "measurement", measurement, "indicator", IndicatorSample.define(new MoneyScene(context), "Ajeno"));
         scene.correct(422, "measurement", measurement, "day", scene.today.plusDays(2));
         scene.correct(422, "measurement", measurement, "day", scene.today.minusYears(2));
         scene.correct(200, "measurement", measurement, "indicator", other);
@@ -182,7 +182,7 @@ class ResultCorrectionTest {
     @Test
     void theMeasuringTaskFollowsTheCorrectedDate() {
         String measurement = measure(12, scene.today);
-        String status = beans.getBean(Initiatives.class)
+        String status = context.getBean(Initiatives.class)
                 .get(scene.stage.initiative())
                 .status()
                 .name();
@@ -239,7 +239,7 @@ class ResultCorrectionTest {
     }
 
     private long openTasks() {
-        return beans.getBean(TaskService.class)
+        return context.getBean(TaskService.class)
                 .createTaskQuery()
                 .processInstanceBusinessKey(indicator)
                 .count();

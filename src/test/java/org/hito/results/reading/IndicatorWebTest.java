@@ -50,7 +50,7 @@ class IndicatorWebTest {
     Indicators indicators;
 
     @Autowired
-    RateIndicators read;
+    RateIndicators rateIndicators;
 
     @Autowired
     JdbcClient jdbc;
@@ -130,7 +130,7 @@ class IndicatorWebTest {
         assertThat(JsonPath.<Integer>read(adopted, "$.series")).isEqualTo(2);
         assertThat(JsonPath.<Integer>read(adopted, "$.baseline.value")).isEqualTo(5);
         assertThat(JsonPath.<Object>read(adopted, "$.last")).isNull();
-        assertThat(read.read(indicators.ofTask(UUID.fromString(id))).replacedSince(TODAY))
+        assertThat(rateIndicators.read(indicators.ofTask(UUID.fromString(id))).replacedSince(TODAY))
                 .singleElement()
                 .satisfies(it -> assertThat(it.reading()).isEqualTo(Reading.ON_COURSE))
                 .satisfies(it -> assertThat(it.last().value()).isEqualByComparingTo("55"));

@@ -52,7 +52,7 @@ class IssuedStatementTest {
     private static final JsonMapper JSON = JsonMapper.shared();
 
     @Autowired
-    ApplicationContext beans;
+    ApplicationContext context;
 
     @Autowired
     CreationScene scene;
@@ -64,7 +64,7 @@ class IssuedStatementTest {
 
     @BeforeEach
     void aFunder() {
-        money = new MoneyScene(beans);
+        money = new MoneyScene(context);
         funder = money.organisation("ACADEMIA");
         path = "/actors/" + id(funder) + "/statement";
         past = money.today.minusDays(20);
@@ -234,7 +234,7 @@ class IssuedStatementTest {
         JsonNode narrow = issue(Map.of());
         money.api.call(403, secretary, annulment(narrow), Map.of("grounds", MoneyScene.GROUNDS));
 
-        MoneyScene second = new MoneyScene(beans);
+        MoneyScene second = new MoneyScene(context);
         second.pledge(100, "contributor", name(funder));
         UUID both = scene.person("both", "PROFESSIONAL");
         money.api.call(
@@ -268,7 +268,7 @@ class IssuedStatementTest {
         JsonNode issued = issue(Map.of());
         String flip = "UPDATE finance_statement_file SET content = set_byte(content, 9, 255 - get_byte(content, 9))"
                 + " WHERE format = 'PDF' AND statement = '" + id(issued) + "'";
-        assertThatThrownBy(() -> beans.getBean(JdbcClient.class).sql(flip).update())
+        assertThatThrownBy(() -> context.getBean(JdbcClient.class).sql(flip).update())
                 .isInstanceOf(DataAccessException.class);
         asOwner(flip);
         try {
@@ -352,7 +352,7 @@ class IssuedStatementTest {
     }
 
     private List<Difference> tampered(JsonNode issued) {
-        return beans
+        return context
                 .getBean(RecordCheck.class)
                 .in(Set.of(AuditStream.SYSTEM), Set.of("statement", "annulment"))
                 .stream()
@@ -377,7 +377,7 @@ class IssuedStatementTest {
     }
 
     private void join(MoneyScene other, UUID person, String role) {
-        String username = beans.getBean(JdbcClient.class)
+        String username = context.getBean(JdbcClient.class)
                 .sql("SELECT username FROM person WHERE id = ?")
                 .param(person)
                 .query(String.class)
@@ -387,7 +387,7 @@ class IssuedStatementTest {
 
     private void asOwner(String sql) throws SQLException {
         String url;
-        try (Connection application = beans.getBean(DataSource.class).getConnection()) {
+        try (Connection application = context.getBean(DataSource.class).getConnection()) {
             url = application.getMetaData().getURL().replaceFirst("\\?.*", "");
         }
         try (Connection owner = TestPostgres.asSuperuser(url)) {

@@ -47,7 +47,7 @@ class ChangedModelsIT extends ReleaseTestBase {
     TaskService tasks;
 
     @Autowired
-    JobRunner executor;
+    JobRunner jobRunner;
 
     @Test
     void running_work_shows_the_diagram_steps_and_texts_of_its_own_version() {
@@ -135,9 +135,9 @@ class ChangedModelsIT extends ReleaseTestBase {
                 .singleResult();
 
         clock.advance(Duration.ofDays(1));
-        assertThat(executor.run(job.getId())).isFalse();
+        assertThat(jobRunner.run(job.getId())).isFalse();
         clock.advance(Duration.ofHours(25));
-        assertThat(executor.run(job.getId())).isTrue();
+        assertThat(jobRunner.run(job.getId())).isTrue();
 
         assertThat(task(stage).getTaskDefinitionKey()).isEqualTo("UserTask_AssessEnvironment");
     }

@@ -42,7 +42,7 @@ class CustomLogicEvaluatorIT extends ReleaseTestBase {
     FormEntries entries;
 
     @Autowired
-    CorrectForm corrections;
+    CorrectForm correctForm;
 
     @Autowired
     History history;
@@ -188,7 +188,7 @@ class CustomLogicEvaluatorIT extends ReleaseTestBase {
                 entries.newestAbout(stage.initiative().toString(), "ask").orElseThrow();
         ObjectNode data = entry.data().deepCopy().put("correctionGrounds", "Se anotó por error");
         change.accept(data);
-        creation.as(stage.director(), () -> creation.inTransaction(() -> corrections.execute(entry, data)));
+        creation.as(stage.director(), () -> creation.inTransaction(() -> correctForm.execute(entry, data)));
     }
 
     private String page(Stage stage, String path) {

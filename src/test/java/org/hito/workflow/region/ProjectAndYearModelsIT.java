@@ -58,7 +58,7 @@ class ProjectAndYearModelsIT extends ReleaseTestBase {
     OperatingYearRepository operatingYearRepository;
 
     @Autowired
-    YearDueDates days;
+    YearDueDates yearDueDates;
 
     @Autowired
     RecordCheck recordCheck;
@@ -159,7 +159,8 @@ class ProjectAndYearModelsIT extends ReleaseTestBase {
     }
 
     private Month dueMonth(Stage stage) {
-        return days.due(operatingYearRepository.of(stage.initiative()).get(0))
+        return yearDueDates
+                .due(operatingYearRepository.of(stage.initiative()).get(0))
                 .atZone(ZoneOffset.UTC)
                 .getMonth();
     }

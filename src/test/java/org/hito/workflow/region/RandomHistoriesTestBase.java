@@ -87,7 +87,7 @@ abstract class RandomHistoriesTestBase extends ReleaseTestBase {
     Projects projects;
 
     @Autowired
-    ManagementService jobs;
+    ManagementService management;
 
     @Autowired
     RepositoryService repository;
@@ -294,7 +294,7 @@ abstract class RandomHistoriesTestBase extends ReleaseTestBase {
                             """)
                     .forEach(timer -> moves.add(() -> {
                         log.add("timer");
-                        jobs.executeJob(timer);
+                        management.executeJob(timer);
                     }));
             if (idsUnder(root, "SELECT act_id_ FROM tree").contains("UserTask_VoteOnMilestone")) {
                 moves.add(this::vote);

@@ -81,7 +81,7 @@ class ChamberStepsIT extends ReleaseTestBase {
     RecordCheck records;
 
     @Autowired
-    ManagementService jobs;
+    ManagementService management;
 
     @Autowired
     JdbcClient jdbc;
@@ -382,13 +382,13 @@ class ChamberStepsIT extends ReleaseTestBase {
                 .collect(Collectors.toSet());
         List<Long> days = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
-            List<Job> timers = jobs.createJobQuery().activityId(element).list().stream()
+            List<Job> timers = management.createJobQuery().activityId(element).list().stream()
                     .filter(it -> instances.contains(it.getProcessInstanceId()))
                     .toList();
             for (Job job : timers) {
                 clock.moveTo(job.getDuedate().toInstant().plusSeconds(1));
                 days.add(Duration.between(MONDAY, clock.instant()).toDays());
-                jobs.executeJob(job.getId());
+                management.executeJob(job.getId());
             }
         }
         return days;

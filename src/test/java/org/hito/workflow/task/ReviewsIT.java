@@ -36,7 +36,7 @@ class ReviewsIT extends ReleaseTestBase {
     private static final String OPINION = "Concepto con reservas";
 
     @Autowired
-    ManagementService jobs;
+    ManagementService management;
 
     @Autowired
     TaskOperations taskList;
@@ -276,7 +276,8 @@ class ReviewsIT extends ReleaseTestBase {
     }
 
     private void fire(Stage stage, String timer) {
-        jobs.executeJob(jobs.createJobQuery()
+        management.executeJob(management
+                .createJobQuery()
                 .processInstanceId(taskList.openIn(stage.initiative()).get(0).processInstance())
                 .activityId(timer)
                 .singleResult()

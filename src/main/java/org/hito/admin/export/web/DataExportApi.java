@@ -14,10 +14,10 @@ class DataExportApi {
 
     private static final String ZIP = "application/zip";
 
-    private final CommunityDataExport everything;
+    private final CommunityDataExport communityDataExport;
 
-    DataExportApi(CommunityDataExport everything) {
-        this.everything = everything;
+    DataExportApi(CommunityDataExport communityDataExport) {
+        this.communityDataExport = communityDataExport;
     }
 
     @GetMapping(path = "/api/community/export.zip", produces = ZIP)
@@ -27,9 +27,9 @@ class DataExportApi {
             summary = "Export all of the community's data as JSON, CSV and files",
             description = "For administrators.")
     void take(HttpServletResponse response) throws IOException {
-        everything.begin();
+        communityDataExport.begin();
         zip(response);
-        everything.to(response.getOutputStream());
+        communityDataExport.to(response.getOutputStream());
     }
 
     static void zip(HttpServletResponse response) {

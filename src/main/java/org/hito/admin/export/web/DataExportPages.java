@@ -16,15 +16,15 @@ import org.springframework.web.bind.annotation.PostMapping;
 @Controller
 class DataExportPages {
 
-    private final CommunityDataExport everything;
+    private final CommunityDataExport communityDataExport;
 
-    DataExportPages(CommunityDataExport everything) {
-        this.everything = everything;
+    DataExportPages(CommunityDataExport communityDataExport) {
+        this.communityDataExport = communityDataExport;
     }
 
     @GetMapping("/community/export")
     String offer(Model model) {
-        model.addAttribute("kept", everything.prepared().orElse(null));
+        model.addAttribute("kept", communityDataExport.prepared().orElse(null));
         return "admin/export";
     }
 
@@ -32,14 +32,14 @@ class DataExportPages {
     @ExpensiveExport
     @NotACommand(value = NotACommand.Reason.READ_ONLY, api = "GET /api/community/export.zip")
     String prepare() {
-        everything.prepare();
+        communityDataExport.prepare();
         return "redirect:/community/export";
     }
 
     @GetMapping("/community/export.zip")
     @ExpensiveExport
     void take(HttpServletResponse response) throws IOException {
-        Path file = everything.file();
+        Path file = communityDataExport.file();
         DataExportApi.zip(response);
         response.setContentLengthLong(Files.size(file));
         Files.copy(file, response.getOutputStream());

@@ -29,10 +29,10 @@ import org.springframework.web.multipart.MultipartFile;
 @RequestMapping("/api/invitation-lists")
 class InvitationListApi {
 
-    private final PeopleImporter lists;
+    private final PeopleImporter peopleImporter;
 
-    InvitationListApi(PeopleImporter lists) {
-        this.lists = lists;
+    InvitationListApi(PeopleImporter peopleImporter) {
+        this.peopleImporter = peopleImporter;
     }
 
     @PostMapping(consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
@@ -50,7 +50,8 @@ class InvitationListApi {
                     @Nullable
                     List<@Nullable PeopleColumn> columns,
             @ParameterObject @ModelAttribute ImportOptions options) {
-        PeopleList read = lists.store(UploadedFile.of(file), options.toAnswers().withColumns(columns));
+        PeopleList read =
+                peopleImporter.store(UploadedFile.of(file), options.toAnswers().withColumns(columns));
         return ResponseEntity.created(URI.create("/api/invitation-lists/" + read.id()))
                 .body(read);
     }
@@ -60,6 +61,6 @@ class InvitationListApi {
             summary = "Read your uploaded list of people to invite",
             description = "The list is available until it is sent or expires.")
     PeopleList read(@PathVariable UUID id) {
-        return lists.read(lists.open(id));
+        return peopleImporter.read(peopleImporter.open(id));
     }
 }

@@ -35,19 +35,19 @@ import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 @RequestMapping("/invitations/lists")
 class InvitationListPages {
 
-    private final PeopleImporter lists;
+    private final PeopleImporter peopleImporter;
     private final UploadForm uploadForm;
     private final PersonInvitations invitations;
     private final People people;
     private final Commands commands;
 
     InvitationListPages(
-            PeopleImporter lists,
+            PeopleImporter peopleImporter,
             UploadForm uploadForm,
             PersonInvitations invitations,
             People people,
             Commands commands) {
-        this.lists = lists;
+        this.peopleImporter = peopleImporter;
         this.uploadForm = uploadForm;
         this.invitations = invitations;
         this.people = people;
@@ -66,16 +66,16 @@ class InvitationListPages {
             @RequestParam(required = false) @Nullable List<MultipartFile> file,
             Model model,
             HttpServletResponse response) {
-        return uploadForm.submit(lists, null, () -> UploadedFile.of(file), model, response, this::blank);
+        return uploadForm.submit(peopleImporter, null, () -> UploadedFile.of(file), model, response, this::blank);
     }
 
     @GetMapping("/{id}")
     ModelAndView show(@PathVariable UUID id) {
-        Upload upload = lists.open(id);
+        Upload upload = peopleImporter.open(id);
         if (!upload.mapping().settled()) {
             return new ModelAndView("redirect:" + Upload.columnsPath(id));
         }
-        return new ModelAndView("admin/invitation-list", "list", lists.read(upload))
+        return new ModelAndView("admin/invitation-list", "list", peopleImporter.read(upload))
                 .addObject("summary", MappingSummary.of(upload.mapping()))
                 .addObject("byMail", invitations.byMail());
     }

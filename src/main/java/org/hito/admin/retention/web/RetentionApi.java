@@ -31,14 +31,18 @@ class RetentionApi {
 
     private final RetentionOverview overview;
     private final PersonErasure erasure;
-    private final StorageUsage room;
-    private final SoleAssigneeTasks left;
+    private final StorageUsage storageUsage;
+    private final SoleAssigneeTasks soleAssigneeTasks;
 
-    RetentionApi(RetentionOverview overview, PersonErasure erasure, StorageUsage room, SoleAssigneeTasks left) {
-        this.left = left;
+    RetentionApi(
+            RetentionOverview overview,
+            PersonErasure erasure,
+            StorageUsage storageUsage,
+            SoleAssigneeTasks soleAssigneeTasks) {
+        this.soleAssigneeTasks = soleAssigneeTasks;
         this.overview = overview;
         this.erasure = erasure;
-        this.room = room;
+        this.storageUsage = storageUsage;
     }
 
     /** @param years the retention period after the matter has ended, or null if it is not a fixed number of years */
@@ -76,7 +80,7 @@ class RetentionApi {
                 overview.due().stream().map(RetentionApi::overdue).toList(),
                 overview.holds().stream().map(RetentionApi::holdJson).toList(),
                 overview.erased().stream().map(RetentionApi::erasureJson).toList(),
-                room.all());
+                storageUsage.all());
     }
 
     private static Overdue overdue(DueForErasure it) {
@@ -97,7 +101,7 @@ class RetentionApi {
             summary = "List the work that only this person can do",
             description = "This work stays undone if the account is closed.")
     List<SoleAssigneeTasks.WaitingTask> waiting(@PathVariable String id) {
-        return left.by(of(id));
+        return soleAssigneeTasks.by(of(id));
     }
 
     @TodayOnly

@@ -39,8 +39,8 @@ class RetentionPages {
     private final PersonErasure erasure;
     private final People people;
     private final MailRetention mails;
-    private final StorageUsage room;
-    private final SoleAssigneeTasks left;
+    private final StorageUsage storageUsage;
+    private final SoleAssigneeTasks soleAssigneeTasks;
     private final ErasePerson erase;
     private final Commands commands;
 
@@ -49,16 +49,16 @@ class RetentionPages {
             PersonErasure erasure,
             People people,
             MailRetention mails,
-            StorageUsage room,
-            SoleAssigneeTasks left,
+            StorageUsage storageUsage,
+            SoleAssigneeTasks soleAssigneeTasks,
             ErasePerson erase,
             Commands commands) {
-        this.left = left;
+        this.soleAssigneeTasks = soleAssigneeTasks;
         this.overview = overview;
         this.erasure = erasure;
         this.people = people;
         this.mails = mails;
-        this.room = room;
+        this.storageUsage = storageUsage;
         this.erase = erase;
         this.commands = commands;
     }
@@ -77,7 +77,7 @@ class RetentionPages {
         model.addAttribute("erased", overview.erased());
         model.addAttribute("classes", RetentionPeriod.values());
         model.addAttribute("mailDays", mails.days());
-        List<Usage> stored = room.all();
+        List<Usage> stored = storageUsage.all();
         model.addAttribute("stored", stored);
         model.addAttribute(
                 "mostStored", stored.stream().mapToLong(Usage::bytes).max().orElseThrow());
@@ -115,7 +115,7 @@ class RetentionPages {
         model.addAttribute("back", "/people/" + person);
         model.addAttribute("send", "/people/" + person + "/erasure");
         model.addAttribute("look", "/people/" + person + "/erasure");
-        model.addAttribute("left", left.by(person));
+        model.addAttribute("left", soleAssigneeTasks.by(person));
         model.addAttribute("enters", view.enabled());
         model.addAttribute("roles", view.roles().stream().sorted().toList());
         model.addAttribute("outlook", whole ? erasure.preview(person) : null);

@@ -17,11 +17,11 @@ import org.springframework.stereotype.Component;
 @Component
 class AuditedCsvDownload {
 
-    private final AccessAuditWriter reading;
+    private final AccessAuditWriter accessLog;
     private final MessageSource messages;
 
-    AuditedCsvDownload(AccessAuditWriter reading, MessageSource messages) {
-        this.reading = reading;
+    AuditedCsvDownload(AccessAuditWriter accessLog, MessageSource messages) {
+        this.accessLog = accessLog;
         this.messages = messages;
     }
 
@@ -36,7 +36,7 @@ class AuditedCsvDownload {
             Stream<List<@Nullable Object>> lines,
             HttpServletResponse response)
             throws IOException {
-        reading.exported(path, "csv");
+        accessLog.exported(path, "csv");
         response.setContentType("text/csv");
         response.setCharacterEncoding(StandardCharsets.UTF_8);
         response.setHeader("Content-Disposition", "attachment; filename=\"" + name + ".csv\"");

@@ -45,23 +45,23 @@ class PerformancePages {
 
     private final ProcessPerformance performance;
     private final PerformanceScope scopes;
-    private final StepDurations times;
+    private final StepDurations stepDurations;
     private final Initiatives initiatives;
-    private final DurationFormatter took;
+    private final DurationFormatter durationFormatter;
     private final MessageSource messages;
 
     PerformancePages(
             ProcessPerformance performance,
             PerformanceScope scopes,
-            StepDurations times,
+            StepDurations stepDurations,
             Initiatives initiatives,
-            DurationFormatter took,
+            DurationFormatter durationFormatter,
             MessageSource messages) {
         this.performance = performance;
         this.scopes = scopes;
-        this.times = times;
+        this.stepDurations = stepDurations;
         this.initiatives = initiatives;
-        this.took = took;
+        this.durationFormatter = durationFormatter;
         this.messages = messages;
     }
 
@@ -76,7 +76,7 @@ class PerformancePages {
         List<ReleaseMetrics> shown = Stream.concat(Stream.of(report.metrics()), Stream.ofNullable(report.comparison()))
                 .toList();
         page.addAttribute("report", report);
-        page.addAttribute("models", times.models());
+        page.addAttribute("models", stepDurations.models());
         page.addAttribute("chosen", initiative);
         page.addAttribute("choices", choices(initiative));
         page.addAttribute("minimum", Disclosure.MINIMUM);
@@ -134,7 +134,7 @@ class PerformancePages {
     }
 
     private String text(StepMetrics step) {
-        return Stream.of(took.diagramLabel(step.median(), 0), percent(step.onTimePercent()))
+        return Stream.of(durationFormatter.diagramLabel(step.median(), 0), percent(step.onTimePercent()))
                 .filter(it -> !it.isEmpty())
                 .collect(Collectors.joining(" · "));
     }

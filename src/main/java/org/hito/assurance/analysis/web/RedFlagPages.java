@@ -84,23 +84,23 @@ class RedFlagPages {
 
     private final RedFlags redFlags;
     private final AuditNames names;
-    private final AuditedCsvDownload sheets;
-    private final AccessAuditWriter reading;
+    private final AuditedCsvDownload csvDownload;
+    private final AccessAuditWriter accessLog;
     private final CommunityCalendar calendar;
     private final MessageSource messages;
 
     RedFlagPages(
             RedFlags redFlags,
             AuditNames names,
-            AuditedCsvDownload sheets,
-            AccessAuditWriter reading,
+            AuditedCsvDownload csvDownload,
+            AccessAuditWriter accessLog,
             CommunityCalendar calendar,
             MessageSource messages) {
         this.messages = messages;
         this.redFlags = redFlags;
         this.names = names;
-        this.sheets = sheets;
-        this.reading = reading;
+        this.csvDownload = csvDownload;
+        this.accessLog = accessLog;
         this.calendar = calendar;
     }
 
@@ -135,7 +135,7 @@ class RedFlagPages {
         RedFlags.Filter filter = typed.on(calendar.today());
         redFlags.scanNew(UNTIL_WHOLE);
         PageOf<FlaggedEntry> first = redFlags.page(filter, null, PageLimit.MAX);
-        sheets.send(
+        csvDownload.send(
                 "/audit/clues?" + RedFlagQuery.query(filter),
                 "clues",
                 COLUMNS,
@@ -152,7 +152,7 @@ class RedFlagPages {
         List<RedFlagJson> all = PageOf.all(after -> redFlags.page(filter, after, PageLimit.MAX))
                 .map(this::json)
                 .toList();
-        reading.exported("/audit/clues?" + RedFlagQuery.query(filter), "json");
+        accessLog.exported("/audit/clues?" + RedFlagQuery.query(filter), "json");
         return ResponseEntity.ok()
                 .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"clues.json\"")
                 .contentType(MediaType.APPLICATION_JSON)

@@ -40,11 +40,11 @@ class StepDurationApi {
             int waiting,
             @Nullable OffsetDateTime since) {}
 
-    private final StepDurations times;
+    private final StepDurations stepDurations;
     private final CommunityCalendar calendar;
 
-    StepDurationApi(StepDurations times, CommunityCalendar calendar) {
-        this.times = times;
+    StepDurationApi(StepDurations stepDurations, CommunityCalendar calendar) {
+        this.stepDurations = stepDurations;
         this.calendar = calendar;
     }
 
@@ -54,7 +54,7 @@ class StepDurationApi {
             summary = "Read the step durations and waiting work of all initiatives",
             description = "For auditors.")
     TimesJson all(@RequestParam(required = false) @Nullable String model) {
-        return json(times.show(new Query(null, model)));
+        return json(stepDurations.show(new Query(null, model)));
     }
 
     @GetMapping("/api/initiatives/{id}/times")
@@ -62,7 +62,7 @@ class StepDurationApi {
             operationId = "times_ofInitiative",
             summary = "Read the step durations and waiting work of an initiative")
     TimesJson ofInitiative(@PathVariable String id, @RequestParam(required = false) @Nullable String model) {
-        return json(times.show(new Query(Ids.ofInitiative(id), model)));
+        return json(stepDurations.show(new Query(Ids.ofInitiative(id), model)));
     }
 
     private TimesJson json(Report report) {

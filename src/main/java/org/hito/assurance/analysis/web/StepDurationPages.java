@@ -39,25 +39,25 @@ class StepDurationPages {
             "analysis.times.since",
             "integrity.warning.column");
 
-    private final StepDurations times;
+    private final StepDurations stepDurations;
     private final InitiativeFrames frames;
-    private final DurationFormatter took;
-    private final AuditedCsvDownload sheets;
+    private final DurationFormatter durationFormatter;
+    private final AuditedCsvDownload csvDownload;
     private final CommunityCalendar calendar;
     private final KnownDifferences differences;
 
     StepDurationPages(
-            StepDurations times,
+            StepDurations stepDurations,
             InitiativeFrames frames,
-            DurationFormatter took,
-            AuditedCsvDownload sheets,
+            DurationFormatter durationFormatter,
+            AuditedCsvDownload csvDownload,
             CommunityCalendar calendar,
             KnownDifferences differences) {
         this.differences = differences;
-        this.times = times;
+        this.stepDurations = stepDurations;
         this.frames = frames;
-        this.took = took;
-        this.sheets = sheets;
+        this.durationFormatter = durationFormatter;
+        this.csvDownload = csvDownload;
         this.calendar = calendar;
     }
 
@@ -67,11 +67,11 @@ class StepDurationPages {
             @RequestParam(required = false) @Nullable String model,
             Model page) {
         Query query = query(id, model);
-        Report report = times.show(query);
+        Report report = stepDurations.show(query);
         String base = base(query);
         page.addAttribute("initiative", query.initiative() == null ? null : frames.of(query.initiative()));
         page.addAttribute("base", base);
-        page.addAttribute("models", times.models());
+        page.addAttribute("models", stepDurations.models());
         page.addAttribute("shown", report);
         page.addAttribute(
                 "notes",
@@ -89,11 +89,11 @@ class StepDurationPages {
             @RequestParam(required = false) @Nullable String element,
             Model page) {
         Query query = query(id, model);
-        page.addAttribute("cases", times.longest(query, element));
+        page.addAttribute("cases", stepDurations.longest(query, element));
         page.addAttribute("most", StepDurations.LONGEST);
         page.addAttribute("initiative", query.initiative() == null ? null : frames.of(query.initiative()));
         page.addAttribute("back", base(query) + "?model=" + query.process());
-        page.addAttribute("name", times.models().get(query.process()));
+        page.addAttribute("name", stepDurations.models().get(query.process()));
         return "assurance/times-cases";
     }
 
@@ -105,9 +105,9 @@ class StepDurationPages {
             HttpServletResponse response)
             throws IOException {
         Query query = query(id, model);
-        Report report = times.show(query);
+        Report report = stepDurations.show(query);
         String warning = differences.on(base(query)).isEmpty() ? null : differences.warning();
-        sheets.send(
+        csvDownload.send(
                 base(query) + "?model=" + report.model(),
                 "times-" + report.model(),
                 COLUMNS,
@@ -138,7 +138,7 @@ class StepDurationPages {
                 stepDuration.waiting() > 0 ? "is-awaited" : line.equals(report.longest()) ? "is-longest" : "is-passed";
         return new DiagramNote(
                 stepDuration.element(),
-                took.diagramLabel(stepDuration.median(), stepDuration.waiting()),
+                durationFormatter.diagramLabel(stepDuration.median(), stepDuration.waiting()),
                 marker,
                 cases + stepDuration.element());
     }

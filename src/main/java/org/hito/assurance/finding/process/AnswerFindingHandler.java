@@ -17,12 +17,12 @@ import tools.jackson.databind.node.ObjectNode;
 class AnswerFindingHandler implements FormHandler<AnswerFindingForm> {
 
     private final Findings findings;
-    private final RespondToFinding say;
+    private final RespondToFinding respondToFinding;
     private final JsonMapper json;
 
-    AnswerFindingHandler(Findings findings, RespondToFinding say, JsonMapper json) {
+    AnswerFindingHandler(Findings findings, RespondToFinding respondToFinding, JsonMapper json) {
         this.findings = findings;
-        this.say = say;
+        this.respondToFinding = respondToFinding;
         this.json = json;
     }
 
@@ -43,7 +43,7 @@ class AnswerFindingHandler implements FormHandler<AnswerFindingForm> {
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, AnswerFindingForm form) {
-        say.execute(findings.ofTask(task.businessKey()), Action.ANSWERED, form.answer());
+        respondToFinding.execute(findings.ofTask(task.businessKey()), Action.ANSWERED, form.answer());
         return Map.of();
     }
 }

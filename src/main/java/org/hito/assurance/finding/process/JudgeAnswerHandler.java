@@ -22,12 +22,12 @@ import tools.jackson.databind.json.JsonMapper;
 class JudgeAnswerHandler implements FormHandler<JudgeAnswerForm> {
 
     private final Findings findings;
-    private final RespondToFinding say;
+    private final RespondToFinding respondToFinding;
     private final JsonMapper json;
 
-    JudgeAnswerHandler(Findings findings, RespondToFinding say, JsonMapper json) {
+    JudgeAnswerHandler(Findings findings, RespondToFinding respondToFinding, JsonMapper json) {
         this.findings = findings;
-        this.say = say;
+        this.respondToFinding = respondToFinding;
         this.json = json;
     }
 
@@ -47,7 +47,8 @@ class JudgeAnswerHandler implements FormHandler<JudgeAnswerForm> {
     @Override
     public Map<String, Object> submitted(TaskFacts task, JudgeAnswerForm form) {
         boolean closed = form.decision() == Decision.CLOSE;
-        say.execute(findings.ofTask(task.businessKey()), closed ? Action.CLOSED : Action.RETURNED, form.grounds());
+        respondToFinding.execute(
+                findings.ofTask(task.businessKey()), closed ? Action.CLOSED : Action.RETURNED, form.grounds());
         return Map.of("settled", closed);
     }
 }

@@ -30,15 +30,20 @@ class FindingPages {
     private static final String PAGE = "/findings/";
 
     private final Findings findings;
-    private final ReassignFinding handOn;
+    private final ReassignFinding reassignFinding;
     private final People people;
     private final MyTasks tasks;
     private final Commands commands;
     private final Lists lists;
 
     FindingPages(
-            Findings findings, ReassignFinding handOn, People people, MyTasks tasks, Commands commands, Lists lists) {
-        this.handOn = handOn;
+            Findings findings,
+            ReassignFinding reassignFinding,
+            People people,
+            MyTasks tasks,
+            Commands commands,
+            Lists lists) {
+        this.reassignFinding = reassignFinding;
         this.findings = findings;
         this.people = people;
         this.tasks = tasks;
@@ -100,8 +105,9 @@ class FindingPages {
         boolean audits = people.current().has(Role.AUDITOR);
         model.addAttribute("audits", audits);
         boolean today = AsOfTime.read() == null;
-        model.addAttribute("others", commands.permits(ReassignFinding.class, it) ? handOn.others(it) : List.of());
-        model.addAttribute("until", handOn.due(it));
+        model.addAttribute(
+                "others", commands.permits(ReassignFinding.class, it) ? reassignFinding.others(it) : List.of());
+        model.addAttribute("until", reassignFinding.due(it));
         model.addAttribute("reviews", commands.permits(TakeOverFindingReview.class, it));
         model.addAttribute(
                 "gone",

@@ -54,7 +54,7 @@ public class AuditDifferences {
     private final DifferenceFormatter differenceFormatter;
     private final AuditNames auditNames;
     private final RecordCheck check;
-    private final DisplayedRecordsCheck summaries;
+    private final DisplayedRecordsCheck displayedRecordsCheck;
     private final People people;
     private final KnownDifferences known;
 
@@ -62,14 +62,14 @@ public class AuditDifferences {
             DifferenceFormatter differenceFormatter,
             AuditNames auditNames,
             RecordCheck check,
-            DisplayedRecordsCheck summaries,
+            DisplayedRecordsCheck displayedRecordsCheck,
             People people,
             KnownDifferences known) {
         this.known = known;
         this.differenceFormatter = differenceFormatter;
         this.auditNames = auditNames;
         this.check = check;
-        this.summaries = summaries;
+        this.displayedRecordsCheck = displayedRecordsCheck;
         this.people = people;
     }
 
@@ -108,7 +108,7 @@ public class AuditDifferences {
         boolean audits = isAuditor();
         boolean partial = false;
         if (audits) {
-            DisplayedRecordsCheck.Result compared = summaries.on(page);
+            DisplayedRecordsCheck.Result compared = displayedRecordsCheck.on(page);
             found.addAll(compared.differences());
             partial = compared.partial();
         }

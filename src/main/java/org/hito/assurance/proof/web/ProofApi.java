@@ -19,11 +19,11 @@ class ProofApi {
     private static final String ZIP = "application/zip";
 
     private final Proofs proofs;
-    private final ProofZipDownload send;
+    private final ProofZipDownload proofZipDownload;
 
-    ProofApi(Proofs proofs, ProofZipDownload send) {
+    ProofApi(Proofs proofs, ProofZipDownload proofZipDownload) {
         this.proofs = proofs;
-        this.send = send;
+        this.proofZipDownload = proofZipDownload;
     }
 
     @TodayOnly
@@ -33,7 +33,7 @@ class ProofApi {
             summary = "Download the proof of a decision",
             description = "To verify it without this server, unpack it and run `java Verify.java`.")
     void ofDecision(@PathVariable String id, HttpServletResponse response) throws IOException {
-        send.to(response, "/rounds/" + id, proofs.ofDecision(Ids.of(id, "problem.round-not-found")), null);
+        proofZipDownload.to(response, "/rounds/" + id, proofs.ofDecision(Ids.of(id, "problem.round-not-found")), null);
     }
 
     @TodayOnly
@@ -41,13 +41,13 @@ class ProofApi {
     @ExpensiveExport
     @Operation(summary = "Download the proof of an initiative's history", description = "For its team and auditors.")
     void ofInitiative(@PathVariable String id, HttpServletResponse response) throws IOException {
-        send.to(response, "/initiatives/" + id, proofs.ofInitiative(Ids.ofInitiative(id)), null);
+        proofZipDownload.to(response, "/initiatives/" + id, proofs.ofInitiative(Ids.ofInitiative(id)), null);
     }
 
     @GetMapping(path = "/api/audit/proof.zip", produces = ZIP)
     @ExpensiveExport
     @Operation(summary = "Download the proof of the whole audit log", description = "For auditors.")
     void ofEverything(HttpServletResponse response) throws IOException {
-        send.to(response, "/audit", proofs.ofEverything(), null);
+        proofZipDownload.to(response, "/audit", proofs.ofEverything(), null);
     }
 }

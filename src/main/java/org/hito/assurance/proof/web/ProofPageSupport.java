@@ -33,14 +33,14 @@ class ProofPageSupport {
     }
 
     private final Proofs proofs;
-    private final PreparedProofs shelf;
-    private final ProofZipDownload send;
+    private final PreparedProofs preparedProofs;
+    private final ProofZipDownload proofZipDownload;
     private final People people;
 
-    ProofPageSupport(Proofs proofs, PreparedProofs shelf, ProofZipDownload send, People people) {
+    ProofPageSupport(Proofs proofs, PreparedProofs preparedProofs, ProofZipDownload proofZipDownload, People people) {
         this.proofs = proofs;
-        this.shelf = shelf;
-        this.send = send;
+        this.preparedProofs = preparedProofs;
+        this.proofZipDownload = proofZipDownload;
         this.people = people;
     }
 
@@ -48,20 +48,20 @@ class ProofPageSupport {
         model.addAttribute("paths", paths);
         model.addAttribute("name", proof.name());
         model.addAttribute(
-                "kept", shelf.find(people.current().id(), paths.about).orElse(null));
+                "kept", preparedProofs.find(people.current().id(), paths.about).orElse(null));
         model.addAttribute("program", proofs.program());
         return "assurance/proof/offer";
     }
 
     String make(Paths paths, Proof proof) {
-        shelf.make(people.current().id(), paths.about, proof);
+        preparedProofs.make(people.current().id(), paths.about, proof);
         return "redirect:" + paths.page;
     }
 
     /** The permission is checked again before this call, because the user may have been recused since the proof was prepared. */
     void download(Paths paths, Proof proof, HttpServletResponse response) throws IOException {
         PreparedProof preparedProof =
-                shelf.find(people.current().id(), paths.about).orElse(null);
-        send.to(response, paths.about, proof, preparedProof == null ? null : preparedProof.file());
+                preparedProofs.find(people.current().id(), paths.about).orElse(null);
+        proofZipDownload.to(response, paths.about, proof, preparedProof == null ? null : preparedProof.file());
     }
 }

@@ -26,39 +26,39 @@ class ProofPages {
     private static final Paths EVERYTHING = Paths.below("/audit");
 
     private final Proofs proofs;
-    private final ProofPageSupport offer;
+    private final ProofPageSupport proofPageSupport;
     private final InitiativeFrames frames;
 
-    ProofPages(Proofs proofs, ProofPageSupport offer, InitiativeFrames frames) {
+    ProofPages(Proofs proofs, ProofPageSupport proofPageSupport, InitiativeFrames frames) {
         this.proofs = proofs;
-        this.offer = offer;
+        this.proofPageSupport = proofPageSupport;
         this.frames = frames;
     }
 
     @TodayOnly
     @GetMapping("/rounds/{id}/proof")
     String ofDecision(@PathVariable String id, Model model) {
-        return offer.page(Paths.below("/rounds/" + id), decision(id), model);
+        return proofPageSupport.page(Paths.below("/rounds/" + id), decision(id), model);
     }
 
     @PostMapping("/rounds/{id}/proof")
     @ExpensiveExport
     @NotACommand(value = NotACommand.Reason.READ_ONLY, api = "GET /api/rounds/{id}/proof.zip")
     String makeOfDecision(@PathVariable String id) {
-        return offer.make(Paths.below("/rounds/" + id), decision(id));
+        return proofPageSupport.make(Paths.below("/rounds/" + id), decision(id));
     }
 
     @TodayOnly
     @GetMapping("/rounds/{id}/proof.zip")
     @ExpensiveExport
     void takeOfDecision(@PathVariable String id, HttpServletResponse response) throws IOException {
-        offer.download(Paths.below("/rounds/" + id), decision(id), response);
+        proofPageSupport.download(Paths.below("/rounds/" + id), decision(id), response);
     }
 
     @TodayOnly
     @GetMapping("/initiatives/{id}/proof")
     String ofInitiative(@PathVariable String id, Model model) {
-        String view = offer.page(Paths.below("/initiatives/" + id), initiative(id), model);
+        String view = proofPageSupport.page(Paths.below("/initiatives/" + id), initiative(id), model);
         model.addAttribute("initiative", frames.of(Ids.ofInitiative(id)));
         return view;
     }
@@ -67,32 +67,32 @@ class ProofPages {
     @ExpensiveExport
     @NotACommand(value = NotACommand.Reason.READ_ONLY, api = "GET /api/initiatives/{id}/proof.zip")
     String makeOfInitiative(@PathVariable String id) {
-        return offer.make(Paths.below("/initiatives/" + id), initiative(id));
+        return proofPageSupport.make(Paths.below("/initiatives/" + id), initiative(id));
     }
 
     @TodayOnly
     @GetMapping("/initiatives/{id}/proof.zip")
     @ExpensiveExport
     void takeOfInitiative(@PathVariable String id, HttpServletResponse response) throws IOException {
-        offer.download(Paths.below("/initiatives/" + id), initiative(id), response);
+        proofPageSupport.download(Paths.below("/initiatives/" + id), initiative(id), response);
     }
 
     @GetMapping("/audit/proof")
     String ofEverything(Model model) {
-        return offer.page(EVERYTHING, proofs.ofEverything(), model);
+        return proofPageSupport.page(EVERYTHING, proofs.ofEverything(), model);
     }
 
     @PostMapping("/audit/proof")
     @ExpensiveExport
     @NotACommand(value = NotACommand.Reason.READ_ONLY, api = "GET /api/audit/proof.zip")
     String makeOfEverything() {
-        return offer.make(EVERYTHING, proofs.ofEverything());
+        return proofPageSupport.make(EVERYTHING, proofs.ofEverything());
     }
 
     @GetMapping("/audit/proof.zip")
     @ExpensiveExport
     void takeOfEverything(HttpServletResponse response) throws IOException {
-        offer.download(EVERYTHING, proofs.ofEverything(), response);
+        proofPageSupport.download(EVERYTHING, proofs.ofEverything(), response);
     }
 
     private Proof decision(String id) {

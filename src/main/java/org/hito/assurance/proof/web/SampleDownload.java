@@ -22,12 +22,12 @@ class SampleDownload {
     private static final String ZIP = "application/zip";
 
     private final SampleProofWriter sample;
-    private final ProofPageSupport offer;
+    private final ProofPageSupport proofPageSupport;
     private final CommunityCalendar calendar;
 
-    SampleDownload(SampleProofWriter sample, ProofPageSupport offer, CommunityCalendar calendar) {
+    SampleDownload(SampleProofWriter sample, ProofPageSupport proofPageSupport, CommunityCalendar calendar) {
         this.sample = sample;
-        this.offer = offer;
+        this.proofPageSupport = proofPageSupport;
         this.calendar = calendar;
     }
 
@@ -50,6 +50,6 @@ class SampleDownload {
             HttpServletResponse response)
             throws IOException {
         var criteria = new SampleQuery(of, seed, size, from, to).asked(calendar);
-        offer.download(SampleProofUrls.of(criteria), sample.of(criteria), response);
+        proofPageSupport.download(SampleProofUrls.of(criteria), sample.of(criteria), response);
     }
 }

@@ -17,19 +17,19 @@ import org.springframework.web.bind.annotation.RequestParam;
 class SampleProofPages {
 
     private final SampleProofWriter sample;
-    private final ProofPageSupport offer;
+    private final ProofPageSupport proofPageSupport;
     private final CommunityCalendar calendar;
 
-    SampleProofPages(SampleProofWriter sample, ProofPageSupport offer, CommunityCalendar calendar) {
+    SampleProofPages(SampleProofWriter sample, ProofPageSupport proofPageSupport, CommunityCalendar calendar) {
         this.sample = sample;
-        this.offer = offer;
+        this.proofPageSupport = proofPageSupport;
         this.calendar = calendar;
     }
 
     @GetMapping("/audit/sample/proof")
     String ofSample(@RequestParam String seed, SampleQuery named, Model model) {
         SampleCriteria criteria = named.asked(calendar);
-        return offer.page(SampleProofUrls.of(criteria), sample.of(criteria), model);
+        return proofPageSupport.page(SampleProofUrls.of(criteria), sample.of(criteria), model);
     }
 
     @PostMapping("/audit/sample/proof")
@@ -37,6 +37,6 @@ class SampleProofPages {
     @NotACommand(value = NotACommand.Reason.READ_ONLY, api = "GET /api/audit/sample.zip")
     String makeOfSample(@RequestParam String seed, SampleQuery named) {
         SampleCriteria criteria = named.asked(calendar);
-        return offer.make(SampleProofUrls.of(criteria), sample.of(criteria));
+        return proofPageSupport.make(SampleProofUrls.of(criteria), sample.of(criteria));
     }
 }

@@ -39,25 +39,25 @@ class AuditSearchExport {
             List.of("at", "who", "username", "kind", "sentence", "history", "entry");
 
     private final AuditSearch search;
-    private final AuditExportColumns facts;
+    private final AuditExportColumns auditExportColumns;
     private final AuditNames names;
-    private final AccessAuditWriter reading;
+    private final AccessAuditWriter accessLog;
     private final CommunityCalendar calendar;
     private final MessageSource texts;
     private final AuditEntryJsonWriter entries;
 
     AuditSearchExport(
             AuditSearch search,
-            AuditExportColumns facts,
+            AuditExportColumns auditExportColumns,
             AuditNames names,
-            AccessAuditWriter reading,
+            AccessAuditWriter accessLog,
             CommunityCalendar calendar,
             MessageSource texts,
             AuditEntryJsonWriter entries) {
         this.search = search;
-        this.facts = facts;
+        this.auditExportColumns = auditExportColumns;
         this.names = names;
-        this.reading = reading;
+        this.accessLog = accessLog;
         this.calendar = calendar;
         this.texts = texts;
         this.entries = entries;
@@ -72,7 +72,9 @@ class AuditSearchExport {
         out.write('\ufeff');
         out.write(Csv.downloadLine(Stream.concat(
                         COLUMNS.stream().map(it -> text("portfolio.audit.search.column." + it, it)),
-                        Stream.concat(facts.headings().stream(), Stream.of(text("portfolio.entry.hash", "hash"))))
+                        Stream.concat(
+                                auditExportColumns.headings().stream(),
+                                Stream.of(text("portfolio.entry.hash", "hash"))))
                 .toArray()));
         each(pages, first, page -> lines(page, out));
     }
@@ -81,7 +83,7 @@ class AuditSearchExport {
         Map<String, String> histories =
                 names.streamLabels(page.stream().map(it -> it.entry().stream()).toList());
         List<List<@Nullable Object>> factCells =
-                facts.of(page.stream().map(DescribedEntry::entry).toList());
+                auditExportColumns.of(page.stream().map(DescribedEntry::entry).toList());
         for (int n = 0; n < page.size(); n++) {
             DescribedEntry it = page.get(n);
             String kind = AuditSearch.kind(it.entry().event());
@@ -110,7 +112,7 @@ class AuditSearchExport {
     private PrintWriter begin(AuditSearchQuery searchQuery, String format, String type, HttpServletResponse response)
             throws IOException {
         String query = searchQuery.query();
-        reading.exported("/audit/search" + (query.isEmpty() ? "" : "?" + query), format);
+        accessLog.exported("/audit/search" + (query.isEmpty() ? "" : "?" + query), format);
         response.setContentType(type);
         response.setCharacterEncoding(StandardCharsets.UTF_8);
         response.setHeader("Content-Disposition", "attachment; filename=\"trail." + format + "\"");

@@ -23,12 +23,12 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class EventLogApi {
 
-    private final OcelExport log;
-    private final AccessAuditWriter reading;
+    private final OcelExport ocelExport;
+    private final AccessAuditWriter accessLog;
 
-    EventLogApi(OcelExport log, AccessAuditWriter reading) {
-        this.log = log;
-        this.reading = reading;
+    EventLogApi(OcelExport ocelExport, AccessAuditWriter accessLog) {
+        this.ocelExport = ocelExport;
+        this.accessLog = accessLog;
     }
 
     @GetMapping("/api/audit/events.ocel.json")
@@ -48,11 +48,11 @@ class EventLogApi {
             throws IOException {
         UUID of = initiative == null || initiative.isBlank() ? null : Ids.ofInitiative(initiative);
         OcelExport.Query query = new OcelExport.Query(of, from, to);
-        log.mayRead(query);
-        reading.exported("/api/audit/events.ocel.json" + (of == null ? "" : "?initiative=" + of), "ocel");
+        ocelExport.mayRead(query);
+        accessLog.exported("/api/audit/events.ocel.json" + (of == null ? "" : "?initiative=" + of), "ocel");
         response.setContentType("application/json");
         response.setCharacterEncoding(StandardCharsets.UTF_8);
         response.setHeader("Content-Disposition", "attachment; filename=\"events.ocel.json\"");
-        log.write(query, response.getWriter());
+        ocelExport.write(query, response.getWriter());
     }
 }

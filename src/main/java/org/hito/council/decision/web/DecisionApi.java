@@ -29,19 +29,19 @@ class DecisionApi {
     private final DecisionRegister register;
     private final DecisionViews views;
     private final DecisionExport export;
-    private final VotingRecordQuery members;
+    private final VotingRecordQuery votingRecordQuery;
     private final MemberViews memberViews;
 
     DecisionApi(
             DecisionRegister register,
             DecisionViews views,
             DecisionExport export,
-            VotingRecordQuery members,
+            VotingRecordQuery votingRecordQuery,
             MemberViews memberViews) {
         this.register = register;
         this.views = views;
         this.export = export;
-        this.members = members;
+        this.votingRecordQuery = votingRecordQuery;
         this.memberViews = memberViews;
     }
 
@@ -85,7 +85,7 @@ class DecisionApi {
             summary = "Read each member's participation in the votes of a body",
             description = "For the body's chair and auditors.")
     List<MemberView> members(@PathVariable String id) {
-        return memberViews.of(members.of(Ids.of(id, "problem.body-not-found")));
+        return memberViews.of(votingRecordQuery.of(Ids.of(id, "problem.body-not-found")));
     }
 
     private static UUID of(String id) {

@@ -60,19 +60,19 @@ class DecisionExport {
 
     private final DecisionRegister register;
     private final DecisionViews views;
-    private final DecisionRegisterPdf sheet;
+    private final DecisionRegisterPdf decisionRegisterPdf;
     private final DateFormatter dateFormatter;
     private final MessageSource texts;
 
     DecisionExport(
             DecisionRegister register,
             DecisionViews views,
-            DecisionRegisterPdf sheet,
+            DecisionRegisterPdf decisionRegisterPdf,
             DateFormatter dateFormatter,
             MessageSource texts) {
         this.register = register;
         this.views = views;
-        this.sheet = sheet;
+        this.decisionRegisterPdf = decisionRegisterPdf;
         this.dateFormatter = dateFormatter;
         this.texts = texts;
     }
@@ -86,7 +86,7 @@ class DecisionExport {
         response.setHeader("Content-Disposition", "attachment; filename=\"decisions." + format + "\"");
         if (format.equals("pdf")) {
             response.setContentType("application/pdf");
-            response.getOutputStream().write(sheet.print(filter));
+            response.getOutputStream().write(decisionRegisterPdf.print(filter));
         } else {
             response.setContentType("text/csv");
             response.setCharacterEncoding(StandardCharsets.UTF_8);

@@ -27,7 +27,7 @@ class DecisionPages {
     private final DecisionViews views;
     private final RoundAccess rounds;
     private final DecisionExport export;
-    private final VotingRecordQuery members;
+    private final VotingRecordQuery votingRecordQuery;
     private final MemberViews memberViews;
     private final Bodies bodies;
     private final RoundPageModel roundPage;
@@ -37,7 +37,7 @@ class DecisionPages {
             DecisionViews views,
             RoundAccess rounds,
             DecisionExport export,
-            VotingRecordQuery members,
+            VotingRecordQuery votingRecordQuery,
             MemberViews memberViews,
             Bodies bodies,
             RoundPageModel roundPage) {
@@ -45,7 +45,7 @@ class DecisionPages {
         this.views = views;
         this.rounds = rounds;
         this.export = export;
-        this.members = members;
+        this.votingRecordQuery = votingRecordQuery;
         this.memberViews = memberViews;
         this.bodies = bodies;
         this.roundPage = roundPage;
@@ -74,7 +74,9 @@ class DecisionPages {
     @GetMapping("/bodies/{id}/members")
     String members(@PathVariable String id, @RequestParam(defaultValue = "false") boolean whole, Model model) {
         UUID body = Ids.of(id, "problem.body-not-found");
-        model.addAttribute("members", !whole && members.takeLong(body) ? null : memberViews.of(members.of(body)));
+        model.addAttribute(
+                "members",
+                !whole && votingRecordQuery.takeLong(body) ? null : memberViews.of(votingRecordQuery.of(body)));
         model.addAttribute("body", bodies.get(body));
         return "council/members";
     }

@@ -18,11 +18,11 @@ class ActionItemTasks implements TaskScopes {
 
     private static final String PROCESS = "agreed-task";
 
-    private final ReportActionItem agreed;
+    private final ReportActionItem reportActionItem;
     private final CommunityCalendar calendar;
 
-    ActionItemTasks(ReportActionItem agreed, CommunityCalendar calendar) {
-        this.agreed = agreed;
+    ActionItemTasks(ReportActionItem reportActionItem, CommunityCalendar calendar) {
+        this.reportActionItem = reportActionItem;
         this.calendar = calendar;
     }
 
@@ -33,12 +33,12 @@ class ActionItemTasks implements TaskScopes {
 
     @Override
     public TaskScope scope(String process, String businessKey) {
-        ActionItem task = agreed.ofTask(UUID.fromString(businessKey));
+        ActionItem task = reportActionItem.ofTask(UUID.fromString(businessKey));
         return new TaskScope(null, null, calendar.endOf(task.what().until()), Map.of("owner", task.asked()));
     }
 
     @Bean
-    static TaskSubjects agreedOfTasks(ReportActionItem agreed) {
-        return TaskSubjects.batched(PROCESS, agreed::texts);
+    static TaskSubjects agreedOfTasks(ReportActionItem reportActionItem) {
+        return TaskSubjects.batched(PROCESS, reportActionItem::texts);
     }
 }

@@ -14,11 +14,11 @@ import org.springframework.web.bind.annotation.RestController;
 class ActionItemApi {
 
     private final SessionAccess sessions;
-    private final EarlierActionItems agreed;
+    private final EarlierActionItems earlierActionItems;
 
-    ActionItemApi(SessionAccess sessions, EarlierActionItems agreed) {
+    ActionItemApi(SessionAccess sessions, EarlierActionItems earlierActionItems) {
         this.sessions = sessions;
-        this.agreed = agreed;
+        this.earlierActionItems = earlierActionItems;
     }
 
     record AgreedTasks(List<EarlierActionItems.AgreedLine> items) {}
@@ -29,6 +29,6 @@ class ActionItemApi {
             summary = "List the agreed tasks to review at a session",
             description = "Includes the body's open tasks and those settled since its last session.")
     AgreedTasks agreed(@PathVariable String id) {
-        return new AgreedTasks(agreed.of(sessions.visible(Ids.of(id))));
+        return new AgreedTasks(earlierActionItems.of(sessions.visible(Ids.of(id))));
     }
 }

@@ -33,7 +33,7 @@ class DraftViews implements ApiView<DraftId, DraftView>, PointComments {
 
     private final MinutesList list;
     private final MinutesDraftService draftService;
-    private final SyncActionItems agree;
+    private final SyncActionItems syncActionItems;
     private final People people;
     private final CommunityCalendar calendar;
     private final MinutesContext.Loader contexts;
@@ -42,14 +42,14 @@ class DraftViews implements ApiView<DraftId, DraftView>, PointComments {
     DraftViews(
             MinutesList list,
             MinutesDraftService draftService,
-            SyncActionItems agree,
+            SyncActionItems syncActionItems,
             People people,
             CommunityCalendar calendar,
             MinutesContext.Loader contexts,
             Commands commands) {
         this.list = list;
         this.draftService = draftService;
-        this.agree = agree;
+        this.syncActionItems = syncActionItems;
         this.people = people;
         this.calendar = calendar;
         this.contexts = contexts;
@@ -65,7 +65,7 @@ class DraftViews implements ApiView<DraftId, DraftView>, PointComments {
         Minutes minutes = list.visible(id);
         List<DraftPoint> points = draftService.points(minutes);
         List<DraftComment> comments = draftService.comments(id);
-        List<ActionItem> tasks = agree.of(id);
+        List<ActionItem> tasks = syncActionItems.of(id);
         Map<UUID, PersonView> names = people.all(Stream.concat(
                         points.stream()
                                 .map(DraftPoint::wording)

@@ -38,31 +38,31 @@ class BodyPages {
 
     private final Bodies bodies;
     private final BodyViews views;
-    private final VotingRecordQuery members;
+    private final VotingRecordQuery votingRecordQuery;
     private final People people;
     private final Commands commands;
     private final CommunityCalendar calendar;
-    private final InitiativesOfBody served;
+    private final InitiativesOfBody initiativesOfBody;
     private final BodyDecisionsSection decisions;
     private final BodySessionsSection sessions;
 
     BodyPages(
             Bodies bodies,
             BodyViews views,
-            VotingRecordQuery members,
+            VotingRecordQuery votingRecordQuery,
             People people,
             Commands commands,
             CommunityCalendar calendar,
-            InitiativesOfBody served,
+            InitiativesOfBody initiativesOfBody,
             BodyDecisionsSection decisions,
             BodySessionsSection sessions) {
         this.bodies = bodies;
         this.views = views;
-        this.members = members;
+        this.votingRecordQuery = votingRecordQuery;
         this.people = people;
         this.commands = commands;
         this.calendar = calendar;
-        this.served = served;
+        this.initiativesOfBody = initiativesOfBody;
         this.decisions = decisions;
         this.sessions = sessions;
     }
@@ -95,9 +95,9 @@ class BodyPages {
                         .map(Seat::id)
                         .toList());
         model.addAttribute("able", eligibleMembers());
-        model.addAttribute("served", mayAddBody() ? served.of(body) : List.of());
+        model.addAttribute("served", mayAddBody() ? initiativesOfBody.of(body) : List.of());
         model.addAttribute("freeFirms", views.freeFirms(bodies.get(body)));
-        model.addAttribute("membersOpen", members.mayRead(body));
+        model.addAttribute("membersOpen", votingRecordQuery.mayRead(body));
         model.addAttribute("advisory", bodies.get(body).advisory());
         model.addAttribute("posts", FirmPost.values());
         model.addAttribute("positions", Position.values());

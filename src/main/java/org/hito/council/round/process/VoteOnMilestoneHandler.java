@@ -29,19 +29,19 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
     public static final String FORM = "vote-on-milestone";
 
     private final CastBallot castBallot;
-    private final AllowedVotes answers;
+    private final AllowedVotes allowedVotes;
     private final List<VoteExplanations> explanations;
     private final CommunityCalendar calendar;
     private final MessageSource texts;
 
     VoteOnMilestoneHandler(
             CastBallot castBallot,
-            AllowedVotes answers,
+            AllowedVotes allowedVotes,
             List<VoteExplanations> explanations,
             CommunityCalendar calendar,
             MessageSource texts) {
         this.castBallot = castBallot;
-        this.answers = answers;
+        this.allowedVotes = allowedVotes;
         this.explanations = explanations;
         this.calendar = calendar;
         this.texts = texts;
@@ -74,7 +74,7 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
 
     /** The same for any field that offers votes. */
     public FormSchema offered(FormSchema ballot, UUID item, String path) {
-        Set<Vote> possible = answers.of(item);
+        Set<Vote> possible = allowedVotes.of(item);
         Set<String> refused = Stream.of(Vote.values())
                 .filter(it -> !possible.contains(it))
                 .map(Vote::name)

@@ -32,7 +32,7 @@ class BallotForms {
     private final FormTextSource texts;
     private final FormSubmission submission;
     private final VoteOnMilestoneHandler votes;
-    private final ChooseAmongHandler choices;
+    private final ChooseAmongHandler chooseAmongHandler;
     private final JsonMapper json;
 
     BallotForms(
@@ -40,13 +40,13 @@ class BallotForms {
             FormTextSource texts,
             FormSubmission submission,
             VoteOnMilestoneHandler votes,
-            ChooseAmongHandler choices,
+            ChooseAmongHandler chooseAmongHandler,
             JsonMapper json) {
         this.forms = forms;
         this.texts = texts;
         this.submission = submission;
         this.votes = votes;
-        this.choices = choices;
+        this.chooseAmongHandler = chooseAmongHandler;
         this.json = json;
     }
 
@@ -64,7 +64,7 @@ class BallotForms {
                     votes.ballot(form(VoteOnMilestoneHandler.FORM), round.item().id(), round.secret()),
                     json.createObjectNode());
         }
-        FormPrefill prefill = choices.prefill(choice);
+        FormPrefill prefill = chooseAmongHandler.prefill(choice);
         ObjectNode shown = prefill.data();
         return new BallotForm(
                 form(ChooseAmongHandler.FORM).withOptions(prefill.options()),
@@ -116,7 +116,7 @@ class BallotForms {
             return ballot.said();
         }
         ChooseAmongForm ballot = json.treeToValue(accepted, ChooseAmongForm.class);
-        refuse(ballotForm, choices.check(ballot));
+        refuse(ballotForm, chooseAmongHandler.check(ballot));
         return ballot.said();
     }
 

@@ -47,7 +47,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class RoundViews implements ApiView<Round, RoundView> {
 
-    private final RoundContextLoader standings;
+    private final RoundContextLoader contextLoader;
     private final Bodies bodies;
     private final Initiatives initiatives;
     private final People people;
@@ -60,7 +60,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
     private final RequestOfItem requests;
 
     RoundViews(
-            RoundContextLoader standings,
+            RoundContextLoader contextLoader,
             Bodies bodies,
             Initiatives initiatives,
             People people,
@@ -71,7 +71,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
             ClaimRecusal claims,
             Commands commands,
             RequestOfItem requests) {
-        this.standings = standings;
+        this.contextLoader = contextLoader;
         this.bodies = bodies;
         this.initiatives = initiatives;
         this.people = people;
@@ -98,7 +98,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
                 .flatMap(round -> round.roll().stream())
                 .flatMap(RollSeat::people)
                 .collect(Collectors.toSet()));
-        RoundPermissions reader = standings.of(rounds);
+        RoundPermissions reader = contextLoader.of(rounds);
         return rounds.stream()
                 .map(round -> view(round, about, known, holders, reader))
                 .toList();

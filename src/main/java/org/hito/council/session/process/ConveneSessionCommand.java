@@ -78,7 +78,7 @@ public class ConveneSessionCommand
     private final SessionAccess access;
     private final NoticePeriod noticePeriod;
     private final WaitingMatters matters;
-    private final DefaultAgendas usual;
+    private final DefaultAgendas defaultAgendas;
     private final NamedAgendas agendas;
     private final MinutesAwaitingApproval minutesAwaitingApproval;
     private final SessionTexts sessionTexts;
@@ -93,7 +93,7 @@ public class ConveneSessionCommand
             SessionAccess access,
             NoticePeriod noticePeriod,
             WaitingMatters matters,
-            DefaultAgendas usual,
+            DefaultAgendas defaultAgendas,
             NamedAgendas agendas,
             MinutesAwaitingApproval minutesAwaitingApproval,
             SessionTexts sessionTexts,
@@ -106,7 +106,7 @@ public class ConveneSessionCommand
         this.access = access;
         this.noticePeriod = noticePeriod;
         this.matters = matters;
-        this.usual = usual;
+        this.defaultAgendas = defaultAgendas;
         this.agendas = agendas;
         this.minutesAwaitingApproval = minutesAwaitingApproval;
         this.sessionTexts = sessionTexts;
@@ -167,7 +167,7 @@ public class ConveneSessionCommand
             proposed.forEach(all::add);
         }
         Optional.ofNullable(convenable.agenda())
-                .or(() -> usual.of(body.id()))
+                .or(() -> defaultAgendas.of(body.id()))
                 .or(() -> body.advisory() ? Optional.of(advisoryAgenda()) : Optional.empty())
                 .ifPresent(it -> propose(it, waiting, data));
         return new FormPrefill(
@@ -289,7 +289,7 @@ public class ConveneSessionCommand
                 Boolean.TRUE.equals(form.anyOther()),
                 Objects.requireNonNullElse(form.type(), SessionType.ORDINARY)));
         if (Boolean.TRUE.equals(form.keepAgenda())) {
-            usual.save(body, agenda(input, form));
+            defaultAgendas.save(body, agenda(input, form));
         }
         nonBlank(form.agendaName()).ifPresent(name -> agendas.save(body, name, agenda(input, form)));
         return new SessionId(session);

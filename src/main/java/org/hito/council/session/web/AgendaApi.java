@@ -25,13 +25,17 @@ class AgendaApi {
 
     private final SessionAccess access;
     private final SessionViews views;
-    private final AgendaAttachments keep;
+    private final AgendaAttachments attachments;
     private final AgendaDocumentTable documentTable;
 
-    AgendaApi(SessionAccess access, SessionViews views, AgendaAttachments keep, AgendaDocumentTable documentTable) {
+    AgendaApi(
+            SessionAccess access,
+            SessionViews views,
+            AgendaAttachments attachments,
+            AgendaDocumentTable documentTable) {
         this.access = access;
         this.views = views;
-        this.keep = keep;
+        this.attachments = attachments;
         this.documentTable = documentTable;
     }
 
@@ -39,7 +43,7 @@ class AgendaApi {
     @PostMapping(path = "/api/sessions/{id}/items/{number}/papers", consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
     @Operation(summary = "Attach a file to an agenda point")
     SessionView add(@PathVariable String id, @PathVariable int number, @RequestParam MultipartFile file) {
-        keep.add(seen(id).id(), number, name(file), file);
+        attachments.add(seen(id).id(), number, name(file), file);
         return views.of(seen(id));
     }
 
@@ -47,7 +51,7 @@ class AgendaApi {
     @ReturnsUploadedFile
     @Operation(summary = "Download a file of an agenda point")
     void paper(@PathVariable String id, @PathVariable String paper, HttpServletResponse response) throws IOException {
-        documentTable.download(keep.readable(seen(id), Ids.of(paper))).send(response);
+        documentTable.download(attachments.readable(seen(id), Ids.of(paper))).send(response);
     }
 
     static String name(MultipartFile file) {

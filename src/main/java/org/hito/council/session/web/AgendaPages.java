@@ -46,7 +46,7 @@ class AgendaPages {
 
     private final SessionAccess access;
     private final SessionViews views;
-    private final AgendaAttachments keep;
+    private final AgendaAttachments attachments;
     private final Bodies bodies;
     private final MessageSource messages;
     private final ArrangeAgenda arrange;
@@ -54,13 +54,13 @@ class AgendaPages {
     AgendaPages(
             SessionAccess access,
             SessionViews views,
-            AgendaAttachments keep,
+            AgendaAttachments attachments,
             Bodies bodies,
             ArrangeAgenda arrange,
             MessageSource messages) {
         this.access = access;
         this.views = views;
-        this.keep = keep;
+        this.attachments = attachments;
         this.bodies = bodies;
         this.arrange = arrange;
         this.messages = messages;
@@ -122,7 +122,7 @@ class AgendaPages {
         Session session = seen(id);
         Redirect back = new Redirect("/sessions/" + session.id(), Map.of());
         try {
-            keep.add(session.id(), number, AgendaApi.name(file), file);
+            attachments.add(session.id(), number, AgendaApi.name(file), file);
             return back.notice("council.agenda.paper-added").send(flash);
         } catch (BadInput | StateConflict rejected) {
             AfterRequest.rememberRejection(rejected);

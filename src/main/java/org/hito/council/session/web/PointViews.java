@@ -47,8 +47,8 @@ class PointViews {
 
     private final RoundList rounds;
     private final GuestsAndApologies guestsAndApologies;
-    private final AgendaPointActions may;
-    private final RoundContextLoader standings;
+    private final AgendaPointActions agendaPointActions;
+    private final RoundContextLoader contextLoader;
     private final CommunityCalendar calendar;
     private final MessageSource texts;
     private final Commands commands;
@@ -57,16 +57,16 @@ class PointViews {
     PointViews(
             RoundList rounds,
             GuestsAndApologies guestsAndApologies,
-            AgendaPointActions may,
-            RoundContextLoader standings,
+            AgendaPointActions agendaPointActions,
+            RoundContextLoader contextLoader,
             CommunityCalendar calendar,
             MessageSource texts,
             Commands commands,
             ChairCandidates candidates) {
         this.rounds = rounds;
         this.guestsAndApologies = guestsAndApologies;
-        this.may = may;
-        this.standings = standings;
+        this.agendaPointActions = agendaPointActions;
+        this.contextLoader = contextLoader;
         this.calendar = calendar;
         this.texts = texts;
         this.commands = commands;
@@ -107,7 +107,7 @@ class PointViews {
         Round own = point.round() == null ? null : round;
         boolean closed = round != null && round.documentsHiddenFrom(reader);
         Tally tally = own == null ? null : own.tally();
-        boolean sealed = own != null && standings.of(own).countIsSealed(own);
+        boolean sealed = own != null && contextLoader.of(own).countIsSealed(own);
         UUID initiative = point.initiative();
         return new SessionView.PointView(
                 point.number(),
@@ -189,7 +189,7 @@ class PointViews {
 
     private List<SessionView.HandView> hands(
             Session session, AgendaPoint point, Round round, Map<UUID, PersonView> names, SessionRoles sessionRoles) {
-        boolean readsBallots = standings.of(round).readsBallots(round) || sessionRoles.keeps();
+        boolean readsBallots = contextLoader.of(round).readsBallots(round) || sessionRoles.keeps();
         return point.hands().stream()
                 .map(hand -> hand(session, hand, round, names, sessionRoles.person(), readsBallots))
                 .toList();
@@ -256,14 +256,14 @@ class PointViews {
                 && round.seatFor(reader).filter(RollSeat::mayVote).isPresent();
         return Stream.of(
                         votes ? Stream.of("vote") : Stream.<String>empty(),
-                        may.at(session, point, sessionRoles).stream(),
+                        agendaPointActions.at(session, point, sessionRoles).stream(),
                         point.status() == AgendaStatus.OPEN && round != null ? consents(round) : Stream.<String>empty())
                 .flatMap(it -> it)
                 .toList();
     }
 
     private Stream<String> consents(Round round) {
-        RoundContext context = standings.context(round);
+        RoundContext context = contextLoader.context(round);
         return Stream.of(ProposeConsent.class, ObjectToConsent.class)
                 .filter(it -> commands.permits(it, context))
                 .map(it -> commands.definition(it).route().may());

@@ -19,7 +19,7 @@ class SessionAgendaSection {
     private final MinutesAwaitingApproval minutesAwaitingApproval;
     private final NoticePeriod noticePeriod;
     private final Bodies bodies;
-    private final EarlierActionItems agreed;
+    private final EarlierActionItems earlierActionItems;
     private final SetDeadline deadline;
 
     SessionAgendaSection(
@@ -27,13 +27,13 @@ class SessionAgendaSection {
             MinutesAwaitingApproval minutesAwaitingApproval,
             NoticePeriod noticePeriod,
             Bodies bodies,
-            EarlierActionItems agreed,
+            EarlierActionItems earlierActionItems,
             SetDeadline deadline) {
         this.propose = propose;
         this.minutesAwaitingApproval = minutesAwaitingApproval;
         this.noticePeriod = noticePeriod;
         this.bodies = bodies;
-        this.agreed = agreed;
+        this.earlierActionItems = earlierActionItems;
         this.deadline = deadline;
     }
 
@@ -50,6 +50,6 @@ class SessionAgendaSection {
             model.addAttribute(
                     "lastClosing", deadline.latest(bodies.get(session.body()).rule()));
         }
-        model.addAttribute("agreed", session.status().ahead() ? agreed.of(session) : List.of());
+        model.addAttribute("agreed", session.status().ahead() ? earlierActionItems.of(session) : List.of());
     }
 }

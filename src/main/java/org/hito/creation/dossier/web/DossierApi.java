@@ -29,12 +29,12 @@ class DossierApi {
     record Submission(Phase phase, int round, Instant at, String item, String sha256, boolean intact) {}
 
     private final VisibleDossiers dossiers;
-    private final DossierVerifier seal;
+    private final DossierVerifier dossierVerifier;
     private final DossierDownload download;
 
-    DossierApi(VisibleDossiers dossiers, DossierVerifier seal, DossierDownload download) {
+    DossierApi(VisibleDossiers dossiers, DossierVerifier dossierVerifier, DossierDownload download) {
         this.dossiers = dossiers;
-        this.seal = seal;
+        this.dossierVerifier = dossierVerifier;
         this.download = download;
     }
 
@@ -51,7 +51,7 @@ class DossierApi {
         Initiative initiative = dossiers.initiative(initiativeId);
         List<Submission> submitted = dossiers.submitted(initiative).stream()
                 .map(it -> new Submission(
-                        it.phase(), it.round(), it.at(), it.item().toString(), it.sha256(), seal.intact(it)))
+                        it.phase(), it.round(), it.at(), it.item().toString(), it.sha256(), dossierVerifier.intact(it)))
                 .toList();
         List<Phase> requestedPhases =
                 phase == null || phase.isEmpty() ? dossiers.readable(initiative) : List.of(phase(phase));

@@ -24,19 +24,19 @@ import org.springframework.web.bind.annotation.RequestParam;
 class DossierPages {
 
     private final VisibleDossiers dossiers;
-    private final NonAdmittedFirmFinder outside;
+    private final NonAdmittedFirmFinder nonAdmittedFirmFinder;
     private final InitiativeFrames frames;
     private final DossierDownload download;
     private final VoteDelayMessages voteDelayMessages;
 
     DossierPages(
             VisibleDossiers dossiers,
-            NonAdmittedFirmFinder outside,
+            NonAdmittedFirmFinder nonAdmittedFirmFinder,
             InitiativeFrames frames,
             DossierDownload download,
             VoteDelayMessages voteDelayMessages) {
         this.dossiers = dossiers;
-        this.outside = outside;
+        this.nonAdmittedFirmFinder = nonAdmittedFirmFinder;
         this.frames = frames;
         this.download = download;
         this.voteDelayMessages = voteDelayMessages;
@@ -85,7 +85,9 @@ class DossierPages {
         model.addAttribute("dossier", dossier);
         model.addAttribute(
                 "outside",
-                dossier == null || dossier.submitted() != null ? List.of() : outside.of(initiative.id(), dossier));
+                dossier == null || dossier.submitted() != null
+                        ? List.of()
+                        : nonAdmittedFirmFinder.of(initiative.id(), dossier));
         model.addAttribute(
                 "elsewhere",
                 shown.filter(it -> initiative.milestone(it).broughtIn()).isPresent());

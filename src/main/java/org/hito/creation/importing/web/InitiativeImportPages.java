@@ -34,34 +34,34 @@ import org.springframework.web.bind.annotation.RequestMapping;
 class InitiativeImportPages {
 
     private final InitiativeImportTable importTable;
-    private final RequestImportConfirmation ask;
+    private final RequestImportConfirmation requestImportConfirmation;
     private final InitiativeAccess access;
     private final InitiativeFrames frames;
     private final RoundList rounds;
     private final Documents documents;
     private final People people;
     private final Commands commands;
-    private final ImportedWorkbooks imports;
+    private final ImportedWorkbooks workbooks;
 
     InitiativeImportPages(
             InitiativeImportTable importTable,
-            RequestImportConfirmation ask,
+            RequestImportConfirmation requestImportConfirmation,
             InitiativeAccess access,
             InitiativeFrames frames,
             RoundList rounds,
             Documents documents,
             People people,
             Commands commands,
-            ImportedWorkbooks imports) {
+            ImportedWorkbooks workbooks) {
         this.importTable = importTable;
-        this.ask = ask;
+        this.requestImportConfirmation = requestImportConfirmation;
         this.access = access;
         this.frames = frames;
         this.rounds = rounds;
         this.documents = documents;
         this.people = people;
         this.commands = commands;
-        this.imports = imports;
+        this.workbooks = workbooks;
     }
 
     @GetMapping
@@ -98,13 +98,13 @@ class InitiativeImportPages {
         model.addAttribute(
                 "late",
                 initiativeImport.confirmation() == InitiativeImport.Confirmation.OPEN
-                        && ask.council(initiative) != null);
+                        && requestImportConfirmation.council(initiative) != null);
         model.addAttribute("attachesStudy", commands.permits(ContinuePhase.class, subject));
         model.addAttribute(
                 "pastImports",
                 access.sight(initiative) == Sight.ADVISER
                         ? List.of()
-                        : imports.of(initiative.id()).stream()
+                        : workbooks.of(initiative.id()).stream()
                                 .filter(it -> !it.summary().isEmpty())
                                 .toList());
         model.addAttribute(

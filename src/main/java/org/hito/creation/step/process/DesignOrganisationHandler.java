@@ -18,17 +18,17 @@ import org.springframework.stereotype.Component;
 @Component
 class DesignOrganisationHandler implements FormHandler<DesignOrganisationForm> {
 
-    private final OrganisationFormPrefill draft;
+    private final OrganisationFormPrefill organisationFormPrefill;
     private final AdvisorySeats seats;
 
-    DesignOrganisationHandler(OrganisationFormPrefill draft, AdvisorySeats seats) {
-        this.draft = draft;
+    DesignOrganisationHandler(OrganisationFormPrefill organisationFormPrefill, AdvisorySeats seats) {
+        this.organisationFormPrefill = organisationFormPrefill;
         this.seats = seats;
     }
 
     @Override
     public FormPrefill prefill(TaskFacts task) {
-        return draft.of(task.initiativeId());
+        return organisationFormPrefill.of(task.initiativeId());
     }
 
     @Override

@@ -19,12 +19,12 @@ import org.springframework.stereotype.Component;
 @Component
 class RecordCommitmentsHandler implements FormHandler<RecordCommitmentsForm> {
 
-    private final PhaseContributions resources;
+    private final PhaseContributions contributions;
     private final ReceivedMoneyRule money;
     private final FormNeedsPublisher needs;
 
-    RecordCommitmentsHandler(PhaseContributions resources, ReceivedMoneyRule money, FormNeedsPublisher needs) {
-        this.resources = resources;
+    RecordCommitmentsHandler(PhaseContributions contributions, ReceivedMoneyRule money, FormNeedsPublisher needs) {
+        this.contributions = contributions;
         this.money = money;
         this.needs = needs;
     }
@@ -52,7 +52,7 @@ class RecordCommitmentsHandler implements FormHandler<RecordCommitmentsForm> {
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, RecordCommitmentsForm form) {
-        resources.recordCommitments(task.initiativeId(), commitments(form));
+        contributions.recordCommitments(task.initiativeId(), commitments(form));
         needs.of(task.initiativeId(), form);
         return Map.of();
     }

@@ -15,11 +15,11 @@ import org.springframework.stereotype.Component;
 @Component
 class SecureResourcesHandler implements FormHandler<SecureResourcesForm> {
 
-    private final PhaseContributions resources;
+    private final PhaseContributions contributions;
     private final ReceivedMoneyRule money;
 
-    SecureResourcesHandler(PhaseContributions resources, ReceivedMoneyRule money) {
-        this.resources = resources;
+    SecureResourcesHandler(PhaseContributions contributions, ReceivedMoneyRule money) {
+        this.contributions = contributions;
         this.money = money;
     }
 
@@ -44,7 +44,8 @@ class SecureResourcesHandler implements FormHandler<SecureResourcesForm> {
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, SecureResourcesForm form) {
-        resources.recordResources(task.initiativeId(), form.yearlyBudget(), form.yearsCovered(), contributions(form));
+        contributions.recordResources(
+                task.initiativeId(), form.yearlyBudget(), form.yearsCovered(), contributions(form));
         return Map.of();
     }
 

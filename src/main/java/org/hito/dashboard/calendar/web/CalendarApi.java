@@ -42,11 +42,11 @@ class CalendarApi {
             String type,
             boolean overdue) {}
 
-    private final CalendarItems days;
+    private final CalendarItems calendarItems;
     private final CommunityCalendar calendar;
 
-    CalendarApi(CalendarItems days, CommunityCalendar calendar) {
-        this.days = days;
+    CalendarApi(CalendarItems calendarItems, CommunityCalendar calendar) {
+        this.calendarItems = calendarItems;
         this.calendar = calendar;
     }
 
@@ -60,7 +60,7 @@ class CalendarApi {
         if (from.isBefore(to.minusYears(YEARS))) {
             throw new BadInput("problem.calendar-too-long", YEARS);
         }
-        List<CalendarItemJson> found = days.between(from, to).stream()
+        List<CalendarItemJson> found = calendarItems.between(from, to).stream()
                 .map(it -> new CalendarItemJson(
                         it.kind(),
                         it.day(),

@@ -25,12 +25,12 @@ class CalendarFeedEndpoint {
 
     private static final MediaType CALENDAR = new MediaType("text", "calendar", StandardCharsets.UTF_8);
 
-    private final CalendarFeedTokens addresses;
+    private final CalendarFeedTokens feedTokens;
     private final CalendarFeed feed;
     private final CurrentUser currentUser;
 
-    CalendarFeedEndpoint(CalendarFeedTokens addresses, CalendarFeed feed, CurrentUser currentUser) {
-        this.addresses = addresses;
+    CalendarFeedEndpoint(CalendarFeedTokens feedTokens, CalendarFeed feed, CurrentUser currentUser) {
+        this.feedTokens = feedTokens;
         this.feed = feed;
         this.currentUser = currentUser;
     }
@@ -38,7 +38,7 @@ class CalendarFeedEndpoint {
     @GetMapping("/calendar/personal/{secret}.ics")
     ResponseEntity<String> read(@PathVariable String secret) {
         CalendarFeedTokens.Holder holder =
-                addresses.holder(secret).orElseThrow(() -> new NotFound("problem.calendar-address-not-found"));
+                feedTokens.holder(secret).orElseThrow(() -> new NotFound("problem.calendar-address-not-found"));
         String root = ServletUriComponentsBuilder.fromCurrentContextPath().toUriString();
         Locale before = LocaleContextHolder.getLocale();
         LocaleContextHolder.setLocale(holder.language());

@@ -36,15 +36,18 @@ class CalendarPages {
     /** Overdue items above the current month, until the user asks for all. */
     private static final int OVERDUE = 15;
 
-    private final CalendarItems days;
-    private final CalendarFeedTokens addresses;
+    private final CalendarItems calendarItems;
+    private final CalendarFeedTokens feedTokens;
     private final CommunityCalendar calendar;
     private final WorkingDays workingDays;
 
     CalendarPages(
-            CalendarItems days, CalendarFeedTokens addresses, CommunityCalendar calendar, WorkingDays workingDays) {
-        this.days = days;
-        this.addresses = addresses;
+            CalendarItems calendarItems,
+            CalendarFeedTokens feedTokens,
+            CommunityCalendar calendar,
+            WorkingDays workingDays) {
+        this.calendarItems = calendarItems;
+        this.feedTokens = feedTokens;
         this.calendar = calendar;
         this.workingDays = workingDays;
     }
@@ -69,7 +72,7 @@ class CalendarPages {
         int seen = day == null ? 0 : Math.max(0, after);
         int most = day == null ? MOST : OF_DAY;
         // load one extra entry to detect a next page
-        List<CalendarItem> found = days.between(
+        List<CalendarItem> found = calendarItems.between(
                 day == null ? CalendarMonth.first(shown) : day,
                 day == null ? CalendarMonth.last(shown) : day,
                 seen + most + 1);
@@ -84,7 +87,7 @@ class CalendarPages {
         model.addAttribute("list", list || day != null);
         int overdueLimit = allOverdue ? OF_DAY : OVERDUE;
         List<CalendarItem> overdue = day == null && shown.equals(YearMonth.from(calendar.today()))
-                ? days.overdueBefore(shown.atDay(1), overdueLimit + 1)
+                ? calendarItems.overdueBefore(shown.atDay(1), overdueLimit + 1)
                 : List.of();
         model.addAttribute("overdue", overdue.stream().limit(overdueLimit).toList());
         model.addAttribute("moreOverdue", overdue.size() > overdueLimit);
@@ -92,13 +95,13 @@ class CalendarPages {
         model.addAttribute("today", calendar.today());
         model.addAttribute("most", most);
         model.addAttribute("next", day != null && found.size() > seen + most ? String.valueOf(seen + most) : null);
-        model.addAttribute("since", addresses.since().orElse(null));
+        model.addAttribute("since", feedTokens.since().orElse(null));
         offerExport(model, day == null ? shown.atDay(1) : day, day == null ? shown.atEndOfMonth() : day);
         return "dashboard/calendar";
     }
 
     private void offerExport(Model model, LocalDate from, LocalDate to) {
-        ListExport.offer(model, "calendar", next -> new PageOf<>(days.between(from, to), null))
+        ListExport.offer(model, "calendar", next -> new PageOf<>(calendarItems.between(from, to), null))
                 .column("date", CalendarItem::day)
                 .column("kind", it -> ListExport.text(it.label()))
                 .column("title", CalendarItem::title)

@@ -13,10 +13,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class DepartureSimulationApi {
 
-    private final SimulateDeparture run;
+    private final SimulateDeparture simulateDeparture;
 
-    DepartureSimulationApi(SimulateDeparture run) {
-        this.run = run;
+    DepartureSimulationApi(SimulateDeparture simulateDeparture) {
+        this.simulateDeparture = simulateDeparture;
     }
 
     @GetMapping("/api/initiatives/{id}/drill")
@@ -25,7 +25,7 @@ class DepartureSimulationApi {
             summary = "Simulate an institution's departure from an initiative",
             description = "Also lists the institutions to choose from.")
     SimulateDeparture.Answer of(@PathVariable String id, @RequestParam(defaultValue = "") String institution) {
-        SimulateDeparture.Answer answer = run.execute(Ids.ofInitiative(id), institution);
+        SimulateDeparture.Answer answer = simulateDeparture.execute(Ids.ofInitiative(id), institution);
         if (!institution.isBlank() && answer.drill() == null) {
             throw new BadInput("problem.institution-unknown", institution);
         }

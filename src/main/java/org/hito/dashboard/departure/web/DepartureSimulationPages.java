@@ -14,18 +14,18 @@ import org.springframework.web.bind.annotation.RequestParam;
 @Controller
 class DepartureSimulationPages {
 
-    private final SimulateDeparture run;
+    private final SimulateDeparture simulateDeparture;
     private final InitiativeFrames frames;
 
-    DepartureSimulationPages(SimulateDeparture run, InitiativeFrames frames) {
-        this.run = run;
+    DepartureSimulationPages(SimulateDeparture simulateDeparture, InitiativeFrames frames) {
+        this.simulateDeparture = simulateDeparture;
         this.frames = frames;
     }
 
     @GetMapping("/initiatives/{id}/drill")
     String drill(@PathVariable String id, @RequestParam(defaultValue = "") String institution, Model model) {
         UUID initiative = Ids.ofInitiative(id);
-        SimulateDeparture.Answer answer = run.execute(initiative, institution);
+        SimulateDeparture.Answer answer = simulateDeparture.execute(initiative, institution);
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("institutions", answer.institutions());
         model.addAttribute("drill", answer.drill());

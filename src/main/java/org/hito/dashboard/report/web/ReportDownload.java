@@ -41,7 +41,7 @@ class ReportDownload {
 
     private static final MediaType XLSX = MediaType.parseMediaType(XlsxSheet.CONTENT_TYPE);
 
-    private final ReportLoader gather;
+    private final ReportLoader reportLoader;
     private final GoalReport goalReport;
     private final ReportPdf reportPdf;
     private final ReportWorkbook workbook;
@@ -50,14 +50,14 @@ class ReportDownload {
     private final DateFormatter dateFormatter;
 
     ReportDownload(
-            ReportLoader gather,
+            ReportLoader reportLoader,
             GoalReport goalReport,
             ReportPdf reportPdf,
             ReportWorkbook workbook,
             ReportProgress progress,
             CommunityCalendar calendar,
             DateFormatter dateFormatter) {
-        this.gather = gather;
+        this.reportLoader = reportLoader;
         this.goalReport = goalReport;
         this.reportPdf = reportPdf;
         this.workbook = workbook;
@@ -96,7 +96,7 @@ class ReportDownload {
         }
         Filter filter = filterParams.toFilter();
         boolean pdf = format.equals("pdf");
-        Report content = gather.of(filter, covered, new ReportPeriod("", first, last));
+        Report content = reportLoader.of(filter, covered, new ReportPeriod("", first, last));
         List<GoalProgress> goals = content.goals();
         byte[] report = pdf ? reportPdf.print(content, goals) : workbook(content, goals);
         progress.end();

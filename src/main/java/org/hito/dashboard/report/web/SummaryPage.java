@@ -33,23 +33,23 @@ class SummaryPage {
 
     record InitiativeChart(ReportAchievements.Item initiative, IndicatorChartBuilder.Figure figure) {}
 
-    private final ReportLoader gather;
+    private final ReportLoader reportLoader;
     private final PeriodChoices choices;
-    private final IndicatorChartBuilder figures;
+    private final IndicatorChartBuilder indicatorChartBuilder;
     private final ReportComments comments;
     private final CommunityCalendar calendar;
     private final CommunityProfile community;
 
     SummaryPage(
-            ReportLoader gather,
+            ReportLoader reportLoader,
             PeriodChoices choices,
-            IndicatorChartBuilder figures,
+            IndicatorChartBuilder indicatorChartBuilder,
             ReportComments comments,
             CommunityCalendar calendar,
             CommunityProfile community) {
-        this.gather = gather;
+        this.reportLoader = reportLoader;
         this.choices = choices;
-        this.figures = figures;
+        this.indicatorChartBuilder = indicatorChartBuilder;
         this.comments = comments;
         this.calendar = calendar;
         this.community = community;
@@ -70,7 +70,7 @@ class SummaryPage {
             model.addAttribute("periodError", invalid);
             covered = ReportPeriod.of(null, null, null, calendar.today());
         }
-        ReportLoader.Preview preview = gather.preview(filter, INITIATIVES, covered);
+        ReportLoader.Preview preview = reportLoader.preview(filter, INITIATIVES, covered);
         model.addAttribute("period", covered);
         model.addAttribute("periods", choices.around(covered, calendar.today()));
         model.addAttribute("periodFrom", Objects.requireNonNullElse(periodParams.periodFrom(), covered.from()));
@@ -116,7 +116,7 @@ class SummaryPage {
     }
 
     private Stream<InitiativeChart> charts(ReportLoader.Preview preview, ReportAchievements.Item item) {
-        return figures.of(preview.indicators().getOrDefault(item.id(), List.of())).stream()
+        return indicatorChartBuilder.of(preview.indicators().getOrDefault(item.id(), List.of())).stream()
                 .map(it -> new InitiativeChart(item, it));
     }
 }

@@ -61,10 +61,10 @@ class CouncilOutlookApi {
             List<MatterJson> waiting,
             List<UpcomingMatterJson> coming) {}
 
-    private final CouncilOutlook ahead;
+    private final CouncilOutlook councilOutlook;
 
-    CouncilOutlookApi(CouncilOutlook ahead) {
-        this.ahead = ahead;
+    CouncilOutlookApi(CouncilOutlook councilOutlook) {
+        this.councilOutlook = councilOutlook;
     }
 
     @GetMapping("/api/portfolio/councils")
@@ -72,7 +72,7 @@ class CouncilOutlookApi {
             operationId = "councilAhead_councils",
             summary = "List the ready and upcoming council items of your initiatives")
     List<CouncilOutlookJson> councils() {
-        return ahead.mine().stream().map(CouncilOutlookApi::json).toList();
+        return councilOutlook.mine().stream().map(CouncilOutlookApi::json).toList();
     }
 
     private static CouncilOutlookJson json(Council it) {

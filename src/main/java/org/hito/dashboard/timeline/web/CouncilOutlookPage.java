@@ -17,15 +17,15 @@ import org.springframework.web.bind.annotation.RequestParam;
 @RequestMapping("/cockpit/council")
 class CouncilOutlookPage {
 
-    private final CouncilOutlook ahead;
+    private final CouncilOutlook councilOutlook;
 
-    CouncilOutlookPage(CouncilOutlook ahead) {
-        this.ahead = ahead;
+    CouncilOutlookPage(CouncilOutlook councilOutlook) {
+        this.councilOutlook = councilOutlook;
     }
 
     @GetMapping
     String councils(@RequestParam(required = false) @Nullable String after, Model model) {
-        CouncilOutlook.Part part = ahead.page(after, PageLimit.DEFAULT);
+        CouncilOutlook.Part part = councilOutlook.page(after, PageLimit.DEFAULT);
         model.addAttribute("councils", part.councils());
         model.addAttribute("next", part.next());
         return "dashboard/council-ahead";

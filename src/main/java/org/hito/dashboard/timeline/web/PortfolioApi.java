@@ -74,11 +74,11 @@ class PortfolioApi {
             Health health) {}
 
     private final Timeline timeline;
-    private final MilestoneSlippage moved;
+    private final MilestoneSlippage milestoneSlippage;
 
-    PortfolioApi(Timeline timeline, MilestoneSlippage moved) {
+    PortfolioApi(Timeline timeline, MilestoneSlippage milestoneSlippage) {
         this.timeline = timeline;
-        this.moved = moved;
+        this.milestoneSlippage = milestoneSlippage;
     }
 
     @GetMapping("/api/portfolio")
@@ -108,7 +108,9 @@ class PortfolioApi {
                 line.lateBy(),
                 line.stations().stream()
                         .map(it -> forecastJson(
-                                it, moved.of(line.initiative(), it.milestone().phase())))
+                                it,
+                                milestoneSlippage.of(
+                                        line.initiative(), it.milestone().phase())))
                         .toList(),
                 line.waiting().stream()
                         .map(it -> new PendingWorkJson(it.what(), it.who(), it.since(), it.due()))

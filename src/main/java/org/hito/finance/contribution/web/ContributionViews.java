@@ -38,7 +38,7 @@ public class ContributionViews implements ApiView<Contribution, ContributionJson
     private final Contributions contributions;
     private final Initiatives initiatives;
     private final FundedProjectLookup projects;
-    private final ClosureOutcomes settled;
+    private final ClosureOutcomes outcomes;
     private final People people;
     private final CommunityCalendar calendar;
     private final Commands commands;
@@ -50,7 +50,7 @@ public class ContributionViews implements ApiView<Contribution, ContributionJson
             Contributions contributions,
             Initiatives initiatives,
             FundedProjectLookup projects,
-            ClosureOutcomes settled,
+            ClosureOutcomes outcomes,
             People people,
             CommunityCalendar calendar,
             Commands commands,
@@ -60,7 +60,7 @@ public class ContributionViews implements ApiView<Contribution, ContributionJson
         this.contributions = contributions;
         this.initiatives = initiatives;
         this.projects = projects;
-        this.settled = settled;
+        this.outcomes = outcomes;
         this.people = people;
         this.calendar = calendar;
         this.commands = commands;
@@ -118,11 +118,11 @@ public class ContributionViews implements ApiView<Contribution, ContributionJson
     }
 
     private @Nullable ClosureOutcome settled(Contribution it) {
-        return settled.recordedOutcome(it.initiative(), it.id());
+        return outcomes.recordedOutcome(it.initiative(), it.id());
     }
 
     private @Nullable ClosureOutcome leftOver(Contribution it) {
-        return settled.money(it.initiative(), it.id());
+        return outcomes.money(it.initiative(), it.id());
     }
 
     private Map<UUID, String> projectNames(Collection<Contribution> all) {

@@ -42,7 +42,7 @@ class ChargePages {
     private final ChargeViews views;
     private final InitiativeAccess access;
     private final Documents documents;
-    private final ClosureOutcomes settled;
+    private final ClosureOutcomes outcomes;
     private final InitiativeFrames frames;
     private final TeamAccess team;
     private final Lists lists;
@@ -52,7 +52,7 @@ class ChargePages {
             ChargeViews views,
             InitiativeAccess access,
             Documents documents,
-            ClosureOutcomes settled,
+            ClosureOutcomes outcomes,
             InitiativeFrames frames,
             TeamAccess team,
             Lists lists) {
@@ -60,7 +60,7 @@ class ChargePages {
         this.views = views;
         this.access = access;
         this.documents = documents;
-        this.settled = settled;
+        this.outcomes = outcomes;
         this.frames = frames;
         this.team = team;
         this.lists = lists;
@@ -80,7 +80,7 @@ class ChargePages {
         ListView<Charge> page = list.preset("status", ChargeStatus.OVERDUE.name())
                 .empty("coins", "charge.empty.title", "charge.empty.text")
                 .addTo(model);
-        settled.preload(page.items().stream().map(Charge::initiative).toList());
+        outcomes.preload(page.items().stream().map(Charge::initiative).toList());
 
         return "finance/charges";
     }

@@ -32,19 +32,19 @@ class FundingApi {
     private final FundingOfInitiative funding;
     private final InitiativeAccess access;
     private final ContributionViews views;
-    private final ChargeReader services;
+    private final ChargeReader chargeReader;
     private final FundingPeriods periods;
 
     FundingApi(
             FundingOfInitiative funding,
             InitiativeAccess access,
             ContributionViews views,
-            ChargeReader services,
+            ChargeReader chargeReader,
             FundingPeriods periods) {
         this.funding = funding;
         this.access = access;
         this.views = views;
-        this.services = services;
+        this.chargeReader = chargeReader;
         this.periods = periods;
     }
 
@@ -77,7 +77,7 @@ class FundingApi {
                 it.sources(),
                 views.all(it.contributions()),
                 views.all(it.late()),
-                services.of(initiative),
+                chargeReader.of(initiative),
                 it.totals().stream().collect(Collectors.toMap(CurrencyTotals::currency, CurrencyTotals::overdue)));
     }
 

@@ -27,7 +27,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 class FundingPages {
 
     private final FundingOfInitiative funding;
-    private final ChargeReader services;
+    private final ChargeReader chargeReader;
     private final ContributionViews views;
     private final InitiativeAccess access;
     private final TeamAccess team;
@@ -37,7 +37,7 @@ class FundingPages {
 
     FundingPages(
             FundingOfInitiative funding,
-            ChargeReader services,
+            ChargeReader chargeReader,
             ContributionViews views,
             InitiativeAccess access,
             TeamAccess team,
@@ -45,7 +45,7 @@ class FundingPages {
             Lists lists,
             FundingPeriodSection period) {
         this.funding = funding;
-        this.services = services;
+        this.chargeReader = chargeReader;
         this.views = views;
         this.access = access;
         this.team = team;
@@ -70,7 +70,7 @@ class FundingPages {
                                         it.inKind() == null && it.balance().signum() > 0)
                                 .toList()
                         : List.of());
-        model.addAttribute("services", services.of(initiative.id()));
+        model.addAttribute("services", chargeReader.of(initiative.id()));
         model.addAttribute("recorded", team.mayRecord(initiative));
         ContributionColumns.list(lists, all).addTo(model);
         return "finance/funding";

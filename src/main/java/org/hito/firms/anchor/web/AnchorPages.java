@@ -24,7 +24,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 class AnchorPages {
 
     private final AnchorFirms anchors;
-    private final AnchorMapBuilder draw;
+    private final AnchorMapBuilder anchorMapBuilder;
     private final InitiativeFrames frames;
     private final People people;
     private final Initiatives initiatives;
@@ -33,14 +33,14 @@ class AnchorPages {
 
     AnchorPages(
             AnchorFirms anchors,
-            AnchorMapBuilder draw,
+            AnchorMapBuilder anchorMapBuilder,
             InitiativeFrames frames,
             People people,
             Initiatives initiatives,
             Commands commands,
             Participation participation) {
         this.anchors = anchors;
-        this.draw = draw;
+        this.anchorMapBuilder = anchorMapBuilder;
         this.frames = frames;
         this.people = people;
         this.initiatives = initiatives;
@@ -53,7 +53,7 @@ class AnchorPages {
         UUID initiative = Ids.ofInitiative(id);
         List<AnchorFirm> all = anchors.of(initiative);
         model.addAttribute("all", all);
-        model.addAttribute("map", draw.map(initiative, all));
+        model.addAttribute("map", anchorMapBuilder.map(initiative, all));
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute(
                 "records",

@@ -20,11 +20,11 @@ import org.springframework.web.bind.annotation.RestController;
 class DirectoryApi {
 
     private final Listings listings;
-    private final FirmAccountDirectory own;
+    private final FirmAccountDirectory firmAccountDirectory;
 
-    DirectoryApi(Listings listings, FirmAccountDirectory own) {
+    DirectoryApi(Listings listings, FirmAccountDirectory firmAccountDirectory) {
         this.listings = listings;
-        this.own = own;
+        this.firmAccountDirectory = firmAccountDirectory;
     }
 
     @GetMapping("/api/initiatives/{id}/directory")
@@ -48,6 +48,6 @@ class DirectoryApi {
             @RequestParam(defaultValue = "") String q,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
-        return own.search(own.participant(id), q, after, PageLimit.of(limit));
+        return firmAccountDirectory.search(firmAccountDirectory.participant(id), q, after, PageLimit.of(limit));
     }
 }

@@ -28,19 +28,19 @@ import org.springframework.web.bind.annotation.RequestParam;
 class DirectoryPages {
 
     private final Listings listings;
-    private final FirmAccountDirectory own;
+    private final FirmAccountDirectory firmAccountDirectory;
     private final InitiativeAccess access;
     private final InitiativeFrames frames;
     private final Commands commands;
 
     DirectoryPages(
             Listings listings,
-            FirmAccountDirectory own,
+            FirmAccountDirectory firmAccountDirectory,
             InitiativeAccess access,
             InitiativeFrames frames,
             Commands commands) {
         this.listings = listings;
-        this.own = own;
+        this.firmAccountDirectory = firmAccountDirectory;
         this.access = access;
         this.frames = frames;
         this.commands = commands;
@@ -75,8 +75,8 @@ class DirectoryPages {
             @RequestParam(defaultValue = "") String q,
             @RequestParam(required = false) @Nullable String after,
             Model model) {
-        FirmAccountDirectory.Participant reader = own.participant(id);
-        model.addAttribute("listings", own.search(reader, q, after, PageLimit.DEFAULT));
+        FirmAccountDirectory.Participant reader = firmAccountDirectory.participant(id);
+        model.addAttribute("listings", firmAccountDirectory.search(reader, q, after, PageLimit.DEFAULT));
         model.addAttribute("q", q);
         model.addAttribute("own", reader);
         model.addAttribute("mayPublish", commands.permits(PublishOwnListing.class, reader));

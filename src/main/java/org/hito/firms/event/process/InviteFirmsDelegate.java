@@ -10,14 +10,14 @@ import org.springframework.stereotype.Component;
 @Component
 class InviteFirmsDelegate implements JavaDelegate {
 
-    private final GuestNotifier tell;
+    private final GuestNotifier guestNotifier;
 
-    InviteFirmsDelegate(GuestNotifier tell) {
-        this.tell = tell;
+    InviteFirmsDelegate(GuestNotifier guestNotifier) {
+        this.guestNotifier = guestNotifier;
     }
 
     @Override
     public void execute(DelegateExecution execution) {
-        tell.invite(UUID.fromString(execution.getProcessBusinessKey()));
+        guestNotifier.invite(UUID.fromString(execution.getProcessBusinessKey()));
     }
 }

@@ -44,7 +44,7 @@ class FirmCallTasks implements TaskScopes, TaskSubjects, TaskAside {
     private static final int TO_CALL = 10;
 
     private final FirmQuestions questions;
-    private final FirmQuestionTypes asks;
+    private final FirmQuestionTypes questionTypes;
     private final WorkingDays days;
     private final ReachableContacts contacts;
     private final ContactMail mail;
@@ -55,7 +55,7 @@ class FirmCallTasks implements TaskScopes, TaskSubjects, TaskAside {
 
     FirmCallTasks(
             FirmQuestions questions,
-            FirmQuestionTypes asks,
+            FirmQuestionTypes questionTypes,
             WorkingDays days,
             ReachableContacts contacts,
             ContactMail mail,
@@ -64,7 +64,7 @@ class FirmCallTasks implements TaskScopes, TaskSubjects, TaskAside {
             Contacts firmContacts,
             Organisations organisations) {
         this.questions = questions;
-        this.asks = asks;
+        this.questionTypes = questionTypes;
         this.days = days;
         this.contacts = contacts;
         this.mail = mail;
@@ -86,7 +86,8 @@ class FirmCallTasks implements TaskScopes, TaskSubjects, TaskAside {
         return new TaskScope(
                 it.initiative(),
                 null,
-                asks.of(it)
+                questionTypes
+                        .of(it)
                         .callBy(it)
                         .filter(end -> end.isBefore(usual) && end.isAfter(it.askedAt()))
                         .orElse(usual),
@@ -100,7 +101,7 @@ class FirmCallTasks implements TaskScopes, TaskSubjects, TaskAside {
 
     private Map<UUID, String> subjectLabels(Collection<UUID> ids) {
         List<FirmQuestion> all = questions.ofTasks(ids);
-        Map<UUID, String> about = asks.subjects(all);
+        Map<UUID, String> about = questionTypes.subjects(all);
         return all.stream()
                 .collect(Collectors.toMap(
                         FirmQuestion::id,
@@ -116,7 +117,10 @@ class FirmCallTasks implements TaskScopes, TaskSubjects, TaskAside {
 
     private Section background(FirmQuestion question) {
         List<Line> lines = new ArrayList<>();
-        asks.of(question).context(question).forEach(it -> lines.add(new Line(it.text(), it.title(), it.path())));
+        questionTypes
+                .of(question)
+                .context(question)
+                .forEach(it -> lines.add(new Line(it.text(), it.title(), it.path())));
         lines.add(new Line(mailStatus(question), text("business.call.mails"), null));
         return new Section(text("business.call.about"), true, lines);
     }

@@ -35,7 +35,7 @@ class ServicePages {
     private static final String LIST = "firms/services";
 
     private final Services services;
-    private final FreeServiceLimit window;
+    private final FreeServiceLimit freeServiceLimit;
     private final InitiativeAccess access;
     private final Initiatives initiatives;
     private final InitiativeFrames frames;
@@ -44,14 +44,14 @@ class ServicePages {
 
     ServicePages(
             Services services,
-            FreeServiceLimit window,
+            FreeServiceLimit freeServiceLimit,
             InitiativeAccess access,
             Initiatives initiatives,
             InitiativeFrames frames,
             Commands commands,
             Lists lists) {
         this.services = services;
-        this.window = window;
+        this.freeServiceLimit = freeServiceLimit;
         this.access = access;
         this.initiatives = initiatives;
         this.frames = frames;
@@ -74,7 +74,7 @@ class ServicePages {
     }
 
     private String list(@Nullable UUID initiative, boolean mayRecord, Model model) {
-        model.addAttribute("months", window.months());
+        model.addAttribute("months", freeServiceLimit.months());
         RecordList<ClusterService> list = lists.of("services", services.source(initiative));
         Column<ClusterService> name = list.text("name", ClusterService::name)
                 .heading("delivery.service")
@@ -111,7 +111,7 @@ class ServicePages {
         ClusterService service = find(id);
         model.addAttribute("service", service);
         model.addAttribute("overrides", services.overrides(service));
-        model.addAttribute("months", window.months());
+        model.addAttribute("months", freeServiceLimit.months());
         Initiative initiative = initiatives.get(service.initiative());
         boolean mayRecord = registers(initiative);
         model.addAttribute("recorded", mayRecord);

@@ -22,12 +22,12 @@ class CommunityApi {
 
     private final CommunitySettingQueries communitySettingQueries;
     private final Logos logos;
-    private final SetupChecklist steps;
+    private final SetupChecklist setupChecklist;
 
-    CommunityApi(CommunitySettingQueries communitySettingQueries, Logos logos, SetupChecklist steps) {
+    CommunityApi(CommunitySettingQueries communitySettingQueries, Logos logos, SetupChecklist setupChecklist) {
         this.communitySettingQueries = communitySettingQueries;
         this.logos = logos;
-        this.steps = steps;
+        this.setupChecklist = setupChecklist;
     }
 
     /** @param changes the last ones, newest first */
@@ -45,7 +45,7 @@ class CommunityApi {
             summary = "List the setup steps of a new community",
             description = "The list is empty after the first council has met.")
     List<SetupChecklist.SetupStepStatus> firstSteps() {
-        return steps.statuses();
+        return setupChecklist.statuses();
     }
 
     @PostMapping(path = "/logo", consumes = MediaType.MULTIPART_FORM_DATA_VALUE)

@@ -45,19 +45,19 @@ class CommunityPages {
     private static final int SHOWN_LINES = 5;
 
     private final CommunitySettingQueries communitySettingQueries;
-    private final CommunitySettingEditor decisions;
+    private final CommunitySettingEditor settingEditor;
     private final Logos logos;
     private final MessageSource texts;
     private final SettingsForm form;
 
     CommunityPages(
             CommunitySettingQueries communitySettingQueries,
-            CommunitySettingEditor decisions,
+            CommunitySettingEditor settingEditor,
             Logos logos,
             MessageSource texts,
             SettingsForm form) {
         this.communitySettingQueries = communitySettingQueries;
-        this.decisions = decisions;
+        this.settingEditor = settingEditor;
         this.logos = logos;
         this.texts = texts;
         this.form = form;
@@ -152,7 +152,7 @@ class CommunityPages {
                 .addObject("saved", fields(language, settled))
                 .addObject("wrong", wrong)
                 .addObject("changes", communitySettingQueries.changes())
-                .addObject("mayChange", decisions.permission().isGranted())
+                .addObject("mayChange", settingEditor.permission().isGranted())
                 .addObject("words", new SettingFormatter(language, settled));
     }
 

@@ -21,12 +21,12 @@ import org.springframework.util.MultiValueMap;
 @Component
 class SettingsForm {
 
-    private final CommunitySettingEditor decisions;
+    private final CommunitySettingEditor settingEditor;
     private final FormVersions versions;
     private final EditLock lock;
 
-    SettingsForm(CommunitySettingEditor decisions, FormVersions versions, EditLock lock) {
-        this.decisions = decisions;
+    SettingsForm(CommunitySettingEditor settingEditor, FormVersions versions, EditLock lock) {
+        this.settingEditor = settingEditor;
         this.versions = versions;
         this.lock = lock;
     }
@@ -48,7 +48,7 @@ class SettingsForm {
             String grounds,
             Supplier<List<EditField>> saved) {
         FormVersion.sent().ifPresent(opened -> {
-            decisions.permission().require();
+            settingEditor.permission().require();
             lock.acquire(Target.NONE);
             List<EditField> fields = saved.get();
             fields.stream()
@@ -63,6 +63,6 @@ class SettingsForm {
                                     .about(contested.name()),
                             "/community"));
         });
-        decisions.change(changed, errors, grounds);
+        settingEditor.change(changed, errors, grounds);
     }
 }

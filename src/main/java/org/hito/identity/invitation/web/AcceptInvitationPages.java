@@ -34,13 +34,13 @@ class AcceptInvitationPages {
 
     private static final String VIEW = "identity/invitation";
 
-    private final AcceptInvitation taking;
-    private final JoinAccount joining;
+    private final AcceptInvitation acceptInvitation;
+    private final JoinAccount joinAccount;
     private final Sessions sessions;
 
-    AcceptInvitationPages(AcceptInvitation taking, JoinAccount joining, Sessions sessions) {
-        this.taking = taking;
-        this.joining = joining;
+    AcceptInvitationPages(AcceptInvitation acceptInvitation, JoinAccount joinAccount, Sessions sessions) {
+        this.acceptInvitation = acceptInvitation;
+        this.joinAccount = joinAccount;
         this.sessions = sessions;
     }
 
@@ -56,7 +56,7 @@ class AcceptInvitationPages {
             HttpServletRequest request,
             HttpServletResponse response) {
         try {
-            sessions.begin(taking.byPassword(token, password), request, response);
+            sessions.begin(acceptInvitation.byPassword(token, password), request, response);
             return new ModelAndView("redirect:/");
         } catch (InvalidAccountData refused) {
             return filled(FormErrorPage.page(VIEW, refused), token, request);
@@ -67,7 +67,7 @@ class AcceptInvitationPages {
     @ExceptionHandler
     ModelAndView gone(NotFound gone, HttpServletRequest request) {
         String token = Objects.requireNonNullElse(request.getParameter("token"), "");
-        Invitation ended = taking.ended(token).orElse(null);
+        Invitation ended = acceptInvitation.ended(token).orElse(null);
         if (ended == null) {
             return ExpiredLinkPage.page("problem.invitation-gone");
         }
@@ -83,9 +83,9 @@ class AcceptInvitationPages {
     }
 
     private ModelAndView filled(ModelAndView page, String token, HttpServletRequest request) {
-        Invitation invitation = taking.of(token);
+        Invitation invitation = acceptInvitation.of(token);
         return page.addObject("invitation", invitation)
-                .addObject("others", joining.providerLinks(invitation.person(), request))
+                .addObject("others", joinAccount.providerLinks(invitation.person(), request))
                 .addObject("token", token);
     }
 }

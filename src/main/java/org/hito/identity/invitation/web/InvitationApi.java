@@ -32,11 +32,11 @@ import org.springframework.web.bind.annotation.RestController;
 class InvitationApi {
 
     private final PersonInvitations invitations;
-    private final AcceptInvitation taking;
+    private final AcceptInvitation acceptInvitation;
 
-    InvitationApi(PersonInvitations invitations, AcceptInvitation taking) {
+    InvitationApi(PersonInvitations invitations, AcceptInvitation acceptInvitation) {
         this.invitations = invitations;
-        this.taking = taking;
+        this.acceptInvitation = acceptInvitation;
     }
 
     /** @param token of the link */
@@ -58,7 +58,7 @@ class InvitationApi {
     @OpenToFirms
     @Operation(summary = "Accept an invitation with its one-time token")
     AcceptedInvitation take(@RequestBody AcceptInvitationRequest sent) {
-        PersonView person = taking.byPassword(
+        PersonView person = acceptInvitation.byPassword(
                 Objects.requireNonNullElse(sent.token, ""), Objects.requireNonNullElse(sent.password, ""));
         return new AcceptedInvitation(person.id(), person.username());
     }

@@ -19,19 +19,19 @@ import org.springframework.web.bind.annotation.RequestMapping;
 class MyAccountPages {
 
     private final MyAccounts accounts;
-    private final JoinAccount joining;
+    private final JoinAccount joinAccount;
     private final CurrentUser currentUser;
     private final NewCredentials credentials;
     private final IdentityProviders identityProviders;
 
     MyAccountPages(
             MyAccounts accounts,
-            JoinAccount joining,
+            JoinAccount joinAccount,
             CurrentUser currentUser,
             NewCredentials credentials,
             IdentityProviders identityProviders) {
         this.accounts = accounts;
-        this.joining = joining;
+        this.joinAccount = joinAccount;
         this.currentUser = currentUser;
         this.credentials = credentials;
         this.identityProviders = identityProviders;
@@ -45,7 +45,8 @@ class MyAccountPages {
                 .filter(it -> !identityProviders.names().isEmpty());
         model.addAttribute("identityConfirmation", confirmation.orElse(null));
         model.addAttribute(
-                "ways", confirmation.isPresent() ? List.of() : joining.providerLinks(currentUser.person(), request));
+                "ways",
+                confirmation.isPresent() ? List.of() : joinAccount.providerLinks(currentUser.person(), request));
         return "identity/my-accounts";
     }
 }

@@ -40,14 +40,14 @@ import org.springframework.web.util.UriComponentsBuilder;
 class OpenIdExchange {
 
     private final ClientRegistrationRepository clients;
-    private final DefaultOAuth2AuthorizationRequestResolver questions;
+    private final DefaultOAuth2AuthorizationRequestResolver requestResolver;
     private final OidcAuthorizationCodeAuthenticationProvider answers = new OidcAuthorizationCodeAuthenticationProvider(
             new RestClientAuthorizationCodeTokenResponseClient(), new OidcUserService());
 
     OpenIdExchange(ClientRegistrationRepository clients) {
         this.clients = clients;
-        this.questions = new DefaultOAuth2AuthorizationRequestResolver(clients, ProviderPages.WAY);
-        questions.setAuthorizationRequestCustomizer(OAuth2AuthorizationRequestCustomizers.withPkce());
+        this.requestResolver = new DefaultOAuth2AuthorizationRequestResolver(clients, ProviderPages.WAY);
+        requestResolver.setAuthorizationRequestCustomizer(OAuth2AuthorizationRequestCustomizers.withPkce());
     }
 
     /**
@@ -80,7 +80,7 @@ class OpenIdExchange {
      */
     Question authorize(String provider, boolean other, boolean fresh, HttpServletRequest request) {
         ClientRegistration client = client(provider);
-        OAuth2AuthorizationRequest asked = questions.resolve(request);
+        OAuth2AuthorizationRequest asked = requestResolver.resolve(request);
         if (asked == null) {
             throw new NotFound("problem.not-found");
         }

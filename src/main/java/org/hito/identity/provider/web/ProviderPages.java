@@ -52,7 +52,7 @@ class ProviderPages {
     private static final Duration PATIENCE = Duration.ofMinutes(20);
 
     private final OpenIdExchange exchange;
-    private final JoinAccount joining;
+    private final JoinAccount joinAccount;
     private final ExternalSignIn externalSignIn;
     private final IdentityProviders identityProviders;
     private final ProviderSignInErrorPage providerSignInErrorPage;
@@ -64,7 +64,7 @@ class ProviderPages {
 
     ProviderPages(
             OpenIdExchange exchange,
-            JoinAccount joining,
+            JoinAccount joinAccount,
             ExternalSignIn externalSignIn,
             IdentityProviders identityProviders,
             ProviderSignInErrorPage providerSignInErrorPage,
@@ -74,7 +74,7 @@ class ProviderPages {
             ProviderReauthentication providerReauthentication,
             IdentityChecks checks) {
         this.exchange = exchange;
-        this.joining = joining;
+        this.joinAccount = joinAccount;
         this.externalSignIn = externalSignIn;
         this.identityProviders = identityProviders;
         this.providerSignInErrorPage = providerSignInErrorPage;
@@ -105,7 +105,7 @@ class ProviderPages {
             @RequestParam(defaultValue = "false") boolean other,
             @RequestParam(defaultValue = "false") boolean fresh,
             HttpServletRequest request) {
-        Optional<UUID> person = joining.person(join, request);
+        Optional<UUID> person = joinAccount.person(join, request);
         if (join != null && person.isEmpty()) {
             return providerSignInErrorPage.page("expired", provider);
         }

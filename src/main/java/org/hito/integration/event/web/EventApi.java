@@ -46,13 +46,13 @@ class EventApi {
 
     private final VisibleEvents events;
     private final EventTypes types;
-    private final CloudEvents format;
+    private final CloudEvents cloudEvents;
     private final JsonMapper json;
 
-    EventApi(VisibleEvents events, EventTypes types, CloudEvents format, JsonMapper json) {
+    EventApi(VisibleEvents events, EventTypes types, CloudEvents cloudEvents, JsonMapper json) {
         this.events = events;
         this.types = types;
-        this.format = format;
+        this.cloudEvents = cloudEvents;
         this.json = json;
     }
 
@@ -75,7 +75,7 @@ class EventApi {
                 : events.after(position(after), wanted, initiative, PageLimit.of(limit));
         return new EventPage(
                 page.events().stream()
-                        .map(it -> json.readValue(format.json(it), CloudEvent.class))
+                        .map(it -> json.readValue(cloudEvents.json(it), CloudEvent.class))
                         .toList(),
                 Cursor.of(page.next()).encoded());
     }

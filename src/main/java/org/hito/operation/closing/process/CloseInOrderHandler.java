@@ -24,22 +24,22 @@ import tools.jackson.databind.node.ObjectNode;
 @Irreversible("confirm.close-initiative")
 class CloseInOrderHandler implements FormHandler<CloseInOrderForm> {
 
-    private final ClosureOpenItems matters;
-    private final WindUpInitiative close;
+    private final ClosureOpenItems closureOpenItems;
+    private final WindUpInitiative windUpInitiative;
     private final JsonMapper json;
 
-    CloseInOrderHandler(ClosureOpenItems matters, WindUpInitiative close, JsonMapper json) {
-        this.matters = matters;
-        this.close = close;
+    CloseInOrderHandler(ClosureOpenItems closureOpenItems, WindUpInitiative windUpInitiative, JsonMapper json) {
+        this.closureOpenItems = closureOpenItems;
+        this.windUpInitiative = windUpInitiative;
         this.json = json;
     }
 
     @Override
     public FormPrefill prefill(TaskFacts task) {
         ObjectNode data = json.createObjectNode();
-        List<OpenItem> money = matters.money(task.initiativeId());
+        List<OpenItem> money = closureOpenItems.money(task.initiativeId());
         rows(data, "money", money);
-        rows(data, "matters", matters.of(task.initiativeId()));
+        rows(data, "matters", closureOpenItems.of(task.initiativeId()));
         return money.isEmpty() ? new FormPrefill(data, Map.of(), Map.of("money", "=true")) : FormPrefill.of(data);
     }
 
@@ -51,9 +51,13 @@ class CloseInOrderHandler implements FormHandler<CloseInOrderForm> {
     @Override
     public Map<String, Object> submitted(TaskFacts task, CloseInOrderForm form) {
         List<ItemOutcome> decided = new ArrayList<>();
-        decide(matters.money(task.initiativeId()), true, form.money() == null ? List.of() : form.money(), decided);
-        decide(matters.of(task.initiativeId()), false, form.matters(), decided);
-        close.execute(UUID.fromString(task.businessKey()), decided, form.farewell());
+        decide(
+                closureOpenItems.money(task.initiativeId()),
+                true,
+                form.money() == null ? List.of() : form.money(),
+                decided);
+        decide(closureOpenItems.of(task.initiativeId()), false, form.matters(), decided);
+        windUpInitiative.execute(UUID.fromString(task.businessKey()), decided, form.farewell());
         return Map.of();
     }
 

@@ -19,11 +19,11 @@ import org.springframework.stereotype.Component;
 @Component
 class ExpiringBackingTasks implements TaskScopes, TaskSubjects {
 
-    private final ExpiringBackings ends;
+    private final ExpiringBackings expiringBackings;
     private final CommunityCalendar calendar;
 
-    ExpiringBackingTasks(ExpiringBackings ends, CommunityCalendar calendar) {
-        this.ends = ends;
+    ExpiringBackingTasks(ExpiringBackings expiringBackings, CommunityCalendar calendar) {
+        this.expiringBackings = expiringBackings;
         this.calendar = calendar;
     }
 
@@ -35,17 +35,23 @@ class ExpiringBackingTasks implements TaskScopes, TaskSubjects {
     @Override
     public TaskScope scope(String process, String businessKey) {
         UUID id = UUID.fromString(businessKey);
-        UUID initiative = ends.initiativeOfTask(id);
+        UUID initiative = expiringBackings.initiativeOfTask(id);
         return new TaskScope(
                 initiative,
                 null,
-                ends.backingOfTask(id).map(it -> calendar.endOf(it.ends())).orElse(null),
+                expiringBackings
+                        .backingOfTask(id)
+                        .map(it -> calendar.endOf(it.ends()))
+                        .orElse(null),
                 Map.of("director", initiative));
     }
 
     @Override
     public Map<String, String> subjects(Collection<String> businessKeys) {
-        return ends.names(businessKeys.stream().map(UUID::fromString).collect(Collectors.toSet())).entrySet().stream()
+        return expiringBackings
+                .names(businessKeys.stream().map(UUID::fromString).collect(Collectors.toSet()))
+                .entrySet()
+                .stream()
                 .collect(Collectors.toMap(it -> it.getKey().toString(), Map.Entry::getValue));
     }
 }

@@ -11,15 +11,15 @@ import org.springframework.stereotype.Component;
 @Component
 class PrepareComingEndHandler implements FormHandler<PrepareComingEndForm> {
 
-    private final BackingPreparations ends;
+    private final BackingPreparations preparations;
 
-    PrepareComingEndHandler(BackingPreparations ends) {
-        this.ends = ends;
+    PrepareComingEndHandler(BackingPreparations preparations) {
+        this.preparations = preparations;
     }
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, PrepareComingEndForm form) {
-        ends.prepareFromTask(UUID.fromString(task.businessKey()), form.prepared());
+        preparations.prepareFromTask(UUID.fromString(task.businessKey()), form.prepared());
         return Map.of();
     }
 }

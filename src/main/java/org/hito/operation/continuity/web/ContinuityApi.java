@@ -14,10 +14,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/initiatives/{id}/continuity")
 class ContinuityApi {
 
-    private final BackingPreparations ends;
+    private final BackingPreparations preparations;
 
-    ContinuityApi(BackingPreparations ends) {
-        this.ends = ends;
+    ContinuityApi(BackingPreparations preparations) {
+        this.preparations = preparations;
     }
 
     /** @param items earliest end first */
@@ -26,6 +26,6 @@ class ContinuityApi {
     @GetMapping
     @Operation(summary = "List an initiative's sources of support and their end dates")
     ContinuityJson all(@PathVariable String id) {
-        return new ContinuityJson(ends.lines(Ids.ofInitiative(id)));
+        return new ContinuityJson(preparations.lines(Ids.ofInitiative(id)));
     }
 }

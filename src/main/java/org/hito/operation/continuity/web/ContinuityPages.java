@@ -37,13 +37,14 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @RequestMapping("/initiatives/{id}/continuity")
 class ContinuityPages {
 
-    private final BackingPreparations ends;
+    private final BackingPreparations preparations;
     private final InitiativeFrames frames;
     private final InitiativeAccess access;
     private final Commands commands;
 
-    ContinuityPages(BackingPreparations ends, InitiativeFrames frames, InitiativeAccess access, Commands commands) {
-        this.ends = ends;
+    ContinuityPages(
+            BackingPreparations preparations, InitiativeFrames frames, InitiativeAccess access, Commands commands) {
+        this.preparations = preparations;
         this.frames = frames;
         this.access = access;
         this.commands = commands;
@@ -120,7 +121,7 @@ class ContinuityPages {
     private String show(UUID initiative, Model model) {
         Initiative shown = access.visible(initiative);
         model.addAttribute("initiative", frames.of(shown));
-        model.addAttribute("lines", ends.lines(initiative));
+        model.addAttribute("lines", preparations.lines(initiative));
         model.addAttribute("acts", commands.permits(AddBacking.class, shown));
         model.addAttribute("kinds", Backing.Kind.values());
         if (!model.containsAttribute("errors")) {

@@ -19,11 +19,11 @@ import org.springframework.stereotype.Component;
 class FoundingTasks implements TaskScopes {
 
     private final Foundings foundings;
-    private final FoundingDueDates days;
+    private final FoundingDueDates foundingDueDates;
 
-    FoundingTasks(Foundings foundings, FoundingDueDates days) {
+    FoundingTasks(Foundings foundings, FoundingDueDates foundingDueDates) {
         this.foundings = foundings;
-        this.days = days;
+        this.foundingDueDates = foundingDueDates;
     }
 
     @Override
@@ -36,6 +36,6 @@ class FoundingTasks implements TaskScopes {
         Founding founding = foundings.get(UUID.fromString(businessKey));
         Map<String, UUID> holders = Arrays.stream(TeamRole.values())
                 .collect(Collectors.toMap(TeamRole::modelName, role -> founding.initiative()));
-        return new TaskScope(founding.initiative(), null, days.due(founding), holders);
+        return new TaskScope(founding.initiative(), null, foundingDueDates.due(founding), holders);
     }
 }

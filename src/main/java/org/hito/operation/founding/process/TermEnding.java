@@ -13,14 +13,15 @@ import org.springframework.stereotype.Component;
 public class TermEnding implements ModelBean {
 
     private final Foundings foundings;
-    private final FoundingDueDates days;
+    private final FoundingDueDates foundingDueDates;
 
-    TermEnding(Foundings foundings, FoundingDueDates days) {
+    TermEnding(Foundings foundings, FoundingDueDates foundingDueDates) {
         this.foundings = foundings;
-        this.days = days;
+        this.foundingDueDates = foundingDueDates;
     }
 
     public Date of(DelegateExecution execution) {
-        return Date.from(days.renewalStart(foundings.get(UUID.fromString(execution.getProcessBusinessKey()))));
+        return Date.from(
+                foundingDueDates.renewalStart(foundings.get(UUID.fromString(execution.getProcessBusinessKey()))));
     }
 }

@@ -10,14 +10,14 @@ import org.springframework.stereotype.Component;
 @Component
 class CloseYearDelegate implements JavaDelegate {
 
-    private final YearLifecycle work;
+    private final YearLifecycle lifecycle;
 
-    CloseYearDelegate(YearLifecycle work) {
-        this.work = work;
+    CloseYearDelegate(YearLifecycle lifecycle) {
+        this.lifecycle = lifecycle;
     }
 
     @Override
     public void execute(DelegateExecution execution) {
-        work.close(UUID.fromString(execution.getProcessBusinessKey()));
+        lifecycle.close(UUID.fromString(execution.getProcessBusinessKey()));
     }
 }

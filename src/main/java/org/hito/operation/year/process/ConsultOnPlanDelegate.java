@@ -14,15 +14,15 @@ import org.springframework.stereotype.Component;
 @Component
 class ConsultOnPlanDelegate implements JavaDelegate {
 
-    private final YearSubmissions ask;
+    private final YearSubmissions yearSubmissions;
 
-    ConsultOnPlanDelegate(YearSubmissions ask) {
-        this.ask = ask;
+    ConsultOnPlanDelegate(YearSubmissions yearSubmissions) {
+        this.yearSubmissions = yearSubmissions;
     }
 
     @Override
     public void execute(DelegateExecution execution) {
-        Optional<UUID> request = ask.consultAdvisers(UUID.fromString(execution.getProcessBusinessKey()));
+        Optional<UUID> request = yearSubmissions.consultAdvisers(UUID.fromString(execution.getProcessBusinessKey()));
         execution.setVariable("advised", request.isPresent());
         request.ifPresent(it -> execution.setVariable("opinionRequestId", it.toString()));
     }

@@ -37,14 +37,17 @@ class PlanYearHandler implements FormHandler<PlanYearForm> {
 
     private final OperatingYearRepository operatingYearRepository;
     private final PlanDraft draft;
-    private final YearLifecycle work;
+    private final YearLifecycle lifecycle;
     private final JsonMapper json;
 
     PlanYearHandler(
-            OperatingYearRepository operatingYearRepository, PlanDraft draft, YearLifecycle work, JsonMapper json) {
+            OperatingYearRepository operatingYearRepository,
+            PlanDraft draft,
+            YearLifecycle lifecycle,
+            JsonMapper json) {
         this.operatingYearRepository = operatingYearRepository;
         this.draft = draft;
-        this.work = work;
+        this.lifecycle = lifecycle;
         this.json = json;
     }
 
@@ -175,7 +178,7 @@ class PlanYearHandler implements FormHandler<PlanYearForm> {
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, PlanYearForm form) {
-        work.plan(UUID.fromString(task.businessKey()), form.goal(), form.planned());
+        lifecycle.plan(UUID.fromString(task.businessKey()), form.goal(), form.planned());
         return Map.of();
     }
 }

@@ -34,22 +34,22 @@ class ReportQuarterHandler implements FormHandler<ReportQuarterForm> {
 
     private final OperatingYearRepository operatingYearRepository;
     private final YearActions actions;
-    private final ActionBaselines start;
-    private final YearLifecycle work;
+    private final ActionBaselines baselines;
+    private final YearLifecycle lifecycle;
     private final JsonMapper json;
     private final MessageSource messages;
 
     ReportQuarterHandler(
             OperatingYearRepository operatingYearRepository,
             YearActions actions,
-            ActionBaselines start,
-            YearLifecycle work,
+            ActionBaselines baselines,
+            YearLifecycle lifecycle,
             JsonMapper json,
             MessageSource messages) {
         this.operatingYearRepository = operatingYearRepository;
         this.actions = actions;
-        this.start = start;
-        this.work = work;
+        this.baselines = baselines;
+        this.lifecycle = lifecycle;
         this.json = json;
         this.messages = messages;
     }
@@ -81,7 +81,7 @@ class ReportQuarterHandler implements FormHandler<ReportQuarterForm> {
             String field = "actions[%d].progress".formatted(i);
             if (rows.get(i).path("progress").asInt(0) > 0) {
                 plan.get(i)
-                        .flatMap(it -> start.missing(operatingYear, it))
+                        .flatMap(it -> baselines.missing(operatingYear, it))
                         .ifPresent(it -> errors.add(new FieldError(
                                         field, "max", Map.of("kind", "baseline", "limit", 0, "actual", it.indicator()))
                                 .byRule()));
@@ -92,7 +92,7 @@ class ReportQuarterHandler implements FormHandler<ReportQuarterForm> {
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, ReportQuarterForm form) {
-        int left = work.reportPeriod(
+        int left = lifecycle.reportPeriod(
                 UUID.fromString(task.businessKey()),
                 Objects.requireNonNullElse(form.actions(), List.<ReportQuarterForm.Row>of()).stream()
                         .map(it -> new YearLifecycle.Progress(it.progress(), it.note()))

@@ -16,13 +16,13 @@ import tools.jackson.databind.json.JsonMapper;
 class ReportYearHandler implements FormHandler<ReportYearForm> {
 
     private final ReportDraft draft;
-    private final YearSubmissions ask;
+    private final YearSubmissions yearSubmissions;
     private final JsonMapper json;
     private final FormEntries entries;
 
-    ReportYearHandler(ReportDraft draft, YearSubmissions ask, JsonMapper json, FormEntries entries) {
+    ReportYearHandler(ReportDraft draft, YearSubmissions yearSubmissions, JsonMapper json, FormEntries entries) {
         this.draft = draft;
-        this.ask = ask;
+        this.yearSubmissions = yearSubmissions;
         this.json = json;
         this.entries = entries;
     }
@@ -38,7 +38,7 @@ class ReportYearHandler implements FormHandler<ReportYearForm> {
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, ReportYearForm form) {
-        UUID item = ask.submitReport(UUID.fromString(task.businessKey()), form.summary());
+        UUID item = yearSubmissions.submitReport(UUID.fromString(task.businessKey()), form.summary());
         return Map.of("itemId", item.toString());
     }
 }

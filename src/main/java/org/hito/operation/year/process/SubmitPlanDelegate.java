@@ -15,19 +15,19 @@ import org.springframework.stereotype.Component;
 @Component
 class SubmitPlanDelegate implements JavaDelegate {
 
-    private final YearSubmissions ask;
-    private final YearLifecycle work;
+    private final YearSubmissions yearSubmissions;
+    private final YearLifecycle lifecycle;
 
-    SubmitPlanDelegate(YearSubmissions ask, YearLifecycle work) {
-        this.ask = ask;
-        this.work = work;
+    SubmitPlanDelegate(YearSubmissions yearSubmissions, YearLifecycle lifecycle) {
+        this.yearSubmissions = yearSubmissions;
+        this.lifecycle = lifecycle;
     }
 
     @Override
     public void execute(DelegateExecution execution) {
         UUID year = UUID.fromString(execution.getProcessBusinessKey());
-        work.setPeriods(year, ProgressReportCounter.perYear(execution.getBpmnModelInstance()));
-        UUID item = ask.submitPlan(year);
+        lifecycle.setPeriods(year, ProgressReportCounter.perYear(execution.getBpmnModelInstance()));
+        UUID item = yearSubmissions.submitPlan(year);
         execution.setVariable("itemId", item.toString());
     }
 }

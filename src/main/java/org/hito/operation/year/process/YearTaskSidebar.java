@@ -32,7 +32,7 @@ class YearTaskSidebar implements TaskAside {
 
     private final OperatingYearRepository operatingYearRepository;
     private final YearActions actions;
-    private final ActionBaselines start;
+    private final ActionBaselines baselines;
     private final IndicatorSummaries indicators;
     private final CompareFirms compare;
     private final FirmComparisonTexts comparisonTexts;
@@ -42,7 +42,7 @@ class YearTaskSidebar implements TaskAside {
     YearTaskSidebar(
             OperatingYearRepository operatingYearRepository,
             YearActions actions,
-            ActionBaselines start,
+            ActionBaselines baselines,
             IndicatorSummaries indicators,
             CompareFirms compare,
             FirmComparisonTexts comparisonTexts,
@@ -50,7 +50,7 @@ class YearTaskSidebar implements TaskAside {
             MessageSource messages) {
         this.operatingYearRepository = operatingYearRepository;
         this.actions = actions;
-        this.start = start;
+        this.baselines = baselines;
         this.indicators = indicators;
         this.compare = compare;
         this.comparisonTexts = comparisonTexts;
@@ -88,7 +88,7 @@ class YearTaskSidebar implements TaskAside {
         }
         if (QUARTER.equals(task.form())) {
             List<Line> missing = actions.of(operatingYear.id()).stream()
-                    .flatMap(it -> start.missing(operatingYear, it).stream())
+                    .flatMap(it -> baselines.missing(operatingYear, it).stream())
                     .distinct()
                     .map(it -> new Line(it.indicator(), text("operation.baseline.say"), it.path()))
                     .toList();

@@ -35,17 +35,17 @@ class YearTasks implements TaskScopes, TaskSubjects {
     private static final String REPORT = "report-quarter";
 
     private final OperatingYearRepository operatingYearRepository;
-    private final YearDueDates days;
+    private final YearDueDates yearDueDates;
     private final FormEntries entries;
     private final MessageSource texts;
 
     YearTasks(
             OperatingYearRepository operatingYearRepository,
-            YearDueDates days,
+            YearDueDates yearDueDates,
             FormEntries entries,
             MessageSource texts) {
         this.operatingYearRepository = operatingYearRepository;
-        this.days = days;
+        this.yearDueDates = yearDueDates;
         this.entries = entries;
         this.texts = texts;
     }
@@ -60,7 +60,7 @@ class YearTasks implements TaskScopes, TaskSubjects {
         OperatingYear operatingYear = operatingYearRepository.get(UUID.fromString(businessKey));
         Map<String, UUID> holders = Arrays.stream(TeamRole.values())
                 .collect(Collectors.toMap(TeamRole::modelName, role -> operatingYear.initiative()));
-        return new TaskScope(operatingYear.initiative(), null, days.due(operatingYear), holders);
+        return new TaskScope(operatingYear.initiative(), null, yearDueDates.due(operatingYear), holders);
     }
 
     @Override

@@ -32,22 +32,22 @@ import org.springframework.web.bind.annotation.RequestParam;
 class ActionOwnerPages {
 
     private final ActionLinks links;
-    private final ActionBaselines start;
-    private final UnfinishedPredecessors waiting;
+    private final ActionBaselines baselines;
+    private final UnfinishedPredecessors predecessors;
     private final Initiatives initiatives;
     private final CommunityCalendar calendar;
     private final ProgressRules rules;
 
     ActionOwnerPages(
             ActionLinks links,
-            ActionBaselines start,
-            UnfinishedPredecessors waiting,
+            ActionBaselines baselines,
+            UnfinishedPredecessors predecessors,
             Initiatives initiatives,
             CommunityCalendar calendar,
             ProgressRules rules) {
         this.links = links;
-        this.start = start;
-        this.waiting = waiting;
+        this.baselines = baselines;
+        this.predecessors = predecessors;
         this.initiatives = initiatives;
         this.calendar = calendar;
         this.rules = rules;
@@ -103,14 +103,15 @@ class ActionOwnerPages {
                 "initiative", initiatives.get(linkedAction.year().initiative()).name());
         model.addAttribute(
                 "missing",
-                Optional.ofNullable(start.missing(linkedAction.year(), linkedAction.action())
+                Optional.ofNullable(baselines
+                                .missing(linkedAction.year(), linkedAction.action())
                                 .orElse(null))
                         .map(ActionBaselines.MissingBaseline::indicator)
                         .orElse(null));
         model.addAttribute(
                 "awaited",
                 linkedAction.action().ahead()
-                        ? waiting.awaited(
+                        ? predecessors.awaited(
                                 linkedAction.year(), linkedAction.action().id())
                         : List.of());
         model.addAttribute("late", linkedAction.action().late(calendar.today()));

@@ -46,7 +46,7 @@ class ActionPages {
 
     private static final String PAGE = "operation/action";
 
-    private final ReportActionProgress tell;
+    private final ReportActionProgress reportActionProgress;
     private final InitiativeFrames frames;
     private final ActionAccess access;
     private final Commands commands;
@@ -57,7 +57,7 @@ class ActionPages {
     private final DropAction dropAction;
 
     ActionPages(
-            ReportActionProgress tell,
+            ReportActionProgress reportActionProgress,
             InitiativeFrames frames,
             ActionAccess access,
             Commands commands,
@@ -66,7 +66,7 @@ class ActionPages {
             DateMoves dateMoves,
             ActionPrerequisitesSection prerequisites,
             DropAction dropAction) {
-        this.tell = tell;
+        this.reportActionProgress = reportActionProgress;
         this.frames = frames;
         this.access = access;
         this.commands = commands;
@@ -98,7 +98,8 @@ class ActionPages {
         ActionPath actionPath = ActionPath.of(id, year, action);
         PlannedAction subject = find(actionPath);
         addChanges(subject, model);
-        Optional<ProblemException> rests = tell.permission(subject).denial().filter(StateConflict.class::isInstance);
+        Optional<ProblemException> rests =
+                reportActionProgress.permission(subject).denial().filter(StateConflict.class::isInstance);
         if (rests.isPresent()) {
             model.addAttribute("rests", rests.get());
             model.addAttribute("initiative", frames.of(actionPath.initiative));
@@ -159,7 +160,7 @@ class ActionPages {
         PlannedAction subject = find(actionPath);
         model.addAttribute("previewing", true);
         try {
-            List<ActionPreview.MovedAction> moves = ActionPreview.of(tell.preview(
+            List<ActionPreview.MovedAction> moves = ActionPreview.of(reportActionProgress.preview(
                             subject, new ActionProgressRequest(progress, note, end, following, null, null)))
                     .moves();
             model.addAttribute("moves", moves);
@@ -175,7 +176,7 @@ class ActionPages {
     }
 
     private String show(PlannedAction subject, ActionProgressRequest sent, Model model) {
-        tell.permission(subject).require();
+        reportActionProgress.permission(subject).require();
         OperatingYear operatingYear = subject.year();
         YearAction action = subject.action();
         model.addAttribute("initiative", frames.of(operatingYear.initiative()));

@@ -17,22 +17,22 @@ import org.springframework.ui.Model;
 @Component
 class ActionPrerequisitesSection {
 
-    private final ActionBaselines start;
-    private final UnfinishedPredecessors waiting;
+    private final ActionBaselines baselines;
+    private final UnfinishedPredecessors predecessors;
     private final StartingPoints points;
     private final ActionLinks links;
 
     ActionPrerequisitesSection(
-            ActionBaselines start, UnfinishedPredecessors waiting, StartingPoints points, ActionLinks links) {
-        this.start = start;
-        this.waiting = waiting;
+            ActionBaselines baselines, UnfinishedPredecessors predecessors, StartingPoints points, ActionLinks links) {
+        this.baselines = baselines;
+        this.predecessors = predecessors;
         this.points = points;
         this.links = links;
     }
 
     void addTo(Model model, OperatingYear operatingYear, YearAction action) {
-        model.addAttribute("missing", start.missing(operatingYear, action).orElse(null));
-        model.addAttribute("awaited", action.ahead() ? waiting.awaited(operatingYear, action.id()) : List.of());
+        model.addAttribute("missing", baselines.missing(operatingYear, action).orElse(null));
+        model.addAttribute("awaited", action.ahead() ? predecessors.awaited(operatingYear, action.id()) : List.of());
         model.addAttribute("from", points.of(action.id()));
         model.addAttribute("owned", links.of(action.id()).orElse(null));
     }

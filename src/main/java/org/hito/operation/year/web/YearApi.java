@@ -39,7 +39,7 @@ class YearApi {
     private final ReadYear read;
     private final CommunityCalendar calendar;
     private final ActionAccess access;
-    private final ReportActionProgress tell;
+    private final ReportActionProgress reportActionProgress;
 
     YearApi(
             VisibleYears years,
@@ -47,13 +47,13 @@ class YearApi {
             ReadYear read,
             CommunityCalendar calendar,
             ActionAccess access,
-            ReportActionProgress tell) {
+            ReportActionProgress reportActionProgress) {
         this.years = years;
         this.actions = actions;
         this.read = read;
         this.calendar = calendar;
         this.access = access;
-        this.tell = tell;
+        this.reportActionProgress = reportActionProgress;
     }
 
     @InitBinder
@@ -94,7 +94,8 @@ class YearApi {
             @PathVariable int year,
             @PathVariable String action,
             @RequestBody ActionProgressRequest sent) {
-        return ActionPreview.of(tell.preview(access.find(Ids.ofInitiative(id), year, ofAction(action)), sent));
+        return ActionPreview.of(
+                reportActionProgress.preview(access.find(Ids.ofInitiative(id), year, ofAction(action)), sent));
     }
 
     private static UUID ofAction(String id) {

@@ -12,16 +12,16 @@ class PersonAutocompletePages {
 
     private static final int SHOWN = 8;
 
-    private final PersonSuggestions people;
+    private final PersonSuggestions personSuggestions;
 
-    PersonAutocompletePages(PersonSuggestions people) {
-        this.people = people;
+    PersonAutocompletePages(PersonSuggestions personSuggestions) {
+        this.personSuggestions = personSuggestions;
     }
 
     /** @param q the beginnings of name parts */
     @GetMapping("/contacts/names")
     String names(@RequestParam(defaultValue = "") String q, Model model) {
-        model.addAttribute("found", people.search(q, SHOWN));
+        model.addAttribute("found", personSuggestions.search(q, SHOWN));
         return "organisation/people";
     }
 }

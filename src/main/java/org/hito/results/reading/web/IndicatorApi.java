@@ -32,7 +32,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class IndicatorApi implements ApiView<Indicator, IndicatorJson> {
 
-    private final RateIndicators reading;
+    private final RateIndicators rateIndicators;
     private final Indicators indicators;
     private final Measurements measurements;
     private final BaselineChanges changes;
@@ -40,13 +40,13 @@ class IndicatorApi implements ApiView<Indicator, IndicatorJson> {
     private final Commands commands;
 
     IndicatorApi(
-            RateIndicators reading,
+            RateIndicators rateIndicators,
             Indicators indicators,
             Measurements measurements,
             BaselineChanges changes,
             People people,
             Commands commands) {
-        this.reading = reading;
+        this.rateIndicators = rateIndicators;
         this.indicators = indicators;
         this.measurements = measurements;
         this.changes = changes;
@@ -75,7 +75,7 @@ class IndicatorApi implements ApiView<Indicator, IndicatorJson> {
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
         int rows = PageLimit.of(limit);
-        List<RatedIndicator> all = reading.of(Ids.ofInitiative(id));
+        List<RatedIndicator> all = rateIndicators.of(Ids.ofInitiative(id));
         Map<UUID, PersonView> named =
                 people.all(all.stream().map(it -> it.indicator().responsible()).toList());
         return PageOf.of(all, after, rows, it -> it.indicator().id())
@@ -108,7 +108,7 @@ class IndicatorApi implements ApiView<Indicator, IndicatorJson> {
     @Override
     public IndicatorJson view(Indicator it) {
         return IndicatorJson.of(
-                reading.read(it),
+                rateIndicators.read(it),
                 username(people.all(List.of(it.responsible())), it.responsible()),
                 changes.pending(it.id()).map(BaselineChange::item).orElse(null),
                 commands.may(it));

@@ -39,7 +39,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 @RequestMapping("/indicators/{id}")
 class IndicatorPages {
 
-    private final RateIndicators reading;
+    private final RateIndicators rateIndicators;
     private final Indicators indicators;
     private final BaselineChanges changes;
     private final RoundList rounds;
@@ -48,10 +48,10 @@ class IndicatorPages {
     private final Documents documents;
     private final Commands commands;
     private final Lists lists;
-    private final IndicatorChanges corrections;
+    private final IndicatorChanges indicatorChanges;
 
     IndicatorPages(
-            RateIndicators reading,
+            RateIndicators rateIndicators,
             Indicators indicators,
             BaselineChanges changes,
             RoundList rounds,
@@ -60,8 +60,8 @@ class IndicatorPages {
             Documents documents,
             Commands commands,
             Lists lists,
-            IndicatorChanges corrections) {
-        this.reading = reading;
+            IndicatorChanges indicatorChanges) {
+        this.rateIndicators = rateIndicators;
         this.indicators = indicators;
         this.changes = changes;
         this.rounds = rounds;
@@ -70,13 +70,13 @@ class IndicatorPages {
         this.documents = documents;
         this.commands = commands;
         this.lists = lists;
-        this.corrections = corrections;
+        this.indicatorChanges = indicatorChanges;
     }
 
     @GetMapping
     String indicator(@PathVariable String id, Model model) {
         Indicator indicator = seen(id);
-        RatedIndicator read = reading.read(indicator);
+        RatedIndicator read = rateIndicators.read(indicator);
         List<String> files = read.measurements().stream()
                 .flatMap(it -> it.evidence().stream())
                 .toList();
@@ -98,7 +98,7 @@ class IndicatorPages {
                 "asked",
                 changes.pending(indicator.id())
                         .map(BaselineChange::item)
-                        .or(() -> corrections.pending(indicator))
+                        .or(() -> indicatorChanges.pending(indicator))
                         .flatMap(rounds::last)
                         .filter(it -> it.end().status() != RoundStatus.WITHDRAWN)
                         .map(Round::id)

@@ -30,7 +30,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 @RequestMapping("/initiatives/{id}/results")
 class ResultsPages {
 
-    private final RateIndicators reading;
+    private final RateIndicators rateIndicators;
     private final PlannedIndicators planned;
     private final EvaluationDesigns designs;
     private final InitiativeAccess access;
@@ -38,13 +38,13 @@ class ResultsPages {
     private final Commands commands;
 
     ResultsPages(
-            RateIndicators reading,
+            RateIndicators rateIndicators,
             PlannedIndicators planned,
             EvaluationDesigns designs,
             InitiativeAccess access,
             InitiativeFrames frames,
             Commands commands) {
-        this.reading = reading;
+        this.rateIndicators = rateIndicators;
         this.planned = planned;
         this.designs = designs;
         this.access = access;
@@ -65,7 +65,7 @@ class ResultsPages {
     @GetMapping
     String results(@PathVariable String id, Model model) {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
-        List<RatedIndicator> all = reading.of(initiative.id());
+        List<RatedIndicator> all = rateIndicators.of(initiative.id());
         model.addAttribute("shown", frames.of(initiative));
         boolean recorded = commands.permits(DefineIndicator.class, initiative);
         model.addAttribute("recorded", recorded);

@@ -29,14 +29,14 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 class RecordCorrectionPages {
 
     private final AnnullableRecordLoader records;
-    private final CorrectRecord correction;
+    private final CorrectRecord correctRecord;
     private final Commands commands;
     private final CommandFormPage page;
 
     RecordCorrectionPages(
-            AnnullableRecordLoader records, CorrectRecord correction, Commands commands, CommandFormPage page) {
+            AnnullableRecordLoader records, CorrectRecord correctRecord, Commands commands, CommandFormPage page) {
         this.records = records;
-        this.correction = correction;
+        this.correctRecord = correctRecord;
         this.commands = commands;
         this.page = page;
     }
@@ -45,7 +45,7 @@ class RecordCorrectionPages {
     @TodayOnly
     String form(HttpServletRequest request, Model model) {
         AnnullableRecord record = records.find(Target.of(request));
-        CorrectionForm shown = correction.form(record);
+        CorrectionForm shown = correctRecord.form(record);
         CommandFormPage.editing(shown.form(), model);
         return page.blank(around(record, shown), shown.form(), model);
     }
@@ -54,7 +54,7 @@ class RecordCorrectionPages {
     String correct(HttpServletRequest request, NativeWebRequest upload, Model model, RedirectAttributes flash) {
         Target target = Target.of(request);
         AnnullableRecord record = records.find(target);
-        CorrectionForm shown = correction.form(record);
+        CorrectionForm shown = correctRecord.form(record);
         CommandFormPage.editing(shown.form(), model);
         return page.sent(around(record, shown), shown.form(), upload, model, data -> {
             try {
@@ -73,7 +73,7 @@ class RecordCorrectionPages {
     @NotACommand(NotACommand.Reason.FORM_SUPPORT)
     ResponseEntity<Void> draft(HttpServletRequest request) {
         Target target = Target.of(request);
-        page.keep(correction.form(records.find(target)).form(), target.parameters());
+        page.keep(correctRecord.form(records.find(target)).form(), target.parameters());
         return ResponseEntity.noContent().build();
     }
 

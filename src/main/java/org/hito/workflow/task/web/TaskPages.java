@@ -51,7 +51,7 @@ class TaskPages {
     private final TaskPage taskPage;
     private final HandleTask handle;
     private final CompleteTask complete;
-    private final NextStepFinder follows;
+    private final NextStepFinder nextStepFinder;
     private final TaskBrowserForm browser;
     private final TaskConfirmations confirmations;
     private final TransactionTemplate transaction;
@@ -61,7 +61,7 @@ class TaskPages {
             TaskPage taskPage,
             HandleTask handle,
             CompleteTask complete,
-            NextStepFinder follows,
+            NextStepFinder nextStepFinder,
             TaskBrowserForm browser,
             TaskConfirmations confirmations,
             TransactionTemplate transaction,
@@ -69,7 +69,7 @@ class TaskPages {
         this.taskPage = taskPage;
         this.handle = handle;
         this.complete = complete;
-        this.follows = follows;
+        this.nextStepFinder = nextStepFinder;
         this.browser = browser;
         this.confirmations = confirmations;
         this.transaction = transaction;
@@ -240,7 +240,7 @@ class TaskPages {
      * now.
      */
     private String next(String done, RedirectAttributes flash) {
-        NextStepFinder.NextStep nextStep = follows.after(done);
+        NextStepFinder.NextStep nextStep = nextStepFinder.after(done);
         flash.addFlashAttribute("notice", nextStep.said());
         flash.addFlashAttribute("noticeTone", "good");
         return nextStep.task() == null ? "redirect:/inbox" : "redirect:/tasks/" + nextStep.task();

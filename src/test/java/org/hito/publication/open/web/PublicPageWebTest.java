@@ -52,7 +52,7 @@ class PublicPageWebTest {
     JsonMapper json;
 
     @Autowired
-    CommunitySchemaValidator shape;
+    CommunitySchemaValidator schemaValidator;
 
     @Test
     void a_page_is_public_from_its_approval_until_it_is_withdrawn() throws Exception {
@@ -148,7 +148,7 @@ class PublicPageWebTest {
         assertThat(found).hasSize(1);
         assertThat(Sha256.hex(CanonicalJson.of(json.valueToTree(found.get(0).get("page")))))
                 .isEqualTo(found.get(0).get("digest"));
-        assertThat(shape.violations(json.readTree(data))).isEmpty();
+        assertThat(schemaValidator.violations(json.readTree(data))).isEmpty();
         assertThat(anybody(200, "/public?from=" + stage.initiative()).getContentAsString())
                 .contains("/public/initiatives/" + stage.initiative());
     }
@@ -192,7 +192,7 @@ class PublicPageWebTest {
                 .contains(stage.initiative().toString());
         assertThat(JsonPath.<List<String>>read(data, "$.initiatives[*].id"))
                 .doesNotContain(stage.initiative().toString());
-        assertThat(shape.violations(json.readTree(data))).isEmpty();
+        assertThat(schemaValidator.violations(json.readTree(data))).isEmpty();
     }
 
     private void published(Stage stage, String text) {
