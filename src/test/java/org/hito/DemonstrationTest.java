@@ -97,12 +97,12 @@ class DemonstrationTest {
                 .at("/items/0/id")
                 .asString();
 
-        assertThat(MinutesPdfText.flat(
+        assertThat(MinutesPdfText.normaliseWhitespace(
                         MinutesPdfText.text(client.bytes("director", "/api/minutes/" + minutes + "/pdf?lang=es"))))
                 .contains("Recomendaciones", "Presentar los indicadores por tamaño de empresa.");
         try (PDDocument pack = Loader.loadPDF(
                 client.bytes("advisor3", "/api/sessions/" + sessions.at("/0/id").asString() + "/pack.pdf"))) {
-            assertThat(MinutesPdfText.flat(new PDFTextStripper().getText(pack)))
+            assertThat(MinutesPdfText.normaliseWhitespace(new PDFTextStripper().getText(pack)))
                     .contains("Exportar juntos a Centroamérica", "Exportaciones");
         }
     }
@@ -180,7 +180,7 @@ class DemonstrationTest {
 
         byte[] paper = client.bytes("auditor", path);
 
-        assertThat(MinutesPdfText.flat(MinutesPdfText.text(paper)))
+        assertThat(MinutesPdfText.normaliseWhitespace(MinutesPdfText.text(paper)))
                 .contains("Compra conjunta de conductores y aislantes", "Medido con las mismas empresas.")
                 .contains("Conviene fijar desde el principio quién paga el segundo año")
                 .contains("G4: Aprobado", "85.000.000 COP");

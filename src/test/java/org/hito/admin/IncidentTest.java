@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
@@ -28,7 +28,7 @@ class IncidentTest {
     private static final int TRIES = 5;
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     JobRunner jobRunner;
@@ -47,12 +47,12 @@ class IncidentTest {
 
     @Test
     void failedJobIsShownAsAnIncidentAndCanBeRetried() {
-        Before council = scene.council(3);
-        String round = "/rounds/" + scene.last(council).id();
+        SubmittedMilestone council = fixture.council(3);
+        String round = "/rounds/" + fixture.last(council).id();
         String job = jobRunner
                 .timer(council.item().toString(), "BoundaryEvent_RoundDeadline")
                 .getId();
-        clock.moveTo(scene.last(council).deadline().plusSeconds(1));
+        clock.moveTo(fixture.last(council).deadline().plusSeconds(1));
         String sound = jdbc.queryForObject("SELECT handler_cfg_ FROM act_ru_job WHERE id_ = ?", String.class, job);
         jdbc.update("UPDATE act_ru_job SET handler_cfg_ = 'Nowhere' WHERE id_ = ?", job);
         for (int i = 0; i < TRIES; i++) {
@@ -76,7 +76,7 @@ class IncidentTest {
                 .doesNotContain(stuck);
         assertThat(homeWithoutMenu()).doesNotContain("href=\"/incidents\"");
         assertThat(jobRunner.run(job)).isTrue();
-        assertThat(scene.last(council).number()).isEqualTo(2);
+        assertThat(fixture.last(council).number()).isEqualTo(2);
         Answer.of(mvc, 404, post("/api/incidents/" + job + "/retry").with(as.person("admin")));
     }
 

@@ -14,7 +14,7 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.form.FormInvalid;
 import org.hito.identity.People;
 import org.hito.initiative.Phase;
@@ -93,8 +93,8 @@ class StepIncidentsIT extends ReleaseTestBase {
 
         assertThat(incident(stage).isMissingNode()).isTrue();
         call(404, incident + "/skip", WITH_GROUNDS);
-        assertThat(creation.waiting(stage)).containsExactly("assess-environment");
-        creation.workUntilNothingWaits(stage);
+        assertThat(creation.openSteps(stage)).containsExactly("assess-environment");
+        creation.completeAllSteps(stage);
         assertThat(creation.openRound(stage).item().text()).contains("Paso eximido: «Revisión jurídica»", GROUNDS);
         assertThat(logged("upkeep.step-skipped")).contains("Revisión jurídica", GROUNDS);
         assertThat(records.in(Set.of(AuditStream.initiative(stage.initiative())), Set.of("step-waiver")))
@@ -107,7 +107,7 @@ class StepIncidentsIT extends ReleaseTestBase {
     void afterGoingBackOnlyStepsThatCanRunAreOfferedForRework() {
         activate(withReview());
         Stage stage = creation.registered();
-        creation.workUntilNothingWaits(stage);
+        creation.completeAllSteps(stage);
         activate(Map.of());
         creation.council(stage, Vote.RETURN);
         String task = "/tasks/" + creation.open(stage).get(0).id();
@@ -127,7 +127,7 @@ class StepIncidentsIT extends ReleaseTestBase {
         activateUnchecked(complete);
         List<Stage> stages = List.of(creation.registered(), creation.registered());
         for (Stage stage : stages) {
-            creation.workUntilNothingWaits(stage);
+            creation.completeAllSteps(stage);
             creation.council(stage, Vote.RETURN);
             creation.work(stage, data -> data.putArray("reopen").add("review"));
         }
@@ -135,7 +135,7 @@ class StepIncidentsIT extends ReleaseTestBase {
         for (Stage stage : stages) {
             migrate(stage);
             creation.workOn(stage, "pause");
-            assertThat(creation.waiting(stage)).containsExactly("rework-step");
+            assertThat(creation.openSteps(stage)).containsExactly("rework-step");
             page(stage.director(), "/initiatives/" + stage.initiative());
         }
 
@@ -145,7 +145,7 @@ class StepIncidentsIT extends ReleaseTestBase {
 
         for (Stage stage : stages) {
             assertThat(incident(stage).isMissingNode()).isTrue();
-            creation.workUntilNothingWaits(stage);
+            creation.completeAllSteps(stage);
             assertThat(creation.openRound(stage).item().phase()).isEqualTo(Phase.MOBILISATION);
         }
     }
@@ -175,7 +175,7 @@ class StepIncidentsIT extends ReleaseTestBase {
             return task;
         });
 
-        assertThat(creation.waiting(stage)).isEmpty();
+        assertThat(creation.openSteps(stage)).isEmpty();
         assertThat(page(lawyer, "/tasks/" + task)).contains("Respuestas de los pasos anteriores");
         assertThat(logged("upkeep.step-reassigned")).contains("Paso Ask", GROUNDS);
     }
@@ -214,7 +214,7 @@ class StepIncidentsIT extends ReleaseTestBase {
         assertThat(may(stage)).containsExactly("retry", "skip");
         call(204, path(stage) + "/skip", WITH_GROUNDS);
 
-        creation.workUntilNothingWaits(stage);
+        creation.completeAllSteps(stage);
         assertThat(creation.openRound(stage).item().text()).contains("Crear centro de costo", GROUNDS);
     }
 

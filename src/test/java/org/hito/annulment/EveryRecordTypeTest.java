@@ -20,8 +20,8 @@ import org.hito.audit.record.Aspect;
 import org.hito.audit.record.LiveTables;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.RecordTypes;
-import org.hito.creation.phase.CreationScene;
-import org.hito.finance.MoneyScene;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.finance.MoneyFixture;
 import org.hito.testing.Answer;
 import org.hito.testing.Api;
 import org.hito.testing.As;
@@ -65,7 +65,7 @@ class EveryRecordTypeTest {
     Community community;
 
     @Autowired
-    CreationScene creation;
+    CreationFixture creation;
 
     @Autowired
     Clock clock;
@@ -86,12 +86,12 @@ class EveryRecordTypeTest {
     @ParameterizedTest
     @MethodSource("samples")
     void aMistakeLeavesNoTraceButItsHistory(RecordSample sample) throws Exception {
-        MoneyScene scene = new MoneyScene(context);
-        UUID user = sample.user(scene);
+        MoneyFixture fixture = new MoneyFixture(context);
+        UUID user = sample.user(fixture);
         UUID auditor = community.person("auditor", "AUDITOR");
-        UUID stranger = sample.stranger(scene);
-        RecordSample.Mistake mistake = sample.prepare(scene);
-        Map<String, String> before = figures(scene, sample, mistake, auditor);
+        UUID stranger = sample.stranger(fixture);
+        RecordSample.Mistake mistake = sample.prepare(fixture);
+        Map<String, String> before = figures(fixture, sample, mistake, auditor);
 
         String entered = mistake.enter().get();
         Instant then = clock.instant();
@@ -104,7 +104,7 @@ class EveryRecordTypeTest {
         send(200, user, path + "/annul", Map.of("grounds", GROUNDS));
         send(409, user, path + "/annul", Map.of("grounds", GROUNDS));
 
-        assertThat(figures(scene, sample, mistake, auditor)).containsExactlyEntriesOf(before);
+        assertThat(figures(fixture, sample, mistake, auditor)).containsExactlyEntriesOf(before);
         assertThat(read(user, path)).contains(GROUNDS).doesNotContain(path + "/annul");
         assertThat(read(auditor, "/api" + path)).contains(GROUNDS);
         assertThat(read(auditor, "/api/audit/clues?clue=REOPENED&limit=200&from=2000-01-01&to=2199-01-01"))
@@ -113,7 +113,7 @@ class EveryRecordTypeTest {
             assertThat(read(auditor, "/audit/corrections?q=" + entered).replace("Antes → después", ""))
                     .contains(" → ");
         }
-        UUID chair = creation.chair(scene.stage);
+        UUID chair = creation.chair(fixture.stage);
         if (sample.strangerStatus() == 404) {
             assertThat(mvc.perform(get("/api" + path).with(as.person(chair)))
                             .andReturn()
@@ -182,10 +182,10 @@ class EveryRecordTypeTest {
 
     /** The status, every live table, the search results and what the sample adds. */
     private Map<String, String> figures(
-            MoneyScene scene, RecordSample sample, RecordSample.Mistake mistake, UUID auditor) {
+            MoneyFixture fixture, RecordSample sample, RecordSample.Mistake mistake, UUID auditor) {
         Map<String, String> figures = new LinkedHashMap<>();
-        Stream.concat(Stream.of(scene.path() + "/status"), sample.unchanged(scene).stream())
-                .forEach(it -> figures.put(it, read(scene.stage.director(), it)));
+        Stream.concat(Stream.of(fixture.path() + "/status"), sample.unchanged(fixture).stream())
+                .forEach(it -> figures.put(it, read(fixture.stage.director(), it)));
         tables.all().forEach(table -> figures.put(table.name(), read(auditor, "/api/tables/" + table.name() + ".csv")));
         for (String words : List.of(mistake.wrong(), mistake.right())) {
             figures.put(

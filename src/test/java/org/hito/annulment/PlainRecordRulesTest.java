@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.RecordCheck;
-import org.hito.creation.phase.CreationScene;
-import org.hito.finance.MoneyScene;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.finance.MoneyFixture;
 import org.hito.firms.event.EventSample;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
@@ -28,73 +28,73 @@ import tools.jackson.databind.JsonNode;
 @AtDepth(Depth.CI)
 class PlainRecordRulesTest {
 
-    private static final Map<String, Object> GROUNDS = Map.of("grounds", MoneyScene.GROUNDS);
+    private static final Map<String, Object> GROUNDS = Map.of("grounds", MoneyFixture.GROUNDS);
 
     @Autowired
     ApplicationContext context;
 
-    private MoneyScene scene;
+    private MoneyFixture fixture;
 
     @BeforeEach
     void begin() {
-        scene = new MoneyScene(context);
+        fixture = new MoneyFixture(context);
     }
 
     @AfterEach
     void nothingDiffersFromTheLog() {
-        assertThat(scene.bean(RecordCheck.class).findAll()).isEmpty();
+        assertThat(fixture.bean(RecordCheck.class).findAll()).isEmpty();
     }
 
     @Test
     void onlyItsAuthorCorrectsACommentAndItBlocksItsSubject() {
-        UUID author = scene.member("PROFESSIONAL");
-        UUID colleague = scene.member("SECRETARY");
-        String todo = id(scene.submit(
-                201, scene.path() + "/todos", Map.of("title", "Cotizar", "assignee", author, "due", scene.today)));
-        String comment = id(scene.api.call(201, author, "POST /api/comments/todos/" + todo, Map.of("text", "Hoy")));
+        UUID author = fixture.member("PROFESSIONAL");
+        UUID colleague = fixture.member("SECRETARY");
+        String todo = id(fixture.submit(
+                201, fixture.path() + "/todos", Map.of("title", "Cotizar", "assignee", author, "due", fixture.today)));
+        String comment = id(fixture.api.call(201, author, "POST /api/comments/todos/" + todo, Map.of("text", "Hoy")));
         String path = "/records/comment/" + comment;
 
-        scene.correct(403, "comment", comment, "text", "Mañana");
-        scene.api.call(403, colleague, "POST /api" + path + "/annul", GROUNDS);
-        assertThat(scene.page(path)).contains(path + "/annul").doesNotContain(path + "/correct");
-        assertThat(scene.page("/todos/" + todo)).contains(path).doesNotContain(path + "/correct");
-        assertThat(scene.api.page(colleague, "/todos/" + todo)).doesNotContain(path);
-        scene.api.call(200, author, "POST /api" + path + "/correct", Map.of("data", Map.of("text", "Mañana")));
-        assertThat(scene.page(path)).contains("Hoy", "Mañana");
-        scene.api.call(422, author, "POST /api" + path + "/annul", Map.of());
-        scene.api.call(
+        fixture.correct(403, "comment", comment, "text", "Mañana");
+        fixture.api.call(403, colleague, "POST /api" + path + "/annul", GROUNDS);
+        assertThat(fixture.page(path)).contains(path + "/annul").doesNotContain(path + "/correct");
+        assertThat(fixture.page("/todos/" + todo)).contains(path).doesNotContain(path + "/correct");
+        assertThat(fixture.api.page(colleague, "/todos/" + todo)).doesNotContain(path);
+        fixture.api.call(200, author, "POST /api" + path + "/correct", Map.of("data", Map.of("text", "Mañana")));
+        assertThat(fixture.page(path)).contains("Hoy", "Mañana");
+        fixture.api.call(422, author, "POST /api" + path + "/annul", Map.of());
+        fixture.api.call(
                 422, author, "POST /api/records/todo/" + todo + "/correct", Map.of("data", Map.of("title", "Pagar")));
 
-        assertThat(scene.annul(409, "todo", todo).toString()).contains(path);
-        scene.annul(200, "comment", comment);
-        scene.annul(200, "todo", todo);
+        assertThat(fixture.annul(409, "todo", todo).toString()).contains(path);
+        fixture.annul(200, "comment", comment);
+        fixture.annul(200, "todo", todo);
     }
 
     @Test
     void annullingMeetingsRestoresTheRules() {
-        List<String> firms = List.of(scene.firm("Telares"), scene.firm("Hilos"));
+        List<String> firms = List.of(fixture.firm("Telares"), fixture.firm("Hilos"));
         Map<String, Object> founded = Map.of(
                 "name",
                 "Red",
                 "purpose",
                 "Comprar",
                 "foundedOn",
-                scene.today.minusDays(9),
+                fixture.today.minusDays(9),
                 "firms",
                 firms,
                 "rules",
                 "Un voto");
-        String network = id(scene.submit(201, scene.path() + "/networks", founded));
+        String network = id(fixture.submit(201, fixture.path() + "/networks", founded));
         String path = "/api/networks/" + network;
         for (int votes : List.of(2, 3)) {
-            scene.submit(
+            fixture.submit(
                     200,
                     path + "/events",
                     Map.of(
                             "kind",
                             "MEETING",
                             "day",
-                            scene.today.minusDays(5 - votes),
+                            fixture.today.minusDays(5 - votes),
                             "firms",
                             firms,
                             "words",
@@ -104,29 +104,29 @@ class PlainRecordRulesTest {
                             "rules",
                             votes + " votos"));
         }
-        String second = scene.get(path).at("/events/0/id").asString();
-        String first = scene.get(path).at("/events/1/id").asString();
+        String second = fixture.get(path).at("/events/0/id").asString();
+        String first = fixture.get(path).at("/events/1/id").asString();
 
-        assertThat(scene.page("/networks/" + network)).contains("/records/network-event/" + first);
-        scene.correct(422, "network-event", first, "kind", "FAIR");
-        scene.correct(422, "network-event", first, "day", scene.today.minusDays(10));
-        scene.correct(200, "network", network, "name", "Red de compras");
-        scene.annul(409, "network", network);
-        scene.annul(200, "network-event", second);
-        assertThat(scene.get(path).at("/rules/0/words").asString()).isEqualTo("2 votos");
-        scene.annul(200, "network-event", first);
-        assertThat(scene.get(path).at("/rules/0/words").asString()).isEqualTo("Un voto");
+        assertThat(fixture.page("/networks/" + network)).contains("/records/network-event/" + first);
+        fixture.correct(422, "network-event", first, "kind", "FAIR");
+        fixture.correct(422, "network-event", first, "day", fixture.today.minusDays(10));
+        fixture.correct(200, "network", network, "name", "Red de compras");
+        fixture.annul(409, "network", network);
+        fixture.annul(200, "network-event", second);
+        assertThat(fixture.get(path).at("/rules/0/words").asString()).isEqualTo("2 votos");
+        fixture.annul(200, "network-event", first);
+        assertThat(fixture.get(path).at("/rules/0/words").asString()).isEqualTo("Un voto");
         nothingDiffersFromTheLog();
-        scene.annul(200, "network", network);
+        fixture.annul(200, "network", network);
     }
 
     @Test
     void anEventIsAnnulledAfterItsSalesAndItsTasksEnd() {
-        String firm = scene.firm("Telares");
-        String event = EventSample.convene(scene);
+        String firm = fixture.firm("Telares");
+        String event = EventSample.convene(fixture);
         String path = "/api/encounters/" + event;
-        scene.post(200, path + "/guests", Map.of("marks", List.of(Map.of("firm", firm))));
-        String deal = id(scene.submit(
+        fixture.post(200, path + "/guests", Map.of("marks", List.of(Map.of("firm", firm))));
+        String deal = id(fixture.submit(
                 201,
                 path + "/deals",
                 Map.of(
@@ -141,25 +141,25 @@ class PlainRecordRulesTest {
                         "currency",
                         "USD",
                         "day",
-                        scene.today)));
-        CreationScene tasks = scene.bean(CreationScene.class);
-        assertThat(tasks.waiting(scene.stage)).contains("plan-meetings");
+                        fixture.today)));
+        CreationFixture tasks = fixture.bean(CreationFixture.class);
+        assertThat(tasks.openSteps(fixture.stage)).contains("plan-meetings");
 
-        scene.correct(409, "event", event, "place", "Coliseo");
-        scene.correct(422, "deal", deal, "day", scene.today.minusDays(1));
-        assertThat(scene.page("/records/deal/" + deal + "/correct")).contains("Almacenes");
-        scene.correct(200, "deal", deal, "amount", 900);
+        fixture.correct(409, "event", event, "place", "Coliseo");
+        fixture.correct(422, "deal", deal, "day", fixture.today.minusDays(1));
+        assertThat(fixture.page("/records/deal/" + deal + "/correct")).contains("Almacenes");
+        fixture.correct(200, "deal", deal, "amount", 900);
         nothingDiffersFromTheLog();
-        assertThat(scene.annul(409, "event", event).toString()).contains("/records/deal/" + deal);
-        scene.annul(200, "deal", deal);
-        scene.annul(200, "event", event);
+        assertThat(fixture.annul(409, "event", event).toString()).contains("/records/deal/" + deal);
+        fixture.annul(200, "deal", deal);
+        fixture.annul(200, "event", event);
 
-        assertThat(tasks.waiting(scene.stage))
+        assertThat(tasks.openSteps(fixture.stage))
                 .doesNotContain("plan-meetings", "conclude-encounter", "answer-invitation");
-        assertThat(scene.bean(Processes.class).node("encounter", event).filter(it -> it.state()
+        assertThat(fixture.bean(Processes.class).node("encounter", event).filter(it -> it.state()
                         .equals("ACTIVE")))
                 .isEmpty();
-        scene.page("/initiatives/" + scene.stage.initiative() + "/history");
+        fixture.page("/initiatives/" + fixture.stage.initiative() + "/history");
     }
 
     private static String id(JsonNode record) {

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.hito.creation.phase.CreationScene;
-import org.hito.finance.MoneyScene;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.finance.MoneyFixture;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -37,10 +37,10 @@ public interface RecordSample {
     String type();
 
     /** Enters what the record needs beforehand. */
-    Mistake prepare(MoneyScene scene);
+    Mistake prepare(MoneyFixture fixture);
 
     /** Further API paths whose answer must be the same after the annulment as before the record was entered. */
-    default List<String> unchanged(MoneyScene scene) {
+    default List<String> unchanged(MoneyFixture fixture) {
         return List.of();
     }
 
@@ -50,13 +50,13 @@ public interface RecordSample {
     }
 
     /** Who corrects and annuls the record. */
-    default UUID user(MoneyScene scene) {
-        return scene.stage.director();
+    default UUID user(MoneyFixture fixture) {
+        return fixture.stage.director();
     }
 
     /** A person who may not annul the record. */
-    default UUID stranger(MoneyScene scene) {
-        return scene.bean(CreationScene.class).registered().director();
+    default UUID stranger(MoneyFixture fixture) {
+        return fixture.bean(CreationFixture.class).registered().director();
     }
 
     static List<RecordSample> all() throws ClassNotFoundException {

@@ -29,7 +29,7 @@ import org.hito.assessment.questionnaire.SourceTables;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
 import org.hito.audit.record.LiveTables;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.integration.table.CitedRow;
 import org.hito.integration.table.LiveTableReader;
 import org.hito.platform.CommunityCalendar;
@@ -76,7 +76,7 @@ class AssessmentTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     JsonMapper json;
@@ -91,14 +91,14 @@ class AssessmentTest {
     private final String source =
             FILE.formatted(scheme, Arrays.toString(LinkedPage.values()).toLowerCase(Locale.ROOT));
     private UUID admin;
-    private CreationScene.Stage stage;
+    private CreationFixture.Stage stage;
     private String path;
 
     @BeforeEach
     void loadQuestionnaire() {
         clock.moveTo(clock.instant());
-        admin = scene.person("admin", "ADMINISTRATOR");
-        stage = scene.registered();
+        admin = fixture.person("admin", "ADMINISTRATOR");
+        stage = fixture.registered();
         path = "/api/initiatives/" + stage.initiative() + "/assessments/" + scheme;
         load(201, admin, source, "UTF-8");
     }
@@ -162,7 +162,7 @@ class AssessmentTest {
 
     @Test
     void theEvidenceOpensAndIsExportedWithItsFiles() throws IOException {
-        scene.workUntil(stage, "submit-milestone");
+        fixture.workUntil(stage, "submit-milestone");
         assertThat(items(path).stream()
                         .flatMap(it -> it.findValuesAsString("url").stream())
                         .map(it -> it.split("#", -1)[0])
@@ -195,9 +195,9 @@ class AssessmentTest {
 
     @Test
     void onlyTheTeamAndAuditorsReadAnswers() {
-        UUID auditor = scene.person("auditor", "AUDITOR");
+        UUID auditor = fixture.person("auditor", "AUDITOR");
         for (String route : List.of(path, path + "/items/team", path + "/evidence.zip")) {
-            send(403, scene.chair(stage), get(route));
+            send(403, fixture.chair(stage), get(route));
             send(404, admin, get(route));
         }
         assertThat(send(200, auditor, get(path))).isEqualTo(send(200, stage.director(), get(path)));
@@ -211,8 +211,8 @@ class AssessmentTest {
         addTodo("one");
         Supplier<Optional<List<CitedRow>>> todos = () -> reader.allOrNone(tables.get("todos"), stage.initiative(), 10);
 
-        assertThat(scene.as(stage.director(), todos).orElseThrow()).hasSize(1);
-        assertThat(scene.as(scene.chair(stage), todos)).isEmpty();
+        assertThat(fixture.as(stage.director(), todos).orElseThrow()).hasSize(1);
+        assertThat(fixture.as(fixture.chair(stage), todos)).isEmpty();
     }
 
     @Test

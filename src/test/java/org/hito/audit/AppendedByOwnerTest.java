@@ -103,7 +103,7 @@ class AppendedByOwnerTest {
         auditLog.append(stream, "forged");
         auditLog.checkpoint();
         assertThat(auditLog.verdicts()).filteredOn(Verdict::whole).hasSize(1);
-        auditLog.putBack(stream, before);
+        auditLog.restoreRows(stream, before);
         assertThat(auditLog.verdicts()).isNotEmpty().allMatch(Verdict::whole);
         auditLog.record(stream, "three");
         auditLog.append(stream, "forged");

@@ -150,7 +150,7 @@ final class AuditLogTampering {
     }
 
     private boolean changed(Single how, String stream, long seq) {
-        return OtherValue.taken(owner, () -> how.change(stream, seq));
+        return OtherValue.tryChange(owner, () -> how.change(stream, seq));
     }
 
     private void end(String stream, long last) {

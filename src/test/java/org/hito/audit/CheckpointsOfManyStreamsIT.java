@@ -109,7 +109,7 @@ class CheckpointsOfManyStreamsIT extends CheckpointsTest {
         trail.rewrite(stream, 0, "uno", "dos", "tres");
         later(3);
         named(3, Flaw.CHECKPOINT_DIFFERS);
-        trail.putBack(stream, before);
+        trail.restoreRows(stream, before);
         assertThat(trail.verdicts()).isNotEmpty().allMatch(Verdict::whole);
         later(3);
         trail.rewrite(stream, 0, "uno", "dos", "tres");

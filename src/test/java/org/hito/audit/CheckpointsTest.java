@@ -203,7 +203,7 @@ class CheckpointsTest {
         trail.rewrite(stream, 0, "uno", "dos", "tres", "quatro", "cinco");
         trail.start();
         assertThat(broken()).containsExactly(stream.name());
-        trail.putBack(stream, before);
+        trail.restoreRows(stream, before);
         assertThat(broken()).isEmpty();
         trail.rewrite(stream, 0, "uno", "dos", "tres", "quatro");
         assertThat(broken()).as("it is signed again").containsExactly(stream.name());

@@ -39,7 +39,7 @@ class EraseValuesTest {
     @BeforeEach
     void begin() {
         auditLog = new TamperableAuditLog(data);
-        auditLog.recordAsBefore(stream, VALUES);
+        auditLog.recordInLegacyFormat(stream, VALUES);
         AuditEntry today = AuditEntry.of(stream, "test.today");
         for (Map.Entry<String, Object> value : VALUES.entrySet()) {
             today = today.with(value.getKey(), value.getValue());

@@ -9,7 +9,7 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import org.hito.audit.search.AuditSearchIndex;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
@@ -51,21 +51,21 @@ class LongListsIT {
 
     @Test
     void aLongLedgerComparesVisibleRowsAndKnownDifferences() throws Throwable {
-        MoneyScene scene = new MoneyScene(context);
-        String initiative = "/initiatives/" + scene.stage.initiative();
+        MoneyFixture fixture = new MoneyFixture(context);
+        String initiative = "/initiatives/" + fixture.stage.initiative();
         String ledger = initiative + "/movements?q=Visible";
-        String project = scene.project();
-        String ofProject = scene.pledge(1_000, "project", project);
-        scene.receive(ofProject, 1_000, "concept", "Visible");
-        String projectExpense = scene.spend(ofProject, 10, "concept", "Visible");
-        String pledge = scene.pledge(1_000_000);
-        scene.receive(pledge, 1_000_000);
-        String hidden = scene.spend(pledge, 7);
-        String visible = scene.spend(pledge, 8, "concept", "Visible");
+        String project = fixture.project();
+        String ofProject = fixture.pledge(1_000, "project", project);
+        fixture.receive(ofProject, 1_000, "concept", "Visible");
+        String projectExpense = fixture.spend(ofProject, 10, "concept", "Visible");
+        String pledge = fixture.pledge(1_000_000);
+        fixture.receive(pledge, 1_000_000);
+        String hidden = fixture.spend(pledge, 7);
+        String visible = fixture.spend(pledge, 8, "concept", "Visible");
         whileUndone(hidden, () -> assertThat(open(ledger)).contains(WARNING).doesNotContain(PARTIAL));
 
         for (int i = 0; i < PartialRecordCheck.SHORT; i++) {
-            scene.spend(pledge, 100 + i);
+            fixture.spend(pledge, 100 + i);
         }
         assertThat(open(ledger)).as("before indexing").contains(PARTIAL);
         index.indexNewEntries();
@@ -93,14 +93,14 @@ class LongListsIT {
 
     @Test
     void aLongRegisterComparesItsVisibleRows() throws Throwable {
-        MoneyScene scene = new MoneyScene(context);
-        String letters = "/initiatives/" + scene.stage.initiative() + "/letters?q=Visible";
-        String visible = letter(scene, 0, "Visible");
+        MoneyFixture fixture = new MoneyFixture(context);
+        String letters = "/initiatives/" + fixture.stage.initiative() + "/letters?q=Visible";
+        String visible = letter(fixture, 0, "Visible");
         for (int i = 1; i < PartialRecordCheck.SHORT; i++) {
-            letter(scene, i, "Foro");
+            letter(fixture, i, "Foro");
         }
         assertThat(open(letters)).doesNotContain(PARTIAL);
-        String hidden = letter(scene, PartialRecordCheck.SHORT, "Foro");
+        String hidden = letter(fixture, PartialRecordCheck.SHORT, "Foro");
         index.indexNewEntries();
 
         whileChanged("operation_letter", hidden, "party = 'Otra'", "party = 'Alcaldía'", () -> assertThat(open(letters))
@@ -113,10 +113,10 @@ class LongListsIT {
 
     @Test
     void theReadersPageAlwaysOffersItsFilters() throws Exception {
-        MoneyScene scene = new MoneyScene(context);
+        MoneyFixture fixture = new MoneyFixture(context);
 
         assertThat(open("/audit/readers")).contains("list-readers-filters").doesNotContain("??");
-        assertThat(open("/audit/readers?initiative=" + scene.stage.initiative()))
+        assertThat(open("/audit/readers?initiative=" + fixture.stage.initiative()))
                 .contains("row-title");
     }
 
@@ -125,19 +125,21 @@ class LongListsIT {
         check.compare();
     }
 
-    private static String letter(MoneyScene scene, int number, String subject) {
+    private static String letter(MoneyFixture fixture, int number, String subject) {
         Map<String, Object> letter = Map.of(
                 "direction",
                 "INCOMING",
                 "number",
                 "R-" + number,
                 "day",
-                scene.today,
+                fixture.today,
                 "party",
                 "Alcaldía",
                 "subject",
                 subject);
-        return scene.submit(201, scene.path() + "/letters", letter).path("id").asString();
+        return fixture.submit(201, fixture.path() + "/letters", letter)
+                .path("id")
+                .asString();
     }
 
     private String open(String path) throws Exception {

@@ -32,7 +32,7 @@ final class OtherValue {
     }
 
     /** Returns false, and changes nothing, if the database rejects the value. */
-    static boolean taken(JdbcTemplate owner, BooleanSupplier change) {
+    static boolean tryChange(JdbcTemplate owner, BooleanSupplier change) {
         owner.execute("SAVEPOINT untried");
         try {
             return change.getAsBoolean();

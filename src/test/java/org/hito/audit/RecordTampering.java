@@ -63,7 +63,7 @@ final class RecordTampering {
                                                     "t." + column, type(it.table, column), random.nextInt(1_000_000)),
                                             row);
                     };
-            if (OtherValue.taken(owner, () -> owner.update(change) > 0)) {
+            if (OtherValue.tryChange(owner, () -> owner.update(change) > 0)) {
                 return change;
             }
         }

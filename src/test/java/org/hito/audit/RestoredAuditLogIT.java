@@ -60,7 +60,7 @@ class RestoredAuditLogIT {
     @Test
     void backupTakenUnderLoadVerifiesAndItsRestoreReportsLostEntries() throws Exception {
         Path file = other.resolve("backup.zip");
-        BackupManifest contents = whileOthersWrite(() -> new TakeBackup(auditLog.owned(), data).to(file));
+        BackupManifest contents = whileOthersWrite(() -> new TakeBackup(auditLog.ownerCredentials(), data).to(file));
         auditLog.record(stream, "later", "later", "later");
         long last = auditLog.checkpoint().number();
         long then = auditLog.heads().get(stream.name()).seq();
@@ -104,12 +104,14 @@ class RestoredAuditLogIT {
                 .as("an empty folder looks like a lost one")
                 .isNotEmpty();
         org.springframework.util.FileSystemUtils.deleteRecursively(second.resolve("checkpoints"));
-        assertThat(join(second, auditLog.owned())).isPresent();
+        assertThat(join(second, auditLog.ownerCredentials())).isPresent();
         assertThat(auditLog.copy(second).alarms()).isEmpty();
-        assertThat(join(second, auditLog.owned())).as("it is in already").isEmpty();
+        assertThat(join(second, auditLog.ownerCredentials()))
+                .as("it is in already")
+                .isEmpty();
 
         Path file = other.resolve("backup.zip");
-        new TakeBackup(auditLog.owned(), data).to(file);
+        new TakeBackup(auditLog.ownerCredentials(), data).to(file);
         auditLog.record(stream, "later", "later");
         auditLog.copy(second);
         DatabaseOwnerCredentials empty = empty();
@@ -146,11 +148,11 @@ class RestoredAuditLogIT {
     @Test
     void backupFileIsOwnerOnlyAndRestoreRequiresAnEmptyDatabase() throws Exception {
         Path file = other.resolve("backup.zip");
-        new TakeBackup(auditLog.owned(), data).to(file);
+        new TakeBackup(auditLog.ownerCredentials(), data).to(file);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
         try (BackupFile backup = BackupFile.open(file)) {
-            assertThatThrownBy(() -> new LoadBackup(auditLog.owned()).from(backup))
+            assertThatThrownBy(() -> new LoadBackup(auditLog.ownerCredentials()).from(backup))
                     .isInstanceOf(BackupFailed.class)
                     .hasMessageContaining("is not empty");
         }
@@ -169,7 +171,7 @@ class RestoredAuditLogIT {
                 "INSERT INTO flyway_schema_history (installed_rank, version, description, type, script, installed_by, execution_time, success)"
                         + " VALUES (9999, '9999', 'later', 'SQL', 'V9999__later.sql', 'x', 1, true)");
         Path file = other.resolve("backup.zip");
-        new TakeBackup(auditLog.owned(), data).to(file);
+        new TakeBackup(auditLog.ownerCredentials(), data).to(file);
         assertThatThrownBy(() -> BackupFile.open(file))
                 .isInstanceOf(BackupFailed.class)
                 .hasMessageContaining("this is the older");

@@ -59,7 +59,7 @@ final class TamperableAuditLog implements AutoCloseable {
         ownership.close();
     }
 
-    DatabaseOwnerCredentials owned() {
+    DatabaseOwnerCredentials ownerCredentials() {
         return owned;
     }
 
@@ -134,7 +134,7 @@ final class TamperableAuditLog implements AutoCloseable {
     }
 
     /** Records an entry in the format of the first releases: one commitment for all values together. */
-    void recordAsBefore(AuditStream stream, Map<String, Object> data) {
+    void recordInLegacyFormat(AuditStream stream, Map<String, Object> data) {
         record(AuditEntry.of(stream, "test.before"));
         Map<String, Object> last = owner.queryForMap(
                 "SELECT seq, prev, leaf FROM audit_entry WHERE stream = ? ORDER BY seq DESC LIMIT 1", stream.name());
@@ -252,7 +252,7 @@ final class TamperableAuditLog implements AutoCloseable {
                 stream.name());
     }
 
-    void putBack(AuditStream stream, List<Map<String, Object>> rows) {
+    void restoreRows(AuditStream stream, List<Map<String, Object>> rows) {
         rewrite(stream, 0);
         for (Map<String, Object> row : rows) {
             asOwner(

@@ -188,7 +188,7 @@ class ThousandChangesIT {
                 .getContentAsByteArray();
         UnpackedProof proof = UnpackedProof.of(zip, folder.resolve("proof"));
 
-        assertThat(proof.verify().exit()).isZero();
+        assertThat(proof.verify().exitCode()).isZero();
         List<String> files =
                 proof.files().stream().filter(it -> !it.equals("Verify.java")).toList();
         for (int i = 0; i < OFFLINE; i++) {
@@ -197,11 +197,11 @@ class ThousandChangesIT {
             byte[] before = Files.readAllBytes(file);
             String how = spoil(file, before);
             UnpackedProof.Verdict verdict = proof.verify();
-            assertThat(verdict.exit()).as(how + " " + name).isOne();
-            assertThat(verdict.says()).as(how).contains("MAL / WRONG").contains(name);
+            assertThat(verdict.exitCode()).as(how + " " + name).isOne();
+            assertThat(verdict.output()).as(how).contains("MAL / WRONG").contains(name);
             Files.write(file, before);
         }
-        assertThat(proof.verify().exit()).isZero();
+        assertThat(proof.verify().exitCode()).isZero();
     }
 
     private String spoil(Path file, byte[] content) throws IOException {

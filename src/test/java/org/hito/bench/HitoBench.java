@@ -129,7 +129,7 @@ class HitoBench {
     /** It gets a database on Hito's PostgreSQL, so that neither side has a better server. */
     private static Server bareEngine(Path data) throws Exception {
         ServedDatabase served = new ServedDatabase(data);
-        served.make("engine");
+        served.createDatabase("engine");
         return Server.of(EngineRest.class, "/engine", FOLDER.resolve("engine.log"), served.address("engine"));
     }
 

@@ -21,7 +21,7 @@ import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
@@ -55,7 +55,7 @@ class ImportBench {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     /** @param accepted the JSON path to the number of accepted rows */
     private record Endpoint(String path, RequestPostProcessor user, int status, String accepted) {}
@@ -65,7 +65,7 @@ class ImportBench {
     @Test
     @Timeout(15 * 60)
     void timeAndMemoryGrowInProportion() throws Exception {
-        CreationScene.Stage stage = scene.registered();
+        CreationFixture.Stage stage = fixture.registered();
         RequestPostProcessor director = as.person(stage.director());
         defineIndicator(stage.initiative(), director);
 

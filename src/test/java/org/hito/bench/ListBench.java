@@ -16,7 +16,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 import org.hito.platform.PageLimit;
 import org.hito.platform.backup.DatabaseOwnerCredentials;
 import org.hito.testing.As;
@@ -46,7 +46,7 @@ class ListBench {
      * @param others rows that {@code enter} adds to the list besides the record
      * @param enter records the original of the copies, and returns its id
      */
-    private record Subject(String page, String table, int others, Function<MoneyScene, String> enter) {}
+    private record Subject(String page, String table, int others, Function<MoneyFixture, String> enter) {}
 
     private final HttpClient http = HttpClient.newHttpClient();
 
@@ -80,20 +80,22 @@ class ListBench {
         measure(new Subject("movements", "contribution_movement", 1, ListBench::expense));
     }
 
-    private static String letter(MoneyScene scene) {
+    private static String letter(MoneyFixture fixture) {
         Map<String, Object> letter = Map.of(
                 "direction", "INCOMING",
                 "number", RecordCopies.SERIAL,
-                "day", scene.today,
+                "day", fixture.today,
                 "party", "Alcaldía",
                 "subject", "Invitación al foro");
-        return scene.submit(201, scene.path() + "/letters", letter).path("id").asString();
+        return fixture.submit(201, fixture.path() + "/letters", letter)
+                .path("id")
+                .asString();
     }
 
-    private static String need(MoneyScene scene) {
+    private static String need(MoneyFixture fixture) {
         Map<String, Object> need = Map.of(
                 "firm",
-                scene.firm("Telares"),
+                fixture.firm("Telares"),
                 "what",
                 "Vender el lote " + RecordCopies.SERIAL,
                 "area",
@@ -101,19 +103,19 @@ class ListBench {
                 "source",
                 "VISIT",
                 "saidOn",
-                scene.today);
-        return scene.submit(201, scene.path() + "/needs", need).path("id").asString();
+                fixture.today);
+        return fixture.submit(201, fixture.path() + "/needs", need).path("id").asString();
     }
 
-    private static String expense(MoneyScene scene) {
-        String pledge = scene.pledge(100_000_000);
-        scene.receive(pledge, 100_000_000);
-        return scene.spend(pledge, 1_000, "concept", "Feria " + RecordCopies.SERIAL, "payee", "Imprenta");
+    private static String expense(MoneyFixture fixture) {
+        String pledge = fixture.pledge(100_000_000);
+        fixture.receive(pledge, 100_000_000);
+        return fixture.spend(pledge, 1_000, "concept", "Feria " + RecordCopies.SERIAL, "payee", "Imprenta");
     }
 
     private void measure(Subject subject) throws Exception {
-        MoneyScene small = initiativeWith(subject, PageLimit.DEFAULT);
-        MoneyScene large = initiativeWith(subject, MANY);
+        MoneyFixture small = initiativeWith(subject, PageLimit.DEFAULT);
+        MoneyFixture large = initiativeWith(subject, MANY);
         check.compare(small.stage.initiative());
         assertThat(check.last()).as("the copies agree with the audit log").noneMatch(it -> it.stream()
                 .contains(small.stage.initiative().toString()));
@@ -126,14 +128,14 @@ class ListBench {
         compare(subject.page + ", auditor", open(subject, small, auditor), open(subject, large, auditor));
     }
 
-    private MoneyScene initiativeWith(Subject subject, int rows) throws SQLException {
-        MoneyScene scene = new MoneyScene(context);
-        String original = subject.enter.apply(scene);
+    private MoneyFixture initiativeWith(Subject subject, int rows) throws SQLException {
+        MoneyFixture fixture = new MoneyFixture(context);
+        String original = subject.enter.apply(fixture);
         try (Connection superuser = TestPostgres.asSuperuser(database.url())) {
-            new RecordCopies(superuser, AuditStream.initiative(scene.stage.initiative()), scene.today)
+            new RecordCopies(superuser, AuditStream.initiative(fixture.stage.initiative()), fixture.today)
                     .add(subject.table, original, rows - 1 - subject.others);
         }
-        return scene;
+        return fixture;
     }
 
     private void compare(String name, Turns.Work small, Turns.Work large) throws Exception {
@@ -143,9 +145,9 @@ class ListBench {
         RESULTS.add(Row.of(name, times[0], times[1], Row::millis, TARGET, times[2] / times[1]));
     }
 
-    private Turns.Work open(Subject subject, MoneyScene scene, UUID reader) {
+    private Turns.Work open(Subject subject, MoneyFixture fixture, UUID reader) {
         URI page = URI.create(
-                "http://127.0.0.1:%d/initiatives/%s/%s".formatted(port, scene.stage.initiative(), subject.page));
+                "http://127.0.0.1:%d/initiatives/%s/%s".formatted(port, fixture.stage.initiative(), subject.page));
         HttpRequest request = HttpRequest.newBuilder(page)
                 .header("Cookie", "SESSION=" + as.cookie(reader).getValue())
                 .header("Accept", "text/html")

@@ -181,7 +181,7 @@ class AnotherChamberIT {
             browser.press("main form:has(input[type=file]) button[type=submit]");
             assertThat(browser.text())
                     .contains("No hay un puesto libre llamado «Alcaldía»", "Presidencia · Gobernación");
-            browser.mustBeSound();
+            browser.assertNoPageProblems();
             browser.press("form[action$='/send'] button[type=submit]");
         }
 
@@ -305,7 +305,7 @@ class AnotherChamberIT {
         marta.open(initiative + "/direction")
                 .send(marta.formTo("/team", "profesional").pick("person", "Ana Soto"));
 
-        mistakes().putTheOthersRight(FIRM, "Ana Soto");
+        mistakes().correctOtherMistakes(FIRM, "Ana Soto");
     }
 
     private void bringInARunningCluster() {
@@ -359,7 +359,7 @@ class AnotherChamberIT {
 
     private void checkInABrowser(String... paths) {
         try (Visitor browser = Visitor.withSession(port, Visitor.Screen.PHONE, marta.session())) {
-            Stream.of(paths).forEach(it -> browser.open(it).mustBeSound());
+            Stream.of(paths).forEach(it -> browser.open(it).assertNoPageProblems());
         }
     }
 

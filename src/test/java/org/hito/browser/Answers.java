@@ -58,7 +58,7 @@ final class Answers {
 
     /** Fills in the remaining required fields, and uploads files where they are missing. */
     static void answer(Visitor visitor) {
-        visitor.unfold();
+        visitor.expandOptionalFields();
         visitor.page.evaluate(ANSWER, TestClock.today().toString());
         // A file is saved immediately, which removes its field from this selection.
         List<String> asking = visitor

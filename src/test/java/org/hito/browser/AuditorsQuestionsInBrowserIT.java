@@ -127,7 +127,7 @@ class AuditorsQuestionsInBrowserIT {
         follow("Descargar la prueba de " + DECISION);
         byte[] zip = proof();
         UnpackedProof.Verdict verdict = UnpackedProof.of(zip, folder).verify();
-        assertThat(verdict.exit()).as(verdict.says()).isZero();
+        assertThat(verdict.exitCode()).as(verdict.output()).isZero();
     }
 
     @Test

@@ -62,7 +62,7 @@ final class ChamberMistakes {
      * @param firmName a firm that takes part in the initiative
      * @param colleague the name of another member of the team
      */
-    void putTheOthersRight(String firmName, String colleague) {
+    void correctOtherMistakes(String firmName, String colleague) {
         String firm = get("/actors?q=" + firmName).at("/items/0/id").asString();
         String other = enrolAnotherFirm();
         assertAll(

@@ -106,7 +106,7 @@ class CouncilInBrowserIT {
             secretary.open("/").press("main a:text-is('Call a new round')");
             secretary.page.locator("input[name=situation]").first().check();
             secretary.page.fill("textarea[name=grounds]", "Dos entidades nombraron nuevos representantes.");
-            secretary.mustBeSound();
+            secretary.assertNoPageProblems();
             secretary.press("button[name=_action][value=complete]");
 
             secretary.open(

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.browser.Visitor.Screen;
 import org.hito.council.minutes.MinutesPdfText;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.platform.MovableClock;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
@@ -90,7 +90,7 @@ class CouncilOfSevenInBrowserIT {
         open(3);
         Visitor secretary = phone("secretary").open(session);
         sure(secretary, "form[action$='/close'] button");
-        secretary.mustBeSound();
+        secretary.assertNoPageProblems();
 
         secretary.tap("a[href^='/minutes/']");
         String minutes = secretary.path();
@@ -119,20 +119,20 @@ class CouncilOfSevenInBrowserIT {
                 "No hubo quórum");
         for (int i = 0; i < items.size(); i++) {
             String title = one("SELECT title FROM council_item WHERE id = ?::uuid", String.class, items.get(i));
-            assertThat(MinutesPdfText.tight(words))
+            assertThat(MinutesPdfText.removeWhitespace(words))
                     .containsSubsequence(
-                            MinutesPdfText.tight("Punto %d. %s".formatted(i + 1, title)),
-                            MinutesPdfText.tight(outcomes.get(i)));
+                            MinutesPdfText.removeWhitespace("Punto %d. %s".formatted(i + 1, title)),
+                            MinutesPdfText.removeWhitespace(outcomes.get(i)));
         }
     }
 
     /** Has directors submit three milestones, and returns their items. */
     private List<String> submitted() {
-        CreationScene scene = beans.createBean(CreationScene.class).before(UUID.fromString(body()));
+        CreationFixture fixture = beans.createBean(CreationFixture.class).withCouncil(UUID.fromString(body()));
         List<String> items = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
-            CreationScene.Stage stage = scene.registered();
-            scene.workUntilNothingWaits(stage);
+            CreationFixture.Stage stage = fixture.registered();
+            fixture.completeAllSteps(stage);
             items.add(one(
                     "SELECT id::text FROM council_item WHERE initiative = ?::uuid",
                     String.class,
@@ -149,7 +149,7 @@ class CouncilOfSevenInBrowserIT {
         for (var item : secretary.page.locator("input[name=items]").all()) {
             item.setChecked(items.contains(item.getAttribute("value")));
         }
-        secretary.mustBeSound();
+        secretary.assertNoPageProblems();
         secretary.tap("button[name=_action][value=complete]");
         session = secretary.path();
         assertThat(session).startsWith("/sessions/");
@@ -217,7 +217,7 @@ class CouncilOfSevenInBrowserIT {
     }
 
     private void cast(String member) {
-        phone(member).tap("form.ballot button.btn-primary").mustBeSound();
+        phone(member).tap("form.ballot button.btn-primary").assertNoPageProblems();
     }
 
     private static void sign(Visitor visitor) {

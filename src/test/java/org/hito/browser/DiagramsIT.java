@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
@@ -54,7 +54,7 @@ class DiagramsIT extends ReleaseTestBase {
                     .isEqualTo(style(page, "Gateway_StrategyResolution", "polygon", "stroke"));
             assertThat(style(page, "UserTask_RecordLaunch", "rect", "fill"))
                     .isEqualTo(theme == ColorScheme.DARK ? "rgb(21, 32, 34)" : "rgb(255, 255, 255)");
-            director.mustBeSound();
+            director.assertNoPageProblems();
         }
     }
 
@@ -71,13 +71,13 @@ class DiagramsIT extends ReleaseTestBase {
                             .count())
                     .isEqualTo(2);
             assertThat(page.locator(".djs-overlay .is-path").allInnerTexts()).contains("100\u00a0%");
-            director.mustBeSound();
+            director.assertNoPageProblems();
         }
         Stage other = creation.registered();
         try (Visitor director = director(other, ColorScheme.LIGHT)) {
             director.open("/tasks/" + creation.open(other).get(0).id())
                     .press("a[href$='/hand-over']")
-                    .mustBeSound();
+                    .assertNoPageProblems();
             director.page.check("[name=person]");
             assertThat(director.press("form[action$='/hand-over'] button").text())
                     .contains("Pasó la tarea");

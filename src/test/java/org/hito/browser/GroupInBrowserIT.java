@@ -35,28 +35,28 @@ class GroupInBrowserIT {
         String member = one("SELECT id::text FROM person WHERE username = 'advisor9'");
         String group;
         try (Visitor director = Visitor.withSession(port, Screen.DESK, as.session("director"))) {
-            director.open("/initiatives/" + initiative + "/groups/new").mustBeSound();
+            director.open("/initiatives/" + initiative + "/groups/new").assertNoPageProblems();
             director.page.fill("input[name=theme]", THEME);
             director.page.fill("textarea[name=purpose]", "Comprar y reciclar juntos.");
             director.page.check("input[name=members][value='" + member + "']");
-            director.press(SEND).mustBeSound();
+            director.press(SEND).assertNoPageProblems();
             group = director.path();
             assertThat(group).startsWith("/groups/");
         }
         String project;
         try (Visitor adviser = Visitor.withSession(port, Screen.PHONE, as.session("advisor9"))) {
-            adviser.open("/projects").mustBeSound();
-            adviser.press("a[href='" + group + "']").mustBeSound();
-            adviser.press("a[href$='/projects/new']").mustBeSound();
+            adviser.open("/projects").assertNoPageProblems();
+            adviser.press("a[href='" + group + "']").assertNoPageProblems();
+            adviser.press("a[href$='/projects/new']").assertNoPageProblems();
             adviser.page.fill("input[name=name]", "Retorno de estibas");
             adviser.page.evaluate("document.querySelector('.hf-steps li:last-child a').click()");
             Answers.submit(adviser, SEND);
             project = adviser.path();
             assertThat(project).startsWith("/projects/");
-            adviser.mustBeSound();
-            adviser.open(project + "/documents").mustBeSound();
-            adviser.open(project + "/history").mustBeSound();
-            adviser.open(project + "/diagram").mustBeSound();
+            adviser.assertNoPageProblems();
+            adviser.open(project + "/documents").assertNoPageProblems();
+            adviser.open(project + "/history").assertNoPageProblems();
+            adviser.open(project + "/diagram").assertNoPageProblems();
             assertThat(adviser.status("/initiatives/" + initiative)).isEqualTo(404);
             assertThat(adviser.status("/initiatives/" + initiative + "/groups")).isEqualTo(404);
         }
@@ -66,26 +66,26 @@ class GroupInBrowserIT {
                             "SELECT id FROM inbox_task WHERE state = 'OPEN' AND project = ?::uuid",
                             project.substring(10)));
             Answers.submit(director, SEND);
-            director.open(group + "/change").mustBeSound();
+            director.open(group + "/change").assertNoPageProblems();
             assertThat(director.page.inputValue("input[name=theme]")).isEqualTo(THEME);
             director.page.fill("input[name=theme]", "Empaques y estibas");
             director.press(SEND);
             assertThat(director.text()).contains("Empaques y estibas");
             director.press("details.act summary");
             director.page.fill("textarea[name=grounds]", "El tema pasó al gremio.");
-            director.press("form[action$='/close'] button").mustBeSound();
-            director.press("#confirmation button").mustBeSound();
+            director.press("form[action$='/close'] button").assertNoPageProblems();
+            director.press("#confirmation button").assertNoPageProblems();
             assertThat(director.text()).contains("Cerrado el");
             assertThat(director.page.locator("a[href$='/change']").count()).isZero();
         }
         try (Visitor adviser = Visitor.withSession(port, Screen.PHONE, as.session("advisor9"))) {
-            adviser.open("/inbox").mustBeSound();
+            adviser.open("/inbox").assertNoPageProblems();
             adviser.open("/tasks/"
                             + one(
                                     "SELECT id FROM inbox_task WHERE state = 'OPEN' AND project = ?::uuid",
                                     project.substring(10)))
-                    .mustBeSound();
-            adviser.open(group).mustBeSound();
+                    .assertNoPageProblems();
+            adviser.open(group).assertNoPageProblems();
             assertThat(adviser.page.locator("a[href$='/projects/new']").count()).isZero();
         }
     }

@@ -57,7 +57,7 @@ class HelpPagesIT {
                                 .locator("main img")
                                 .evaluate("image => image.decode().then(() => image.naturalWidth)"))
                         .isEqualTo(1280);
-                visitor.mustBeSound();
+                visitor.assertNoPageProblems();
             }
         }
     }

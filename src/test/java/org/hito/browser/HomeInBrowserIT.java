@@ -50,7 +50,7 @@ class HomeInBrowserIT {
                     .isEqualTo(urgent);
             assertThat(bottom(visitor.page.locator("[data-pending]").nth(2)))
                     .isBetween(bottom(visitor.page.locator(".home-summary")), (double) height);
-            visitor.mustBeSound();
+            visitor.assertNoPageProblems();
         }
     }
 
@@ -64,7 +64,7 @@ class HomeInBrowserIT {
 
             assertThat(bottom(visitor.page.locator(".home-vote")))
                     .isLessThan(visitor.page.locator(".home-summary").boundingBox().y);
-            visitor.mustBeSound();
+            visitor.assertNoPageProblems();
         }
     }
 

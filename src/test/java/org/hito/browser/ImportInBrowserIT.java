@@ -77,11 +77,11 @@ class ImportInBrowserIT {
             assertThat(director.page.locator(".import-columns select:visible").count())
                     .isOne();
 
-            director.press(CONTINUE).mustBeSound();
+            director.press(CONTINUE).assertNoPageProblems();
             assertThat(director.page.locator(".summary").innerText()).contains("What does “6.164” mean");
 
             director.page.check("[value=POINT]");
-            director.press(CONTINUE).mustBeSound();
+            director.press(CONTINUE).assertNoPageProblems();
             assertThat(director.text()).contains("about six (6.1640)");
 
             director.press("text=Correct columns or answers");
@@ -97,17 +97,17 @@ class ImportInBrowserIT {
                 .getBytes();
         try (Visitor director = Visitor.withSession(port, Screen.PHONE, as.session("director"))) {
             director.open("/initiatives/brought-in/file").choose("#file", "cluster.xlsx", workbook);
-            director.press("form:has(#file) button").mustBeSound();
+            director.press("form:has(#file) button").assertNoPageProblems();
             assertThat(director.text())
                     .contains("Money by year", "Money by contributor", "Decisions that the council will confirm");
 
-            director.press(CONTINUE).mustBeSound();
+            director.press(CONTINUE).assertNoPageProblems();
             assertThat(director.text()).contains("no further money is released");
-            director.press("text=Import or annul a workbook").mustBeSound();
-            director.press("text=cluster.xlsx").mustBeSound();
+            director.press("text=Import or annul a workbook").assertNoPageProblems();
+            director.press("text=cluster.xlsx").assertNoPageProblems();
             director.press(".record-actions a");
             director.page.fill("#grounds", "The wrong workbook");
-            director.press(CONTINUE).mustBeSound();
+            director.press(CONTINUE).assertNoPageProblems();
 
             assertThat(director.text()).contains("The wrong workbook").doesNotContain("Records that stay");
         }

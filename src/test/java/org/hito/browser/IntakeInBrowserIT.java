@@ -32,7 +32,7 @@ class IntakeInBrowserIT {
     @Test
     void formStepsWorkByKeyboardAndTheDraftIsRestored() {
         try (Visitor director = Visitor.withSession(port, Screen.DESK, as.session("director"))) {
-            director.open(intake()).mustBeSound();
+            director.open(intake()).assertNoPageProblems();
             assertThat(open(director)).isEqualTo("La idea");
             assertThat(director.page.locator(SEND).isVisible()).isFalse();
             director.page.fill("input[name=name]", "Compra conjunta de empaques");
@@ -42,7 +42,7 @@ class IntakeInBrowserIT {
             assertThat(director.page.evaluate("document.activeElement.querySelector('legend').innerText"))
                     .asString()
                     .contains("Paso 2 de 5");
-            director.mustBeSound();
+            director.assertNoPageProblems();
             director.press(NEXT);
             director.press(".is-current .hf-add");
             assertThat(open(director)).isEqualTo("Qué se espera");
@@ -78,7 +78,7 @@ class IntakeInBrowserIT {
 
             assertThat(open(director)).isEqualTo("Budget");
             assertThat(director.page.evaluate("document.activeElement.id")).isEqualTo("form-errors");
-            director.mustBeSound();
+            director.assertNoPageProblems();
             director.press("#form-errors a");
             assertThat(director.page.evaluate("document.activeElement.name")).isEqualTo("formulationCost");
             director.page.fill("input[name=formulationCost]", "10");

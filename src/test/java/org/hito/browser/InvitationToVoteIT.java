@@ -5,7 +5,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 
 import java.util.UUID;
 import org.hito.browser.Visitor.Screen;
-import org.hito.council.round.CouncilScene;
+import org.hito.council.round.CouncilFixture;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.SessionClient;
 import org.hito.identity.People;
@@ -35,7 +35,7 @@ class InvitationToVoteIT {
     int port;
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     SessionClient client;
@@ -57,9 +57,9 @@ class InvitationToVoteIT {
 
     @Test
     void aSignedInMemberVotesInThreeTapsFromTheInvitation() {
-        CouncilScene.Before council = scene.council(5);
+        CouncilFixture.SubmittedMilestone council = fixture.council(5);
         UUID member = council.members().get(1);
-        UUID secretary = scene.secretary(council);
+        UUID secretary = fixture.secretary(council);
         mailbox.create(member);
         String session = client.convened(secretary, council.body());
         Mail invitation = mailbox.of(member).stream()
@@ -82,13 +82,13 @@ class InvitationToVoteIT {
             phone.page.locator("input[name=vote][value=APPROVE]").check();
             phone.press("form.ballot button.btn-primary");
 
-            assertThat(scene.last(council)
+            assertThat(fixture.last(council)
                             .seatFor(member)
                             .orElseThrow()
                             .counted()
                             .vote())
                     .isEqualTo(Vote.APPROVE);
-            phone.mustBeSound();
+            phone.assertNoPageProblems();
         }
     }
 }

@@ -127,7 +127,7 @@ class LifecycleInBrowserIT {
             director.open("/tasks/" + task);
             director.page.fill("textarea[name=shown]", "El convenio se firmó ayer con las dos entidades.");
             director.page.locator("input[type=file][name=evidence]").setInputFiles(Answers.PDF);
-            director.mustBeSound();
+            director.assertNoPageProblems();
             director.press("button[name=_action][value=complete]");
         }
         String met = condition(name, "Firmar el convenio");
@@ -163,7 +163,7 @@ class LifecycleInBrowserIT {
             assertThat(director.text()).contains("Lapsed");
             director.open("/initiatives/" + one("SELECT id::text FROM initiative WHERE name = ?", name));
             assertThat(director.text()).contains("Voting open", "submission 2");
-            director.mustBeSound();
+            director.assertNoPageProblems();
         }
         assertThat(one(
                         "SELECT m.status || ' ' || m.round FROM initiative_milestone m JOIN initiative i ON i.id = m.initiative WHERE i.name = ? AND m.position = 0",

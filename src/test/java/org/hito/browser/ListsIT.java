@@ -40,7 +40,7 @@ class ListsIT {
     void aPhoneShowsTheFirstRowWithoutScrolling(String list) {
         try (Visitor visitor = new Visitor(port, Screen.PHONE).useSession(as.session("director"))) {
             visitor.open(path(list), 200);
-            visitor.mustBeSound();
+            visitor.assertNoPageProblems();
             assertThat(visitor.page.locator(".record-list tbody th").first().boundingBox().y)
                     .isLessThan(FIRST_SCREEN);
         }

@@ -81,7 +81,7 @@ class LongFormInBrowserIT {
             director.page.fill("[name='analyses[0].published']", "2020-03-02");
             Answers.submit(director, SEND);
 
-            director.open(task(initiative)).mustBeSound();
+            director.open(task(initiative)).assertNoPageProblems();
             assertThat(director.page.locator(".hf-document-name").count()).isZero();
             assertThat(director.page.locator(".is-current .hf-known").count()).isEqualTo(2);
             assertThat(director.page.locator("select[name=leadingFirms]").isVisible())
@@ -109,7 +109,7 @@ class LongFormInBrowserIT {
             assertThat(director.page.locator(".is-current legend").first().innerText())
                     .contains("Paso 1 de 4");
             assertThat(director.page.evaluate("document.activeElement.id")).isEqualTo("form-errors");
-            director.mustBeSound();
+            director.assertNoPageProblems();
             director.press("#form-errors a");
             assertThat(director.page.evaluate("document.activeElement.name")).isEqualTo("firmCount");
             assertThat(director.page.locator("select[name=leadingFirms]").isVisible())
@@ -155,7 +155,7 @@ class LongFormInBrowserIT {
             director.page.fill("[name='actors[3].municipality']", "Cali");
             director.key("Tab");
             director.page.waitForSelector("#f-actors-3-verdict .is-bad");
-            director.mustBeSound();
+            director.assertNoPageProblems();
             director.press(SEND);
 
             assertThat(jdbc.queryForObject(

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Tests the bpmn.io editors for processes, forms and decision tables in a browser. They must work under the content
- * security policy, whose violations fail {@link Visitor#mustBeSound}.
+ * security policy, whose violations fail {@link Visitor#assertNoPageProblems}.
  */
 @ExtendWith(Browsers.class)
 @AtDepth(Depth.CI)
@@ -84,7 +84,7 @@ class ModelEditorsIT extends ReleaseTestBase {
                         "inputParameter name=\"initiativeName\">${initiativeName}<",
                         "inputParameter name=\"currency\">COP<",
                         "outputParameter name=\"costCentre\">${costCentre}<");
-        admin.mustBeSound();
+        admin.assertNoPageProblems();
     }
 
     @Test
@@ -125,10 +125,10 @@ class ModelEditorsIT extends ReleaseTestBase {
         assertThat(releases.problems(draft)).isEmpty();
         assertThat(saved(FORM)).containsSubsequence("Sanitario", "\"datetime\"");
         assertThat(page.isVisible(".fjs-powered-by-link")).isTrue();
-        admin.mustBeSound();
+        admin.assertNoPageProblems();
         admin.press("a:text('Vista previa')").press("button[value=check]");
         assertThat(page.innerText("#form-errors")).contains("¿Necesita permiso?");
-        admin.mustBeSound();
+        admin.assertNoPageProblems();
     }
 
     @Test
@@ -145,7 +145,7 @@ class ModelEditorsIT extends ReleaseTestBase {
         assertThat(releases.problems(draft)).isEmpty();
         page.click(".bjs-powered-by");
         page.dispatchEvent(".bjs-powered-by-lightbox .backdrop", "click");
-        admin.mustBeSound();
+        admin.assertNoPageProblems();
     }
 
     private void open(String file) {

@@ -60,7 +60,7 @@ class NotificationsInBrowserIT {
             member.page.goBack();
             member.press("a[href$='/html']");
             assertThat(member.page.locator("h1").innerText()).isNotBlank();
-            member.mustBeSound();
+            member.assertNoPageProblems();
         }
     }
 

@@ -9,7 +9,7 @@ import org.hito.council.body.Bodies;
 import org.hito.council.body.Seat;
 import org.hito.council.round.RoundList;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ReleaseStatus;
 import org.hito.testing.Answer;
@@ -39,8 +39,8 @@ class OwnProcessIT extends ReleaseTestBase {
 
     @Test
     void aConditionalLegalReviewReachesRunningInitiatives() {
-        CreationScene.Stage reviewed = creation.registered();
-        CreationScene.Stage exempt = creation.registered();
+        CreationFixture.Stage reviewed = creation.registered();
+        CreationFixture.Stage exempt = creation.registered();
         try (Visitor admin = Visitor.withSession(port, Visitor.Screen.PHONE, as.session("admin"));
                 Visitor lawyer = Visitor.withSession(port, Visitor.Screen.DESK, as.session("counsel"))) {
             createGroup(admin);
@@ -51,27 +51,27 @@ class OwnProcessIT extends ReleaseTestBase {
             migrate(admin, exempt);
 
             assess(exempt, "MEDIUM");
-            assertThat(creation.waiting(exempt)).contains("identify-actors");
+            assertThat(creation.openSteps(exempt)).contains("identify-actors");
             assess(reviewed, "HIGH");
-            assertThat(creation.waiting(reviewed)).doesNotContain("identify-actors");
+            assertThat(creation.openSteps(reviewed)).doesNotContain("identify-actors");
 
             lawyer.open("/inbox").press("main a:has-text('" + REVIEW + "')");
             assertThat(lawyer.text()).contains(creation.initiative(reviewed).name(), "Concepto jurídico");
             lawyer.answerEverything("No hay impedimentos legales.");
             lawyer.press("button[value=complete]");
-            assertThat(creation.waiting(reviewed)).contains("identify-actors");
+            assertThat(creation.openSteps(reviewed)).contains("identify-actors");
         }
     }
 
     @Test
     void aRequestTypeMadeByGuidedStepsRunsToItsEnd() {
-        CreationScene.Stage stage = creation.registered();
+        CreationFixture.Stage stage = creation.registered();
         String requests = "/initiatives/" + stage.initiative() + "/requests";
         try (Visitor admin = Visitor.withSession(port, Visitor.Screen.PHONE, as.session("admin"));
                 Visitor director = visitor(Visitor.Screen.DESK, stage.director());
                 Visitor professional = visitor(Visitor.Screen.PHONE, addProfessional(stage))) {
             String release = draftRelease(admin);
-            admin.press("a[href$='/edit']").press("a[href$='/edit/request']").mustBeSound();
+            admin.press("a[href$='/edit']").press("a[href$='/edit/request']").assertNoPageProblems();
             admin.page.fill("[name=name]", "Patrocinio");
             admin.page.fill("[name=nameEnglish]", "Sponsorship");
             admin.page.check("[name=vote][value=ABOVE]");
@@ -79,13 +79,13 @@ class OwnProcessIT extends ReleaseTestBase {
             assertThat(admin.press("button[value=save]").text()).contains("has no problems");
             approveAndActivate(admin, release, "Patrocinio");
 
-            professional.open(requests).mustBeSound();
-            professional.press("a[href*='/requests/new/']").mustBeSound();
+            professional.open(requests).assertNoPageProblems();
+            professional.press("a[href*='/requests/new/']").assertNoPageProblems();
             professional.page.fill("[name=purpose]", "Feria del cacao");
             professional.page.fill("[name=amount]", "8000000");
             String request =
                     professional.press("button.btn-primary[value=complete]").path();
-            professional.mustBeSound();
+            professional.assertNoPageProblems();
 
             director.open("/inbox").press("main a:has-text('Revisar la solicitud')");
             assertThat(director.text()).contains("Feria del cacao");
@@ -94,12 +94,12 @@ class OwnProcessIT extends ReleaseTestBase {
             try (Visitor chair = visitor(Visitor.Screen.PHONE, creation.chair(stage))) {
                 chair.open("/rounds/" + creation.openRound(stage).id());
                 assertThat(chair.open(request + "/papers/1").text()).contains("Feria del cacao");
-                chair.mustBeSound();
+                chair.assertNoPageProblems();
             }
             creation.council(stage, Vote.APPROVE);
 
             assertThat(professional.open(request).text()).contains("Approved");
-            professional.mustBeSound();
+            professional.assertNoPageProblems();
             assertThat(professional.open(requests).text()).contains("Feria del cacao", "Approved");
         }
     }
@@ -108,7 +108,7 @@ class OwnProcessIT extends ReleaseTestBase {
         return Visitor.withSession(port, screen, as.cookie(person).getValue());
     }
 
-    private UUID addProfessional(CreationScene.Stage stage) {
+    private UUID addProfessional(CreationFixture.Stage stage) {
         UUID person = creation.person("professional", "PROFESSIONAL");
         Answer.of(
                 mvc,
@@ -141,10 +141,10 @@ class OwnProcessIT extends ReleaseTestBase {
 
     private static void addReview(Visitor admin) {
         Page page = admin.page;
-        admin.press("a[href$='/edit']").mustBeSound();
+        admin.press("a[href$='/edit']").assertNoPageProblems();
         page.selectOption("#file-PROCESS", "bpmn/creation/phase-mobilisation.bpmn");
-        admin.press("form:has(#file-PROCESS) .btn-primary").mustBeSound();
-        admin.press("a[href*='/change'][href$=UserTask_AssessEnvironment]").mustBeSound();
+        admin.press("form:has(#file-PROCESS) .btn-primary").assertNoPageProblems();
+        admin.press("a[href*='/change'][href$=UserTask_AssessEnvironment]").assertNoPageProblems();
         page.fill("[name=name]", REVIEW);
         page.fill("[name=nameEnglish]", "Legal review");
         page.fill("[name=instructions]", "Revise los permisos que requiere la iniciativa.");
@@ -168,13 +168,13 @@ class OwnProcessIT extends ReleaseTestBase {
         }
     }
 
-    private static void migrate(Visitor admin, CreationScene.Stage stage) {
+    private static void migrate(Visitor admin, CreationFixture.Stage stage) {
         admin.open("/initiatives/" + stage.initiative() + "/migration").press("#rehearse");
         admin.page.fill("#grounds", "El consejo aprobó la revisión jurídica.");
         admin.press("#migrate");
     }
 
-    private void assess(CreationScene.Stage stage, String answer) {
+    private void assess(CreationFixture.Stage stage, String answer) {
         creation.workUntil(stage, "assess-environment");
         creation.workOn(stage, "assess-environment", answers -> answers.put("publicResources", answer));
     }

@@ -10,7 +10,7 @@ import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.options.ColorScheme;
 import java.util.UUID;
 import org.hito.browser.Visitor.Screen;
-import org.hito.council.minutes.MinutesScene;
+import org.hito.council.minutes.MinutesFixture;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.identity.TestPeople;
@@ -54,7 +54,7 @@ class PasskeyInBrowserIT {
     MockMvc mvc;
 
     @Autowired
-    MinutesScene minutes;
+    MinutesFixture minutes;
 
     @Test
     void passkeyIsRegisteredRequiredAtSignInAndRemovedByAnAdministrator() throws Exception {
@@ -66,13 +66,13 @@ class PasskeyInBrowserIT {
             visitor.press("form[data-passkey] button");
             visitor.page.waitForSelector(".lines");
             assertThat(visitor.text()).contains("La llave quedó lista", "Mi teléfono", "sin usar");
-            visitor.mustBeSound();
+            visitor.assertNoPageProblems();
 
             visitor.signOut();
             visitor.signIn(person.username(), PASSWORD);
             visitor.open("/initiatives");
             assertThat(visitor.path()).startsWith("/sign-in/passkey?to=");
-            visitor.mustBeSound();
+            visitor.assertNoPageProblems();
             visitor.press("form[data-passkey] button");
             visitor.page.waitForURL("**/initiatives");
 
@@ -103,7 +103,7 @@ class PasskeyInBrowserIT {
 
             visitor.signIn(secretary.username(), PASSWORD);
             assertThat(visitor.text()).contains("Su rol requiere");
-            visitor.mustBeSound();
+            visitor.assertNoPageProblems();
             visitor.page.fill("#label", "Llave USB");
             visitor.press("form[data-passkey] button");
             visitor.page.waitForURL(url -> url.endsWith(port + "/"));
@@ -128,7 +128,7 @@ class PasskeyInBrowserIT {
             visitor.page.waitForURL(url -> url.endsWith(port + "/"));
 
             visitor.open(page).press("#sign a.btn");
-            visitor.mustBeSound();
+            visitor.assertNoPageProblems();
             visitor.press("form[data-passkey] button");
             visitor.page.waitForSelector("#sign .notice");
             visitor.press("#sign form button");

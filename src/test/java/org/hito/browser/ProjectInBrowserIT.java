@@ -76,7 +76,7 @@ class ProjectInBrowserIT {
         }
         for (Screen screen : Screen.PAIRS.get(0)) {
             try (Visitor visitor = Visitor.withSession(port, screen, as.session("director"))) {
-                visitor.open(project + "/documents").mustBeSound();
+                visitor.open(project + "/documents").assertNoPageProblems();
                 assertThat(visitor.page.locator("nav.tabs a").count()).isEqualTo(4);
                 assertThat(visitor.text()).doesNotContain("Todavía no hay documentos", "There are no documents yet");
                 assertThat(visitor.page.locator("main table a").count()).isGreaterThan(1);
@@ -103,23 +103,23 @@ class ProjectInBrowserIT {
         String project = "/projects/" + one("SELECT id::text FROM project WHERE name = 'Ruedas de negocio'");
         try (Visitor director = Visitor.withSession(port, Screen.PHONE, as.session("director"))) {
             director.open(project);
-            director.mustBeSound();
+            director.assertNoPageProblems();
             director.press("a[href='" + project + "/spendings/new']");
             director.page.fill("input[name=amount]", "5000001");
             Answers.submit(director, PROPOSE);
             assertThat(director.text()).contains("5,000,000");
-            director.mustBeSound();
+            director.assertNoPageProblems();
             director.page.fill("input[name=amount]", "2000000");
             director.press(PROPOSE);
             assertThat(director.text()).contains("unfunded until the next receipt");
             director.press("button:has-text('Continue anyway')");
             assertThat(director.path()).isEqualTo(project);
             assertThat(director.text()).contains("Spent: COP 2,000,000", "Available to spend: COP 3,000,000");
-            director.open("/projects").mustBeSound();
-            director.open(project + "/history").mustBeSound();
-            director.open(project + "/diagram").mustBeSound();
-            director.open("/initiatives/" + initiative + "/projects").mustBeSound();
-            director.open("/initiatives/" + initiative + "/groups").mustBeSound();
+            director.open("/projects").assertNoPageProblems();
+            director.open(project + "/history").assertNoPageProblems();
+            director.open(project + "/diagram").assertNoPageProblems();
+            director.open("/initiatives/" + initiative + "/projects").assertNoPageProblems();
+            director.open("/initiatives/" + initiative + "/groups").assertNoPageProblems();
         }
     }
 
@@ -143,7 +143,7 @@ class ProjectInBrowserIT {
                     "document.querySelector('input[name=severalFirms]').removeAttribute('aria-required')");
             Answers.submit(director, COMPLETE);
 
-            director.open(task.formatted(one(open))).mustBeSound();
+            director.open(task.formatted(one(open))).assertNoPageProblems();
             assertThat(director.page.locator("input[name=decision][value=GO]").count())
                     .isZero();
             director.page.evaluate(

@@ -57,7 +57,7 @@ class ProofInBrowserIT {
             assertThat(taken).isVisible(new IsVisibleOptions().setTimeout(PATIENCE));
             byte[] zip = auditor.file(String.valueOf(taken.getAttribute("href")));
             assertThat(auditor.text()).contains(Sha256.hex(zip));
-            auditor.mustBeSound();
+            auditor.assertNoPageProblems();
             proof = UnpackedProof.of(zip, folder);
             assertThat(auditor.text()).contains(Sha256.hex(Files.readAllBytes(folder.resolve("Verify.java"))));
         }
@@ -70,7 +70,7 @@ class ProofInBrowserIT {
             Files.writeString(changed, Files.readString(changed).replaceFirst("APPROVE", "REJECT!"));
             says(outsider, "Does not fit: records.jsonl");
         }
-        assertThat(proof.verify().says()).contains("records.jsonl");
+        assertThat(proof.verify().output()).contains("records.jsonl");
     }
 
     @Test
@@ -82,7 +82,7 @@ class ProofInBrowserIT {
             assertThat(taken).isVisible(new IsVisibleOptions().setTimeout(PATIENCE));
             byte[] zip = auditor.file(String.valueOf(taken.getAttribute("href")));
             assertThat(auditor.text()).contains(Sha256.hex(zip));
-            auditor.mustBeSound();
+            auditor.assertNoPageProblems();
             UnpackedProof.of(zip, folder);
             assertThat(auditor.text()).contains(Sha256.hex(Files.readAllBytes(folder.resolve("Verify.java"))));
         }
@@ -99,7 +99,7 @@ class ProofInBrowserIT {
     void aSampleOfExpensesIsDrawnAgainInTheBrowser() throws Exception {
         try (Visitor auditor = Visitor.withSession(port, Screen.DESK, as.session("auditor"))) {
             auditor.open("/audit/sample?of=expenses&seed=uno&from=2020-01-01");
-            auditor.mustBeSound();
+            auditor.assertNoPageProblems();
             auditor.press("main form[action*='/sample/proof'] button");
             Locator download = auditor.page.locator("#kept a[download]");
             assertThat(download).isVisible(new IsVisibleOptions().setTimeout(PATIENCE));

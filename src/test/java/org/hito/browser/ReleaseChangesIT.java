@@ -27,7 +27,7 @@ class ReleaseChangesIT extends ReleaseTestBase {
             assertThat(admin.page.locator(".djs-shape.is-changed").getAttribute("data-element-id"))
                     .isEqualTo("UserTask_DefineVision");
             assertThat(admin.page.innerText(".change-list")).contains("Definir la visión", "Acordar la visión");
-            admin.mustBeSound();
+            admin.assertNoPageProblems();
         }
     }
 }

@@ -38,7 +38,7 @@ class RolesInBrowserIT {
             assertThat(auditor.page.locator(".timeline > li").count()).isPositive();
             auditor.open(initiative + "/history/verification");
             assertThat(auditor.page.locator("main").innerText()).isNotBlank();
-            auditor.mustBeSound();
+            auditor.assertNoPageProblems();
         }
     }
 
@@ -57,7 +57,7 @@ class RolesInBrowserIT {
             director.page.locator("a:has-text('Situación deseada')").click();
             assertThat(director.page.locator("figure.is-target")).hasCount(1);
             assertThat(director.page.locator("#component-title")).hasText("Laboratorio de ensayos");
-            director.mustBeSound();
+            director.assertNoPageProblems();
         }
     }
 

@@ -78,7 +78,7 @@ class RowEditingIT {
             field(page, "name").press("Enter");
             assertThat(page.innerText(".row-editor [role=alert]:focus")).contains("Motivo");
             assertThat(field(page, "name").inputValue()).isEqualTo("Otro nombre");
-            visitor.mustBeSound();
+            visitor.assertNoPageProblems();
 
             field(page, "money").fill("90000000000");
             field(page, "correctionGrounds").fill("Nueva cotización");
@@ -99,7 +99,7 @@ class RowEditingIT {
     void decliningAConfirmationReturnsToTheInput() {
         try (Visitor visitor = director(Screen.PHONE, home() + "/years")) {
             Page page = visitor.page;
-            visitor.mustBeSound();
+            visitor.assertNoPageProblems();
             edit(page.locator("[data-edit][href*='/actions/']").last());
             page.click(".row-editor summary");
             field(page, "progress").fill("50");
@@ -122,14 +122,14 @@ class RowEditingIT {
                     + URLEncoder.encode(row.locator(".row-title").innerText(), StandardCharsets.UTF_8));
             String count = page.innerText(".list-count");
             edit(row.locator("[data-edit]"));
-            visitor.mustBeSound();
+            visitor.assertNoPageProblems();
             field(page, key).fill("Otro asunto");
             field(page, "correctionGrounds").all().forEach(it -> it.fill("Errata"));
             save(page);
 
             assertThat(row.innerText()).contains("Otro asunto");
             assertThat(page.innerText(".list-count")).isNotEqualTo(count);
-            visitor.mustBeSound();
+            visitor.assertNoPageProblems();
         }
     }
 

@@ -33,8 +33,8 @@ class SessionInBrowserIT {
     void sessionRunsFromConveningToSignedMinutesOnAPhone() {
         try (Visitor secretary = Visitor.withSession(port, Screen.PHONE, as.session("secretary"))) {
             String session = convened(secretary);
-            secretary.mustBeSound();
-            secretary.open(session + "/agenda").mustBeSound();
+            secretary.assertNoPageProblems();
+            secretary.open(session + "/agenda").assertNoPageProblems();
             secretary.page.fill("#presenter-1", "Marta Ruiz");
             secretary.press("button.btn-primary");
             assertThat(secretary.text()).contains("Presented by Marta Ruiz");
@@ -48,7 +48,7 @@ class SessionInBrowserIT {
             secretary.press("form[action$='/items/1/open'] button");
 
             try (Visitor member = Visitor.withSession(port, Screen.PHONE, as.session("council1"))) {
-                member.open(session).mustBeSound();
+                member.open(session).assertNoPageProblems();
                 member.press("a.go-vote");
                 member.page.locator("input[name=vote][value=APPROVE]").check();
                 member.press("form:has(input[name=vote]) button.btn-primary");
@@ -57,10 +57,10 @@ class SessionInBrowserIT {
 
             secretary.open(session);
             secretary.press("a[href$='/items/1/hands']");
-            secretary.mustBeSound();
+            secretary.assertNoPageProblems();
             secretary.page.locator("select[name=everybody]").selectOption("APPROVE");
             secretary.press("button[name=_action][value=complete]");
-            secretary.mustBeSound();
+            secretary.assertNoPageProblems();
             assertThat(jdbc.queryForObject(
                             "SELECT count(*) FROM council_session_hand WHERE session = ?::uuid",
                             Integer.class,
@@ -69,7 +69,7 @@ class SessionInBrowserIT {
             secretary.open(session).tap("form[action$='/items/1/count'] button");
             secretary.tap("#ask button[value=yes]");
             secretary.tap("form[action$='/items/2/open'] button");
-            secretary.mustBeSound();
+            secretary.assertNoPageProblems();
             secretary.tap("form[action$='/items/2/count'] button");
             secretary.tap("form[action$='/close'] button");
             assertThat(secretary.page.innerText("#ask-subject")).startsWith("Session of");
@@ -77,7 +77,7 @@ class SessionInBrowserIT {
             assertThat(secretary.text()).contains("Approved");
 
             secretary.tap("a[href^='/minutes/']");
-            secretary.mustBeSound();
+            secretary.assertNoPageProblems();
             signed(secretary.path());
             secretary.open("/inbox").tap("a[href^='/minutes/']");
             sign(secretary);
@@ -91,7 +91,7 @@ class SessionInBrowserIT {
             chair.open("/inbox").tap("a[href='" + minutes + "']");
             chair.tap("form[action$='/approve'] button");
             chair.tap("#ask button[value=yes]");
-            chair.mustBeSound();
+            chair.assertNoPageProblems();
             sign(chair);
             assertThat(chair.text()).contains("Still to sign: Gloria Zapata Henao");
         }
@@ -102,7 +102,7 @@ class SessionInBrowserIT {
         visitor.page.keyboard().press("Tab");
         visitor.page.keyboard().type("hito-demo");
         visitor.key("Enter");
-        visitor.mustBeSound();
+        visitor.assertNoPageProblems();
     }
 
     /** Convenes a session without the matters on which other tests vote in writing. */
@@ -110,7 +110,7 @@ class SessionInBrowserIT {
         String body = jdbc.queryForObject(
                 "SELECT id::text FROM council_body WHERE kind = 'PROMOTER_COUNCIL' AND demo", String.class);
         secretary.open("/bodies/" + body + "/sessions/new");
-        secretary.mustBeSound();
+        secretary.assertNoPageProblems();
         secretary.page.locator("input[name=mode]").first().check();
         secretary.page.fill("input[name=place]", "Sala 3");
         for (Locator item : secretary.page.locator("input[name=items]").all()) {

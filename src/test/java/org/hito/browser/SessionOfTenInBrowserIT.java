@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.browser.Visitor.Screen;
 import org.hito.council.minutes.MinutesPdfText;
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.rule.Rules;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.SessionClient;
@@ -64,9 +64,9 @@ class SessionOfTenInBrowserIT {
     AutowireCapableBeanFactory beans;
 
     private final Map<UUID, Visitor> phones = new HashMap<>();
-    private CouncilScene scene;
+    private CouncilFixture fixture;
     private SessionClient client;
-    private Before council;
+    private SubmittedMilestone council;
     private UUID secretary;
     private String session = "";
 
@@ -78,14 +78,14 @@ class SessionOfTenInBrowserIT {
 
     @Test
     void tenAgendaItemsAreHandledOnPhonesAndRecordedInTheMinutes() throws IOException {
-        scene = beans.createBean(CouncilScene.class);
+        fixture = beans.createBean(CouncilFixture.class);
         client = beans.createBean(SessionClient.class);
-        council = scene.council(SEATS, Rules.secretBallot(), List.of());
-        secretary = scene.secretary(council);
+        council = fixture.council(SEATS, Rules.secretBallot(), List.of());
+        secretary = fixture.secretary(council);
         String minutes = lastMinutes();
-        UUID first = scene.beside(council).item();
-        UUID second = scene.beside(council).item();
-        UUID project = scene.project(council, "Laboratorio compartido");
+        UUID first = fixture.submitForAnotherInitiative(council).item();
+        UUID second = fixture.submitForAnotherInitiative(council).item();
+        UUID project = fixture.project(council, "Laboratorio compartido");
         UUID fair = UUID.fromString(JsonPath.read(
                 client.refused(201, secretary, post("/api/bodies/" + council.body() + "/choices"), FAIR), "$.item"));
         convene(minutes, first.toString(), second.toString(), project.toString(), fair.toString());
@@ -124,9 +124,9 @@ class SessionOfTenInBrowserIT {
         gone(2, 3, 4);
         count(council.chair(), 9);
         sure(phone(secretary).open(session), "form[action$='/close'] button");
-        phone(secretary).mustBeSound();
+        phone(secretary).assertNoPageProblems();
 
-        phone(secretary).tap("a[href^='/minutes/']").mustBeSound();
+        phone(secretary).tap("a[href^='/minutes/']").assertNoPageProblems();
         byte[] pdf = phone(secretary).file(phone(secretary).path() + "/pdf?lang=es");
         says(MinutesPdfText.text(pdf));
     }
@@ -234,15 +234,15 @@ class SessionOfTenInBrowserIT {
 
     private void cast(UUID item, Vote vote, int... members) {
         for (int member : members) {
-            scene.run(
+            fixture.run(
                     council.members().get(member),
-                    () -> scene.cast(scene.last(item).id(), vote));
+                    () -> fixture.cast(fixture.last(item).id(), vote));
         }
     }
 
     /** Casts the ballot of the next member who has not voted. */
     private void choose(UUID item, String option) {
-        var round = scene.last(item);
+        var round = fixture.last(item);
         UUID next = round.roll().stream()
                 .filter(it -> !it.voted())
                 .findFirst()

@@ -32,7 +32,7 @@ class SideMenuAndFiltersIT {
             assertThat(director.page.locator(".side-menu a:visible").count()).isZero();
 
             director.page.click(".side-menu > details > summary");
-            director.mustBeSound();
+            director.assertNoPageProblems();
 
             assertThat(director.press(".side-menu a[href$='/needs']").path()).endsWith("/needs");
         }
@@ -62,7 +62,7 @@ class SideMenuAndFiltersIT {
             assertThat(director.page.locator(".record-list tbody tr").count()).isZero();
             assertThat(director.page.inputValue(".list-filters :focus")).isEqualTo("inexistente");
             assertThat(director.page.getAttribute(".list-export", "href")).contains("q=inexistente");
-            director.mustBeSound();
+            director.assertNoPageProblems();
         }
     }
 

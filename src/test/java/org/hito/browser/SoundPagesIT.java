@@ -123,7 +123,7 @@ class SoundPagesIT {
             } else {
                 visitor.useSession(session(page.by));
             }
-            visitor.open(page.path, page.status).mustBeSound();
+            visitor.open(page.path, page.status).assertNoPageProblems();
         });
     }
 

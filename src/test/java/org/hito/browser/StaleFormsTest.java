@@ -10,8 +10,8 @@ import java.util.UUID;
 import org.hito.command.ButtonCommand;
 import org.hito.command.Commands;
 import org.hito.command.Edit;
-import org.hito.council.round.CouncilScene;
-import org.hito.creation.phase.CreationScene;
+import org.hito.council.round.CouncilFixture;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.identity.People;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
@@ -36,7 +36,7 @@ class StaleFormsTest {
     Community community;
 
     @Autowired
-    CreationScene creation;
+    CreationFixture creation;
 
     @Autowired
     Commands commands;
@@ -45,7 +45,7 @@ class StaleFormsTest {
     People people;
 
     @Autowired
-    CouncilScene councils;
+    CouncilFixture councils;
 
     @Test
     void aStaleFormShowsTheOtherChangeAndSavesBothOnTheSecondTry() throws Exception {
@@ -57,7 +57,7 @@ class StaleFormsTest {
         mine = form(submit(422, ana, mine), path).fill("name", name);
         submit(302, luis, open(luis, path).fill("municipality", "Pereira"));
 
-        // Redrawing the form and resuming its draft both keep the version that it was opened with.
+        // ModelChangeBuilder the form and resuming its draft both keep the version that it was opened with.
         mine = form(press(200, ana, mine, "refresh"), path);
         press(302, ana, mine, "draft");
         String conflict = submit(409, ana, open(ana, path));
@@ -104,7 +104,7 @@ class StaleFormsTest {
 
     @Test
     void aDossierCorrectionKeepsAnEarlierOne() throws Exception {
-        CreationScene.Stage stage = creation.registered();
+        CreationFixture.Stage stage = creation.registered();
         UUID user = stage.director();
         String path = "/initiatives/" + stage.initiative() + "/dossier/register-initiative/correction";
         PlainForm mine =
@@ -125,7 +125,7 @@ class StaleFormsTest {
 
     @Test
     void councilFormsConflictOnlyAfterAChange() throws Exception {
-        CouncilScene.Before council = councils.council(3);
+        CouncilFixture.SubmittedMilestone council = councils.council(3);
         String body = "/bodies/" + council.body();
         conflictsOnce(council.admin(), body, "/rule", "workingDaysOpen", "12", "13");
         conflictsOnce(

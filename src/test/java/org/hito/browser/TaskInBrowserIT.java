@@ -59,7 +59,7 @@ class TaskInBrowserIT {
             assertThat(director.page.locator("#form-errors a").count()).isPositive();
             assertThat(director.page.inputValue("textarea[name='remarks[0].answer']"))
                     .isEqualTo("Se vinculó a una universidad de la región.");
-            director.mustBeSound();
+            director.assertNoPageProblems();
 
             director.open("/inbox");
             director.open(task);
@@ -179,7 +179,7 @@ class TaskInBrowserIT {
             assertThat(director.page.inputValue("textarea[name='activities[0].why']"))
                     .isEqualTo("Sin terminar");
             assertThat(director.page.locator(".hf-document-name").innerText()).isEqualTo("estudio.txt");
-            director.mustBeSound();
+            director.assertNoPageProblems();
 
             director.open("/initiatives/new");
             director.page.fill("input[name=name]", "Café de altura");

@@ -36,7 +36,7 @@ class TeamworkInBrowserIT {
             director.page.click(".quick-form > summary");
             director.page.fill("#subject", "Recorrido por la bodega");
             director.page.fill("#followUp", "Cotizar estanterías");
-            director.mustBeSound();
+            director.assertNoPageProblems();
             director.press(".quick-form button");
             assertThat(director.text()).contains("Recorrido por la bodega");
 
@@ -44,7 +44,7 @@ class TeamworkInBrowserIT {
             director.page.fill("#comment-text", "Para @" + colleague.split(" ", -1)[1].toLowerCase(Locale.ROOT));
             assertThat(director.page.locator("#mention-options li").allInnerTexts())
                     .containsExactly(colleague);
-            director.mustBeSound();
+            director.assertNoPageProblems();
             director.page.press("#comment-text", "Enter");
             director.page.click(".comment-form summary");
             director.page.locator("#comment-files").setInputFiles(Answers.PDF);
@@ -52,7 +52,7 @@ class TeamworkInBrowserIT {
 
             assertThat(director.path()).startsWith("/todos/");
             assertThat(director.text()).contains("Para @" + colleague, "Mentions " + colleague, "soporte.pdf");
-            director.mustBeSound();
+            director.assertNoPageProblems();
         }
     }
 }

@@ -93,7 +93,7 @@ class TradeMissionInBrowserIT {
         try (Visitor director = director(Screen.DESK)) {
             director.open("/initiatives/" + initiative + "/encounters?by=ENCOUNTER");
             assertThat(director.text()).contains("Vendido en COP", "5.000.000 COP", "Vendido en USD", "700 USD");
-            director.mustBeSound();
+            director.assertNoPageProblems();
         }
     }
 
@@ -137,7 +137,7 @@ class TradeMissionInBrowserIT {
             director.page.fill("input[name=place]", "Puerta de Oro");
             director.page.fill("textarea[name=agenda]", "8:00 Registro");
             director.page.check("input[name=guests][value=ALL]");
-            director.mustBeSound();
+            director.assertNoPageProblems();
             director.press(COMPLETE);
             assertThat(director.text()).contains("Misión a Barranquilla", "El evento quedó convocado");
             return director.path().substring("/encounters/".length());
@@ -155,7 +155,7 @@ class TradeMissionInBrowserIT {
         try (Visitor firm = new Visitor(port, Screen.PHONE)) {
             firm.open(links.get(0));
             assertThat(firm.text()).contains("Misión a Barranquilla", "Puerta de Oro", "8:00 Registro");
-            firm.mustBeSound();
+            firm.assertNoPageProblems();
             firm.page.check("input[name=coming][value=YES]");
             firm.page.fill("input[name=who]", "Ana Luz, gerente");
             firm.press(COMPLETE);
@@ -205,7 +205,7 @@ class TradeMissionInBrowserIT {
                             "No había salón para todos",
                             "Your reply");
             assertThat(firm.page.inputValue("input[name=who]")).isEqualTo("Ana Luz, gerente");
-            firm.mustBeSound();
+            firm.assertNoPageProblems();
         }
     }
 
@@ -220,7 +220,7 @@ class TradeMissionInBrowserIT {
             Answers.submit(director, COMPLETE);
             director.open("/encounters/" + mission);
             assertThat(director.text()).contains("puede venderle");
-            director.mustBeSound();
+            director.assertNoPageProblems();
         }
     }
 

@@ -54,14 +54,14 @@ class Traffic {
     void perform(Runnable action) {
         loaded = false;
         action.run();
-        awaitRest();
+        awaitIdle();
     }
 
-    List<String> unanswered() {
+    List<String> pendingRequests() {
         return underWay.stream().map(Request::url).toList();
     }
 
-    void awaitRest() {
+    void awaitIdle() {
         int before;
         do {
             page.waitForLoadState(LoadState.LOAD);

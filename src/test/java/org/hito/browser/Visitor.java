@@ -125,7 +125,7 @@ class Visitor implements AutoCloseable {
     Visitor open(String path, int status) {
         complaints.clear();
         Response response = goTo(path);
-        traffic.awaitRest();
+        traffic.awaitIdle();
         assertThat(response.status()).as(path).isEqualTo(status);
         return this;
     }
@@ -142,7 +142,7 @@ class Visitor implements AutoCloseable {
                     return response;
                 }
             } catch (TimeoutError timeout) {
-                assertThat(traffic.unanswered())
+                assertThat(traffic.pendingRequests())
                         .as("requests without an answer while opening %s", path)
                         .isEmpty();
                 continue;
@@ -152,7 +152,7 @@ class Visitor implements AutoCloseable {
                     throw taken;
                 }
             }
-            traffic.awaitRest();
+            traffic.awaitIdle();
         }
         return page.reload();
     }
@@ -208,13 +208,13 @@ class Visitor implements AutoCloseable {
     }
 
     /** Opens the optional fields that the page has folded away by itself. */
-    void unfold() {
+    void expandOptionalFields() {
         page.evaluate("document.querySelectorAll('details[id$=-extras-folded]').forEach(it => it.open = true)");
     }
 
     /** Fills in every visible required field that is still empty, like a user in a hurry. */
     void answerEverything(String text) {
-        unfold();
+        expandOptionalFields();
         for (Locator field : page.locator(
                         "#form-fields input:visible, #form-fields textarea:visible, #form-fields select:visible")
                 .all()) {
@@ -239,7 +239,7 @@ class Visitor implements AutoCloseable {
     }
 
     /** Asserts that there is no WCAG 2.2 AA violation, no horizontal overflow and no browser error. */
-    void mustBeSound() {
+    void assertNoPageProblems() {
         assertThat(Axe.violations(page, screen.width)).as(path()).isEmpty();
         assertThat((Integer)
                         page.evaluate("document.documentElement.scrollWidth - document.documentElement.clientWidth"))

@@ -17,9 +17,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.hito.council.round.CouncilScene;
+import org.hito.council.round.CouncilFixture;
 import org.hito.council.rule.CouncilRule;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.organisation.register.KnownFirm;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.testing.Answer;
@@ -63,10 +63,10 @@ class ConditionalWritesTest {
     JsonMapper json;
 
     @Autowired
-    CreationScene creation;
+    CreationFixture creation;
 
     @Autowired
-    CouncilScene councils;
+    CouncilFixture councils;
 
     @Autowired
     Community community;
@@ -97,7 +97,7 @@ class ConditionalWritesTest {
     }
 
     private void initiativeRecords() throws Exception {
-        CreationScene.Stage stage = creation.registered();
+        CreationFixture.Stage stage = creation.registered();
         UUID user = stage.director();
         String initiative = "/api/initiatives/" + stage.initiative();
 
@@ -135,7 +135,7 @@ class ConditionalWritesTest {
     }
 
     private void councilRecords() throws Exception {
-        CouncilScene.Before council = councils.council(3);
+        CouncilFixture.SubmittedMilestone council = councils.council(3);
         String round = "/api/rounds/" + councils.last(council).id();
         honours(council.chair(), round + "/ballot", round, data(Map.of("vote", "APPROVE")));
 
@@ -296,12 +296,12 @@ class ConditionalWritesTest {
         return JsonPath.read(send(user, post(path), body).getContentAsString(), "$.id");
     }
 
-    private ObjectNode answers(CreationScene.Stage stage, String formId) {
+    private ObjectNode answers(CreationFixture.Stage stage, String formId) {
         TaskForms.PreparedForm form = creation.as(stage.director(), () -> forms.form(formId, stage.initiative(), true));
         return stage.client().answer(form.schema(), form.initial());
     }
 
-    private String firm(CreationScene.Stage stage) {
+    private String firm(CreationFixture.Stage stage) {
         String name = "Telares " + UUID.randomUUID();
         return community.inTransaction(() -> {
             register.register(stage.initiative(), List.of(KnownFirm.named(name)));

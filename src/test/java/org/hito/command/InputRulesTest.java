@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.hito.council.round.CouncilScene;
+import org.hito.council.round.CouncilFixture;
 import org.hito.council.rule.CouncilRule;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 import org.hito.form.FormInvalid;
 import org.hito.form.FormSchema;
 import org.hito.operation.continuity.Backing;
@@ -61,7 +61,7 @@ class InputRulesTest {
     FormSubmission submission;
 
     @Autowired
-    CouncilScene councils;
+    CouncilFixture councils;
 
     @Autowired
     JsonMapper json;
@@ -108,7 +108,7 @@ class InputRulesTest {
 
     @Test
     void pagesCleanTextAndTheApiRejectsIt() {
-        MoneyScene money = new MoneyScene(context);
+        MoneyFixture money = new MoneyFixture(context);
         String page = "/comments/projects/" + money.project();
 
         assertThat(money.post(422, "/api" + page, Map.of("text", "\u200b")).findValuesAsString("code"))
@@ -130,7 +130,7 @@ class InputRulesTest {
 
     @Test
     void aFractionIsNoInteger() {
-        CouncilScene.Before council = councils.council(3);
+        CouncilFixture.SubmittedMilestone council = councils.council(3);
         Api api = new Api(context.getBean(MockMvc.class), context.getBean(As.class));
         String route = "POST /api/bodies/" + council.body() + "/rules";
 
@@ -155,16 +155,16 @@ class InputRulesTest {
 
     @Test
     void aCommandsPageAsksAboutADistantDate() {
-        MoneyScene money = new MoneyScene(context);
+        MoneyFixture money = new MoneyFixture(context);
         String pledge = money.pledge(80);
         String page = "/contributions/" + pledge + "/reschedule";
         LocalDate distant = money.today.plusYears(30);
 
-        String asked = money.send(200, page, "due", distant, "grounds", MoneyScene.GROUNDS);
+        String asked = money.send(200, page, "due", distant, "grounds", MoneyFixture.GROUNDS);
         assertThat(money.contribution(pledge).toString()).doesNotContain(distant.toString());
         String doubt = HtmlUtils.htmlUnescape(
                 asked.split("name=\"_warned\" value=\"")[1].split("\"")[0]);
-        money.send(302, page, "due", distant, "grounds", MoneyScene.GROUNDS, "_warned", doubt);
+        money.send(302, page, "due", distant, "grounds", MoneyFixture.GROUNDS, "_warned", doubt);
 
         assertThat(money.contribution(pledge).toString()).contains(distant.toString());
         assertThat(money.reschedule(200, pledge, distant.plusDays(1)).findValuesAsString("code"))
@@ -173,7 +173,7 @@ class InputRulesTest {
 
     @Test
     void handWrittenPageAlsoWarnsAboutADistantDate() {
-        MoneyScene money = new MoneyScene(context);
+        MoneyFixture money = new MoneyFixture(context);
         context.getBean(JdbcClient.class)
                 .sql("UPDATE initiative SET status = 'OPERATING' WHERE id = ?")
                 .param(money.stage.initiative())

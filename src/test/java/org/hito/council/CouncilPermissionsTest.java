@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import org.hito.command.Commands;
 import org.hito.council.advisory.AdviceQuestion;
 import org.hito.council.advisory.AskAdvisers;
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundContext;
 import org.hito.council.rule.Vote;
@@ -61,17 +61,17 @@ class CouncilPermissionsTest {
     enum State {
         OPEN(test -> test.round(test.council.item())),
         CLAIMED(test -> {
-            test.scene.run(
+            test.fixture.run(
                     test.member(1),
                     () -> test.councils.claim(test.last(), test.council.seats().get(2), "Su empresa se beneficia"));
             return test.round(test.council.item());
         }),
         VOTED(test -> {
-            test.scene.vote(test.council, 1, Vote.APPROVE);
+            test.fixture.vote(test.council, 1, Vote.APPROVE);
             return test.round(test.council.item());
         }),
         RECUSED(test -> {
-            test.scene.run(test.council.chair(), () -> test.councils.recuse(test.last(), "Es mi empresa"));
+            test.fixture.run(test.council.chair(), () -> test.councils.recuse(test.last(), "Es mi empresa"));
             return test.round(test.council.item());
         }),
         OVER(test -> {
@@ -79,7 +79,7 @@ class CouncilPermissionsTest {
             return test.round(test.council.item());
         }),
         HELD(test -> {
-            test.scene.run(test.council.chair(), () -> test.councils.adjourn(test.last(), "Falta un estudio", null));
+            test.fixture.run(test.council.chair(), () -> test.councils.adjourn(test.last(), "Falta un estudio", null));
             return test.round(test.council.item());
         }),
         ON_AGENDA(test -> {
@@ -93,17 +93,17 @@ class CouncilPermissionsTest {
         DECIDED_STRATEGIC(test -> test.round(test.strategic())),
         SUPERSEDED(test -> {
             UUID item = test.strategic();
-            test.scene.run(
+            test.fixture.run(
                     test.council.chair(),
-                    () -> test.councils.reopen(test.scene.last(item).id(), "Cambió la sede"));
+                    () -> test.councils.reopen(test.fixture.last(item).id(), "Cambió la sede"));
             return test.round(item);
         }),
         ON_HOLD(test -> {
-            test.scene.status(test.council.initiative(), InitiativeStatus.ON_HOLD);
+            test.fixture.status(test.council.initiative(), InitiativeStatus.ON_HOLD);
             return test.round(test.council.item());
         }),
         REVIEWED_BY_RECUSED(test -> {
-            test.scene.run(test.council.chair(), () -> test.councils.recuse(test.last(), "Es mi empresa"));
+            test.fixture.run(test.council.chair(), () -> test.councils.recuse(test.last(), "Es mi empresa"));
             test.decide(test.council.item());
             return test.decision(test.council.item());
         }),
@@ -114,7 +114,7 @@ class CouncilPermissionsTest {
         CONSULTED(CouncilPermissionsTest::consultation),
         CONSULTED_ON_HOLD(test -> {
             Matter consultation = test.consultation();
-            test.scene.status(test.council.initiative(), InitiativeStatus.ON_HOLD);
+            test.fixture.status(test.council.initiative(), InitiativeStatus.ON_HOLD);
             return consultation;
         });
 
@@ -132,7 +132,7 @@ class CouncilPermissionsTest {
     record Matter(String path, Map<String, Supplier<List<MockHttpServletRequestBuilder>>> acts) {}
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     Community community;
@@ -164,7 +164,7 @@ class CouncilPermissionsTest {
     @Autowired
     As as;
 
-    private Before council;
+    private SubmittedMilestone council;
     private UUID secretary;
     private final List<UUID> others = new ArrayList<>();
 
@@ -176,8 +176,8 @@ class CouncilPermissionsTest {
     @ParameterizedTest
     @EnumSource
     void offeredActionsSucceedAndAllOthersAreRejected(State state) {
-        council = scene.council(5);
-        secretary = scene.secretary(council);
+        council = fixture.council(5);
+        secretary = fixture.secretary(council);
         Matter matter = state.made.apply(this);
 
         Stream.of(
@@ -187,8 +187,8 @@ class CouncilPermissionsTest {
                                 council.director(),
                                 secretary,
                                 council.admin(),
-                                scene.person("auditor", "AUDITOR"),
-                                scene.person("stranger", null)))
+                                fixture.person("auditor", "AUDITOR"),
+                                fixture.person("stranger", null)))
                 .flatMap(List::stream)
                 .forEach(reader -> {
                     RequestPostProcessor by = as.person(reader);
@@ -212,7 +212,7 @@ class CouncilPermissionsTest {
 
     @Test
     void recusalClaimIsNotOfferedInABodyOfTwo() {
-        council = scene.council(2);
+        council = fixture.council(2);
 
         assertThat(may(round(council.item()), as.person(council.chair())))
                 .contains("recusal")
@@ -243,7 +243,7 @@ class CouncilPermissionsTest {
     }
 
     private Matter round(UUID item) {
-        Round round = scene.last(item);
+        Round round = fixture.last(item);
         String path = "/api/rounds/" + round.id();
         Map<String, Supplier<List<MockHttpServletRequestBuilder>>> acts = new LinkedHashMap<>();
         acts.put("ballot", () -> List.of(sent(put(path + "/ballot"), "{\"data\":{\"vote\":\"APPROVE\"}}")));
@@ -295,7 +295,7 @@ class CouncilPermissionsTest {
     }
 
     private Matter decision(UUID item) {
-        String path = "/api/decisions/" + scene.last(item).id();
+        String path = "/api/decisions/" + fixture.last(item).id();
         return new Matter(
                 path,
                 Map.of(
@@ -307,7 +307,7 @@ class CouncilPermissionsTest {
     private Matter consultation() {
         Community.Council advisers = community.advisers(council.initiative(), 2);
         others.addAll(advisers.members());
-        UUID asked = scene.as(
+        UUID asked = fixture.as(
                 council.director(),
                 () -> community.inTransaction(() -> {
                     Instant deadline = clock.instant().plus(Duration.ofDays(5));
@@ -353,7 +353,7 @@ class CouncilPermissionsTest {
     }
 
     private UUID strategic() {
-        UUID item = scene.strategic(council, "Sede de la feria");
+        UUID item = fixture.strategic(council, "Sede de la feria");
         decide(item);
         return item;
     }
@@ -361,7 +361,7 @@ class CouncilPermissionsTest {
     /** Has the members who may vote approve the item. */
     private void decide(UUID item) {
         for (int member = 1; member <= 3; member++) {
-            scene.run(member(member), () -> scene.cast(scene.last(item).id(), Vote.APPROVE));
+            fixture.run(member(member), () -> fixture.cast(fixture.last(item).id(), Vote.APPROVE));
         }
     }
 
@@ -370,6 +370,6 @@ class CouncilPermissionsTest {
     }
 
     private UUID last() {
-        return scene.last(council).id();
+        return fixture.last(council).id();
     }
 }

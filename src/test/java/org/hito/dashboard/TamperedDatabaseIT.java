@@ -201,7 +201,7 @@ class TamperedDatabaseIT {
                 .andReturn()
                 .getResponse()
                 .getContentAsByteArray();
-        assertThat(UnpackedProof.of(zip, folder).verify().says())
+        assertThat(UnpackedProof.of(zip, folder).verify().output())
                 .contains("A value is missing and no entry erased it: initiative:" + initiative + " 2");
         String history = "/initiatives/" + initiative + "/history";
         assertThat(page("auditor", history + "/2"))
@@ -269,7 +269,7 @@ class TamperedDatabaseIT {
                 .andReturn()
                 .getResponse()
                 .getContentAsByteArray();
-        assertThat(UnpackedProof.of(zip, folder).verify().says())
+        assertThat(UnpackedProof.of(zip, folder).verify().output())
                 .contains("The record differs from the trail", "paper");
         asOwner(List.of(flip, "ALTER TABLE council_minutes_file ENABLE TRIGGER USER"), "SELECT 1");
         assertThat(records.compare()).isEmpty();
@@ -453,7 +453,7 @@ class TamperedDatabaseIT {
                 .andReturn()
                 .getResponse()
                 .getContentAsByteArray();
-        assertThat(UnpackedProof.of(zip, folder).verify().says())
+        assertThat(UnpackedProof.of(zip, folder).verify().output())
                 .contains("Hito did not write this entry: " + stream + " " + seq);
 
         asOwner(
@@ -708,7 +708,7 @@ class TamperedDatabaseIT {
         assertThat(page("auditor", "/audit/verification")).contains("Formulario o modelo", version);
 
         UnpackedProof proof = proof(found[1], folder.resolve("changed"));
-        assertThat(proof.verify().says()).contains("The record differs from the trail", "vote-on-milestone");
+        assertThat(proof.verify().output()).contains("The record differs from the trail", "vote-on-milestone");
         assertThat(proof.text("index.html"))
                 .contains(
                         "Parte de esta prueba se modificó fuera de Hito",
@@ -720,7 +720,7 @@ class TamperedDatabaseIT {
         assertThat(records.compare()).isEmpty();
         assertThat(page("auditor", version)).doesNotContain("En el historial figura");
         UnpackedProof whole = proof(found[1], folder.resolve("whole"));
-        assertThat(whole.verify().exit()).isZero();
+        assertThat(whole.verify().exitCode()).isZero();
         assertThat(whole.text("index.html")).doesNotContain("se modificó fuera de Hito");
 
         asOwner(
@@ -805,7 +805,7 @@ class TamperedDatabaseIT {
         assertThat(records.compare()).isEmpty();
         assertThat(page("auditor", paper[0])).doesNotContain("En el historial figura");
         assertThat(page("auditor", round)).doesNotContain("En el historial figura");
-        assertThat(proof(paper[1], folder.resolve("whole")).verify().exit()).isZero();
+        assertThat(proof(paper[1], folder.resolve("whole")).verify().exitCode()).isZero();
     }
 
     private void differs(String paper, String round, UnpackedProof proof, String said) throws Exception {
@@ -815,7 +815,7 @@ class TamperedDatabaseIT {
                 .allSatisfy(it -> assertThat(it.path()).isEqualTo(paper));
         assertThat(page("auditor", round)).contains("En el historial figura");
         assertThat(page("auditor", "/audit/verification")).contains("Plan o informe anual", paper);
-        assertThat(proof.verify().says()).contains("MAL / WRONG", said);
+        assertThat(proof.verify().output()).contains("MAL / WRONG", said);
         assertThat(proof.text("index.html")).contains("Parte de esta prueba se modificó fuera de Hito");
     }
 
@@ -960,7 +960,7 @@ class TamperedDatabaseIT {
                 .andReturn()
                 .getResponse()
                 .getContentAsByteArray();
-        assertThat(UnpackedProof.of(zip, folder).verify().says())
+        assertThat(UnpackedProof.of(zip, folder).verify().output())
                 .contains("The record differs from the trail", "\"Beatriz Ochoa Salazar\"");
         asOwner(List.of(swap), "SELECT 1");
         assertThat(records.compare()).isEmpty();

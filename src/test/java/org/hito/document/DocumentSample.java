@@ -2,8 +2,8 @@ package org.hito.document;
 
 import java.util.Map;
 import org.hito.annulment.RecordSample;
-import org.hito.creation.phase.CreationScene;
-import org.hito.finance.MoneyScene;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.finance.MoneyFixture;
 
 /** Test data for the generic annulment test: a file that was uploaded by mistake. */
 class DocumentSample implements RecordSample {
@@ -14,8 +14,12 @@ class DocumentSample implements RecordSample {
     }
 
     @Override
-    public Mistake prepare(MoneyScene scene) {
+    public Mistake prepare(MoneyFixture fixture) {
         return new Mistake(
-                () -> scene.bean(CreationScene.class).upload(scene.stage), Map.of(), null, "evidencia", "archivo");
+                () -> fixture.bean(CreationFixture.class).upload(fixture.stage),
+                Map.of(),
+                null,
+                "evidencia",
+                "archivo");
     }
 }

@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.UUID;
 import org.hito.audit.RecordCheck;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ class FileIntegrityCheckTest {
     private static final String DIFFERS = "La huella no coincide";
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     JdbcTemplate jdbc;
@@ -44,9 +44,9 @@ class FileIntegrityCheckTest {
 
     @Test
     void aTamperedFileIsDetectedEvenIfItsStoredHashIsUpdated() throws Exception {
-        Stage stage = scene.registered();
-        UUID chair = scene.chair(stage);
-        scene.workUntilNothingWaits(stage);
+        Stage stage = fixture.registered();
+        UUID chair = fixture.chair(stage);
+        fixture.completeAllSteps(stage);
         String dossier = "/initiatives/" + stage.initiative() + "/dossier?phase=MOBILISATION&round=1";
         assertThat(page(200, chair, dossier)).contains(EQUAL).doesNotContain(DIFFERS);
         String file = jdbc.queryForObject(

@@ -31,8 +31,8 @@ import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.hito.HitoApplication;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.identity.Tokens;
 import org.hito.platform.Sha256;
 import org.hito.testing.AtDepth;
@@ -68,7 +68,7 @@ class LargeFilesIT {
     Path folder;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     Tokens tokens;
@@ -81,7 +81,7 @@ class LargeFilesIT {
 
     @Test
     void manyUploadsAndDownloadsAtOnceFitIntoTheHeap() throws Exception {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         bearer = "Bearer " + tokens.make(stage.director()).token();
         Path csv = filled("list.csv", "Nombre;Tipo\n", "\n");
         List<Path> files = List.of(filled("study.pdf", "%PDF-1.4\n", "\n%%EOF\n"), csv, docx());
@@ -116,7 +116,7 @@ class LargeFilesIT {
     private void extractsHaveTheirOwnLimit(Stage stage) throws IOException, InterruptedException {
         String route = "/api/initiatives/" + stage.initiative() + "/business-base";
         String row = ",Empresa de la regional S.A.S.,ACTIVA,"
-                + scene.initiative(stage).economicActivity() + ",";
+                + fixture.initiative(stage).economicActivity() + ",";
         String remark = "x".repeat(Math.max(0, EXTRACT_BYTES / EXTRACT_ROWS - "900000000\n".length() - row.length()));
         Path extract = Files.writeString(
                 folder.resolve("extract.csv"), "nit,razon_social,estado_matricula,cod_ciiu_act_econ_pri,nota\n");

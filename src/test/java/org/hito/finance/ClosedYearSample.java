@@ -12,10 +12,10 @@ class ClosedYearSample implements RecordSample {
     }
 
     @Override
-    public Mistake prepare(MoneyScene scene) {
-        Map<String, Object> year = Map.of("year", scene.today.getYear() - 1);
+    public Mistake prepare(MoneyFixture fixture) {
+        Map<String, Object> year = Map.of("year", fixture.today.getYear() - 1);
         return new Mistake(
-                () -> scene.post(201, scene.path() + "/closed-years", year)
+                () -> fixture.post(201, fixture.path() + "/closed-years", year)
                         .path("id")
                         .asString(),
                 Map.of(),

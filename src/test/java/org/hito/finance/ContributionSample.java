@@ -12,10 +12,10 @@ class ContributionSample implements RecordSample {
     }
 
     @Override
-    public Mistake prepare(MoneyScene scene) {
-        scene.pledge(1_000);
+    public Mistake prepare(MoneyFixture fixture) {
+        fixture.pledge(1_000);
         return new Mistake(
-                () -> scene.pledge(80_000_000, "purpose", "Misión a Lima"),
+                () -> fixture.pledge(80_000_000, "purpose", "Misión a Lima"),
                 Map.of("amount", 8_000_000, "purpose", "Misión a Quito"),
                 id -> "/contributions/" + id,
                 "Misión a Lima",

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.Difference;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.organisation.register.ActorKind;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
@@ -27,16 +27,16 @@ class MoneyCorrectionsTest {
     @Autowired
     ApplicationContext context;
 
-    private MoneyScene money;
+    private MoneyFixture money;
 
     @BeforeEach
     void anInitiative() {
-        money = new MoneyScene(context);
+        money = new MoneyFixture(context);
     }
 
     @Test
     void aCorrectionAnnulsTheEntryAndKeepsItsOtherFields() {
-        String file = context.getBean(CreationScene.class).upload(money.stage);
+        String file = context.getBean(CreationFixture.class).upload(money.stage);
         String pledge = money.pledge(80_000_000);
         money.receive(pledge, 60_000_000);
         String wrong = money.spend(pledge, 45_000_000, "invoiceNumber", "FE-7", "evidence", List.of(file));
@@ -53,7 +53,7 @@ class MoneyCorrectionsTest {
         assertThat(money.get(money.path() + "/movements?annulled=true").findValuesAsString("amount"))
                 .containsExactly("45000000");
         assertThat(money.contribution(pledge).path("balance").asLong()).isEqualTo(55_500_000);
-        assertThat(money.page("/movements/" + wrong)).contains(MoneyScene.GROUNDS, "/movements/" + right);
+        assertThat(money.page("/movements/" + wrong)).contains(MoneyFixture.GROUNDS, "/movements/" + right);
         money.correct(409, "movement", wrong, "amount", 1);
         money.annul(409, "movement", wrong);
         money.correct(409, "movement", right, "amount", 4_500_000);
@@ -111,7 +111,7 @@ class MoneyCorrectionsTest {
     void aProjectKeepsItsOnlyContributionFromAFirm() {
         String project = money.project();
         String name = "Textiles " + UUID.randomUUID();
-        context.getBean(Community.class).takesPart(money.stage.initiative(), name, ActorKind.FIRM);
+        context.getBean(Community.class).addParticipant(money.stage.initiative(), name, ActorKind.FIRM);
         String pledge = money.pledge(100, "project", project, "contributor", name);
         money.setProject(project, "gate = 'G3'");
 
@@ -153,7 +153,7 @@ class MoneyCorrectionsTest {
         assertThat(money.get("/api/contributions?initiative=" + money.stage.initiative())
                         .path("items"))
                 .isEmpty();
-        assertThat(money.page("/contributions/" + pledge)).contains("Anulado", MoneyScene.GROUNDS);
+        assertThat(money.page("/contributions/" + pledge)).contains("Anulado", MoneyFixture.GROUNDS);
         assertThat(money.differences()).isEmpty();
     }
 
@@ -176,7 +176,7 @@ class MoneyCorrectionsTest {
     @Test
     void aPaymentIsCorrectedAndAnnulled() {
         String charge = money.charge();
-        List<String> file = List.of(context.getBean(CreationScene.class).upload(money.stage));
+        List<String> file = List.of(context.getBean(CreationFixture.class).upload(money.stage));
         String wrong = money.submit(
                         200,
                         "/api/charges/" + charge + "/payments",
@@ -222,27 +222,27 @@ class MoneyCorrectionsTest {
 
     @Test
     void theTeamCorrectsAndTheDirectorIsNotified() {
-        CreationScene scene = context.getBean(CreationScene.class);
+        CreationFixture fixture = context.getBean(CreationFixture.class);
         String pledge = money.pledge(100);
         String receipt = money.receive(pledge, 100, "concept", "Reservado");
         String annul = "POST /api/records/movement/" + receipt + "/annul";
-        Map<String, String> body = Map.of("grounds", MoneyScene.GROUNDS);
-        UUID chair = scene.chair(money.stage);
+        Map<String, String> body = Map.of("grounds", MoneyFixture.GROUNDS);
+        UUID chair = fixture.chair(money.stage);
         UUID secretary = money.member("SECRETARY");
 
-        for (UUID outsider : List.of(chair, scene.person("other", "DIRECTOR"))) {
+        for (UUID outsider : List.of(chair, fixture.person("other", "DIRECTOR"))) {
             money.api.call(404, outsider, annul, body);
             money.api.call(404, outsider, "GET /api/movements/" + receipt, null);
             assertThat(money.api.get(outsider, "/api/movements").toString()).doesNotContain(receipt);
         }
         money.api.call(403, chair, "GET " + money.path() + "/movements", null);
-        money.api.call(403, scene.person("auditor", "AUDITOR"), annul, body);
+        money.api.call(403, fixture.person("auditor", "AUDITOR"), annul, body);
         money.api.call(403, secretary, "POST /api/records/contribution/" + pledge + "/annul", body);
         money.api.call(200, secretary, annul, body);
 
         assertThat(money.page("/")).contains("anuló un registro", "/movements/" + receipt);
         assertThat(money.api.get(chair, money.path() + "/history?limit=200").toString())
-                .doesNotContain("Reservado", MoneyScene.GROUNDS);
+                .doesNotContain("Reservado", MoneyFixture.GROUNDS);
     }
 
     @Test

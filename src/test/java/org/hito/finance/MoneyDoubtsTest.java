@@ -22,11 +22,11 @@ class MoneyDoubtsTest {
     @Autowired
     ApplicationContext context;
 
-    private MoneyScene money;
+    private MoneyFixture money;
 
     @BeforeEach
     void anInitiative() {
-        money = new MoneyScene(context);
+        money = new MoneyFixture(context);
     }
 
     @Test

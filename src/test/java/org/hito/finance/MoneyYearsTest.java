@@ -7,7 +7,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.journey.DownloadedText;
 import org.hito.testing.Answer;
 import org.hito.testing.HitoTest;
@@ -28,11 +28,11 @@ class MoneyYearsTest {
     @Autowired
     ApplicationContext context;
 
-    private MoneyScene money;
+    private MoneyFixture money;
 
     @BeforeEach
     void anInitiative() {
-        money = new MoneyScene(context);
+        money = new MoneyFixture(context);
     }
 
     @Test
@@ -176,14 +176,15 @@ class MoneyYearsTest {
         money.spend(pledge, 1, "budgetLine", "Nómina", "day", money.today.minusYears(1));
         String lines = money.path() + "/funding/budget-lines";
 
-        JsonNode ofCouncil = money.api.get(context.getBean(CreationScene.class).chair(money.stage), lines);
+        JsonNode ofCouncil =
+                money.api.get(context.getBean(CreationFixture.class).chair(money.stage), lines);
 
         assertThat(money.get(lines).findValuesAsString("operations")).containsExactly("31", "7");
         assertThat(ofCouncil.findValuesAsString("operations")).containsExactly("30", "8");
         assertThat(ofCouncil.toString()).doesNotContain("Abogado");
         assertThat(ofCouncil.path("mayWithhold").asBoolean()).isTrue();
         for (String page : List.of("/initiatives/" + money.stage.initiative() + "/funding", "/reports")) {
-            assertThat(money.api.page(context.getBean(CreationScene.class).chair(money.stage), page))
+            assertThat(money.api.page(context.getBean(CreationFixture.class).chair(money.stage), page))
                     .contains("un rubro puede faltar, mostrar 0");
         }
         for (String file : List.of("/cockpit/report", "/cockpit/report?format=xlsx")) {
@@ -193,8 +194,8 @@ class MoneyYearsTest {
                     get(file)
                             .with(money.api
                                     .as()
-                                    .visitor(
-                                            context.getBean(CreationScene.class).chair(money.stage))));
+                                    .visitor(context.getBean(CreationFixture.class)
+                                            .chair(money.stage))));
             assertThat(DownloadedText.of(content)).contains("Para quien no puede leer gastos");
         }
     }

@@ -13,10 +13,10 @@ class MovementSample implements RecordSample {
     }
 
     @Override
-    public Mistake prepare(MoneyScene scene) {
-        String pledge = scene.pledge(80_000_000);
+    public Mistake prepare(MoneyFixture fixture) {
+        String pledge = fixture.pledge(80_000_000);
         return new Mistake(
-                () -> scene.receive(pledge, 45_000_000, "concept", "Giro equivocado"),
+                () -> fixture.receive(pledge, 45_000_000, "concept", "Giro equivocado"),
                 Map.of("amount", 4_500_000, "concept", "Giro correcto"),
                 id -> "/movements/" + id,
                 "Giro equivocado",
@@ -24,7 +24,7 @@ class MovementSample implements RecordSample {
     }
 
     @Override
-    public List<String> unchanged(MoneyScene scene) {
-        return List.of(scene.path() + "/movements", scene.path() + "/funding");
+    public List<String> unchanged(MoneyFixture fixture) {
+        return List.of(fixture.path() + "/movements", fixture.path() + "/funding");
     }
 }

@@ -3,7 +3,7 @@ package org.hito.finance;
 import java.util.List;
 import java.util.Map;
 import org.hito.annulment.RecordSample;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 
 /** Test data for the generic correction and annulment test: a firm's payment with the wrong amount. */
 class PaymentSample implements RecordSample {
@@ -14,12 +14,12 @@ class PaymentSample implements RecordSample {
     }
 
     @Override
-    public Mistake prepare(MoneyScene scene) {
-        String charge = "/charges/" + scene.charge();
-        List<String> file = List.of(scene.bean(CreationScene.class).upload(scene.stage));
-        Map<String, Object> payment = Map.of("day", scene.today, "amount", 987, "evidence", file);
+    public Mistake prepare(MoneyFixture fixture) {
+        String charge = "/charges/" + fixture.charge();
+        List<String> file = List.of(fixture.bean(CreationFixture.class).upload(fixture.stage));
+        Map<String, Object> payment = Map.of("day", fixture.today, "amount", 987, "evidence", file);
         return new Mistake(
-                () -> scene.submit(200, "/api" + charge + "/payments", payment)
+                () -> fixture.submit(200, "/api" + charge + "/payments", payment)
                         .at("/payments/0/id")
                         .asString(),
                 Map.of("amount", 789),
@@ -29,7 +29,7 @@ class PaymentSample implements RecordSample {
     }
 
     @Override
-    public List<String> unchanged(MoneyScene scene) {
-        return List.of(scene.path() + "/funding");
+    public List<String> unchanged(MoneyFixture fixture) {
+        return List.of(fixture.path() + "/funding");
     }
 }

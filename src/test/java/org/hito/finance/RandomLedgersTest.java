@@ -54,7 +54,7 @@ class RandomLedgersTest {
     @Autowired
     ApplicationContext context;
 
-    private MoneyScene money;
+    private MoneyFixture money;
     private LedgerOracle oracle;
     private List<String> projects;
     private List<JsonNode> funders;
@@ -68,7 +68,7 @@ class RandomLedgersTest {
     @MethodSource("seeds")
     void totalsLedgerAndStatementsMatchTheOracleInAnyOrder(int seed) throws IOException {
         for (boolean mistakes : List.of(false, true)) {
-            money = new MoneyScene(context);
+            money = new MoneyFixture(context);
             oracle = new LedgerOracle(new Random(seed), money.today);
             play(new Random(seed * 31L + (mistakes ? 1 : 0)), mistakes);
 

@@ -21,12 +21,12 @@ class RefundsTest {
     @Autowired
     ApplicationContext context;
 
-    private MoneyScene money;
+    private MoneyFixture money;
     private String pledge;
 
     @BeforeEach
     void receiveSixtyOfAHundred() {
-        money = new MoneyScene(context);
+        money = new MoneyFixture(context);
         pledge = money.pledge(100);
         money.receive(pledge, 60, "day", money.today.minusYears(1));
     }

@@ -13,10 +13,12 @@ class WriteOffSample implements RecordSample {
     }
 
     @Override
-    public Mistake prepare(MoneyScene scene) {
-        String pledge = scene.pledge(9_000_000);
+    public Mistake prepare(MoneyFixture fixture) {
+        String pledge = fixture.pledge(9_000_000);
         return new Mistake(
-                () -> scene.writeOff(200, pledge, 1_234_000).at("/changes/0/id").asString(),
+                () -> fixture.writeOff(200, pledge, 1_234_000)
+                        .at("/changes/0/id")
+                        .asString(),
                 Map.of(),
                 id -> "/contributions/" + pledge,
                 "1.234.000",
@@ -24,7 +26,7 @@ class WriteOffSample implements RecordSample {
     }
 
     @Override
-    public List<String> unchanged(MoneyScene scene) {
-        return List.of(scene.path() + "/funding");
+    public List<String> unchanged(MoneyFixture fixture) {
+        return List.of(fixture.path() + "/funding");
     }
 }

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.firms.need.FormNeedsSynchroniser;
 import org.hito.identity.PeopleRegister;
 import org.hito.organisation.register.KnownFirm;
@@ -47,7 +47,7 @@ class FirmTradeTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     ParticipantRegister register;
@@ -75,7 +75,7 @@ class FirmTradeTest {
 
     private record Firm(UUID id, String name, UUID account) {}
 
-    private CreationScene.Stage stage;
+    private CreationFixture.Stage stage;
     private UUID director;
     private String path;
     private Firm seller;
@@ -83,7 +83,7 @@ class FirmTradeTest {
 
     @BeforeEach
     void twoParticipants() {
-        stage = scene.registered();
+        stage = fixture.registered();
         director = stage.director();
         path = "/initiatives/" + stage.initiative();
         seller = firm(stage, "Telares");
@@ -107,7 +107,7 @@ class FirmTradeTest {
         assertThat(page(buyer.account(), "/firm")).doesNotContain("Bancóldex");
         assertThat(values(director, table("referrals"), "organisationName")).containsExactly(seller.name());
         assertThat(read(200, director, "/search?q=bancoldex")).contains(need);
-        UUID chair = scene.chair(stage);
+        UUID chair = fixture.chair(stage);
         read(404, chair, need + "/referrals");
         send(404, chair, edit, referral, "outcome", "DENIED");
         assertThat(read(200, chair, path + "/history") + read(200, chair, table("referrals")))
@@ -141,7 +141,7 @@ class FirmTradeTest {
                 .doesNotContain("/actors/");
         assertThat(values(director, table("listings"), "id")).containsExactly(id);
         assertThat(read(200, director, "/search?q=algodon")).contains(id);
-        CreationScene.Stage other = scene.registered();
+        CreationFixture.Stage other = fixture.registered();
         read(404, firm(other, "Ajena").account(), directory);
         read(404, other.director(), path + "/directory");
         send(404, buyer.account(), "/listings/" + id + "/withdraw", Map.of());
@@ -255,11 +255,11 @@ class FirmTradeTest {
         assertThat(values(director, path + "/encounters/results", "deals")).containsExactly(1);
         assertThat(page(director, path + "/deals")).contains("3.500");
         assertThat(page(seller.account(), "/firm")).contains("3.500");
-        read(403, scene.chair(stage), path + "/deals");
+        read(403, fixture.chair(stage), path + "/deals");
         assertMatchesAuditLog();
 
         Map<String, Object> removal = Map.of("action", "REMOVE", "grounds", "Se registró dos veces");
-        send(404, scene.chair(stage), edit, removal);
+        send(404, fixture.chair(stage), edit, removal);
         send(404, director, "/deals/" + atEvent + "/edit", removal);
         send(404, director, "/deals/" + direct + "/correction", removal);
         send(200, director, edit, removal);
@@ -281,11 +281,11 @@ class FirmTradeTest {
                 .isEmpty();
     }
 
-    private Firm firm(CreationScene.Stage in, String prefix) {
+    private Firm firm(CreationFixture.Stage in, String prefix) {
         String name = prefix + " " + UUID.randomUUID();
         transaction.executeWithoutResult(status -> register.register(in.initiative(), List.of(KnownFirm.named(name))));
-        Firm firm = new Firm(register.resolve(in.initiative(), name).orElseThrow(), name, scene.person("firm", null));
-        return currentUser.as(ActingUser.person(scene.person("admin", "ADMINISTRATOR")), () -> {
+        Firm firm = new Firm(register.resolve(in.initiative(), name).orElseThrow(), name, fixture.person("firm", null));
+        return currentUser.as(ActingUser.person(fixture.person("admin", "ADMINISTRATOR")), () -> {
             people.change(firm.account(), new PeopleRegister.Change(null, null, null, null, name));
             return firm;
         });

@@ -9,8 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
@@ -23,7 +23,7 @@ import org.springframework.test.web.servlet.MockMvc;
 class AuditApiTest {
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     MockMvc mvc;
@@ -33,8 +33,8 @@ class AuditApiTest {
 
     @Test
     void accessDenialsCanBeFilteredByKindAndPerson() {
-        Stage stage = scene.registered();
-        UUID stranger = scene.person("stranger", null);
+        Stage stage = fixture.registered();
+        UUID stranger = fixture.person("stranger", null);
         String asked = "/api/initiatives/" + stage.initiative();
         read(404, stranger, asked);
         String found = read(200, auditor(), "/api/audit?kind=access&person=stranger-" + stranger);
@@ -54,7 +54,7 @@ class AuditApiTest {
 
     @Test
     void dateFiltersAreInclusiveAndPagesUseKeysetPagination() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         UUID auditor = auditor();
         String stream = "/api/audit?stream=initiative:" + stage.initiative();
         String first = read(200, auditor, stream + "&limit=2");
@@ -74,12 +74,12 @@ class AuditApiTest {
 
     @Test
     void streamsAreListedAndVerifiedAndBothActionsAreLogged() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         UUID auditor = auditor();
         assertThat(streams(auditor))
                 .containsEntry(
                         "initiative:" + stage.initiative(),
-                        scene.initiative(stage).name())
+                        fixture.initiative(stage).name())
                 .containsEntry("system", "system")
                 .containsValue("Consejo Promotor");
         String verdicts = read(200, auditor, "/api/audit/verification");
@@ -93,8 +93,8 @@ class AuditApiTest {
 
     @Test
     void anInitiativesHistoryCanBeFilteredByPersonKindAndPhase() {
-        Stage stage = scene.registered();
-        scene.work(stage);
+        Stage stage = fixture.registered();
+        fixture.work(stage);
         String history = "/api/initiatives/" + stage.initiative() + "/history";
         String all = read(200, stage.director(), history);
         String tasks = read(200, stage.director(), history + "?kind=task");
@@ -110,14 +110,17 @@ class AuditApiTest {
                 .isEmpty();
         String first = read(200, stage.director(), history + "/1");
         assertThat(JsonPath.<String>read(first, "$.hash")).isEqualTo(JsonPath.read(all, "$.items[0].hash"));
-        read(404, scene.person("stranger", null), history + "/1");
+        read(404, fixture.person("stranger", null), history + "/1");
     }
 
     @Test
     void onlyAuditorsCanUseTheAuditApi() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         for (UUID other : List.of(
-                stage.director(), scene.chair(stage), scene.person("admin", "ADMINISTRATOR"), scene.adviser(stage))) {
+                stage.director(),
+                fixture.chair(stage),
+                fixture.person("admin", "ADMINISTRATOR"),
+                fixture.adviser(stage))) {
             for (String path : List.of(
                     "/api/audit",
                     "/api/audit?stream=initiative:" + stage.initiative(),
@@ -130,7 +133,7 @@ class AuditApiTest {
     }
 
     private UUID auditor() {
-        return scene.person("auditor", "AUDITOR");
+        return fixture.person("auditor", "AUDITOR");
     }
 
     /** Returns the name of each stream, reading all pages. */

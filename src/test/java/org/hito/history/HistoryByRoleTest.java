@@ -17,10 +17,10 @@ import org.hito.audit.HistoryEntry;
 import org.hito.audit.HistoryQuery;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Seat;
-import org.hito.council.round.CouncilScene;
+import org.hito.council.round.CouncilFixture;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.testing.As;
@@ -39,10 +39,10 @@ class HistoryByRoleTest {
     private static final String TYPED = "Hipótesis que nadie más conoce";
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
-    CouncilScene council;
+    CouncilFixture council;
 
     @Autowired
     MockMvc mvc;
@@ -64,39 +64,39 @@ class HistoryByRoleTest {
 
     @Test
     void theCouncilSeesDraftContentOnlyAfterSubmission() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         hypothesis(stage);
-        UUID auditor = scene.person("auditor", "AUDITOR");
+        UUID auditor = fixture.person("auditor", "AUDITOR");
         assertThat(history(stage, stage.director())).contains(TYPED);
         assertThat(history(stage, auditor)).contains(TYPED);
-        assertThat(history(stage, scene.chair(stage))).doesNotContain(TYPED).contains("task.submitted");
-        assertThat(hashes(stage, scene.chair(stage)))
+        assertThat(history(stage, fixture.chair(stage))).doesNotContain(TYPED).contains("task.submitted");
+        assertThat(hashes(stage, fixture.chair(stage)))
                 .as("the chain can be followed all the same")
                 .isEqualTo(hashes(stage, auditor));
 
-        scene.workUntil(stage, "record-commitments");
+        fixture.workUntil(stage, "record-commitments");
         assertThat(history(stage, stage.director())).contains("document.uploaded", ".pdf");
-        assertThat(history(stage, scene.chair(stage)))
+        assertThat(history(stage, fixture.chair(stage)))
                 .as("not even by its name is a file told before it is submitted")
                 .contains("document.uploaded")
                 .doesNotContain(".pdf");
 
-        scene.workUntilNothingWaits(stage);
-        assertThat(history(stage, scene.chair(stage))).contains(TYPED, ".pdf");
+        fixture.completeAllSteps(stage);
+        assertThat(history(stage, fixture.chair(stage))).contains(TYPED, ".pdf");
     }
 
     @Test
     void aRecusedMemberSeesEntriesButNotTheirFormData() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         hypothesis(stage);
-        scene.workUntilNothingWaits(stage);
+        fixture.completeAllSteps(stage);
         List<UUID> members = members(stage);
         UUID recused = members.get(2);
         assertThat(history(stage, recused)).contains(TYPED);
         api(
                 200,
                 recused,
-                post("/api/rounds/" + scene.openRound(stage).id() + "/recusals"),
+                post("/api/rounds/" + fixture.openRound(stage).id() + "/recusals"),
                 "{\"grounds\":\"Es mi empresa\"}");
         assertThat(history(stage, recused)).doesNotContain(TYPED).contains("council.recusal-declared");
         assertThat(history(stage, members.get(1))).contains(TYPED);
@@ -106,8 +106,8 @@ class HistoryByRoleTest {
 
     @Test
     void aRecusedMemberHasNoLinkOrAccessToTheDossier() {
-        Stage stage = scene.registered();
-        scene.workUntilNothingWaits(stage);
+        Stage stage = fixture.registered();
+        fixture.completeAllSteps(stage);
         UUID member = members(stage).get(2);
         String overview = "/initiatives/" + stage.initiative();
         String dossier = overview + "/dossier";
@@ -115,7 +115,7 @@ class HistoryByRoleTest {
         api(
                 200,
                 member,
-                post("/api/rounds/" + scene.openRound(stage).id() + "/recusals"),
+                post("/api/rounds/" + fixture.openRound(stage).id() + "/recusals"),
                 "{\"grounds\":\"Es mi empresa\"}");
         assertThat(page(200, member, overview)).doesNotContain("\"" + dossier + "\"");
         page(403, member, dossier);
@@ -124,8 +124,8 @@ class HistoryByRoleTest {
 
     @Test
     void tasksCreatedForAllMembersAreGroupedIntoOneLineOnThePage() {
-        Stage stage = scene.registered();
-        scene.workUntilNothingWaits(stage);
+        Stage stage = fixture.registered();
+        fixture.completeAllSteps(stage);
         int members = members(stage).size();
         String page = page(200, stage.director(), "/initiatives/" + stage.initiative() + "/history");
 
@@ -142,9 +142,9 @@ class HistoryByRoleTest {
 
     @Test
     void onlyAuditorsCanReadABodysHistory() {
-        Stage stage = scene.registered();
-        scene.workUntilNothingWaits(stage);
-        UUID auditor = scene.person("auditor", "AUDITOR");
+        Stage stage = fixture.registered();
+        fixture.completeAllSteps(stage);
+        UUID auditor = fixture.person("auditor", "AUDITOR");
         String path = "/audit/bodies/"
                 + jdbc.sql("SELECT body::text FROM initiative WHERE id = ?")
                         .param(stage.initiative())
@@ -154,16 +154,16 @@ class HistoryByRoleTest {
         assertThat(page(200, auditor, path)).contains("puesto de", "action=\"" + path + "\"");
         assertThat(page(200, auditor, "/audit/system")).contains("action=\"/audit/system\"");
         assertThat(page(200, auditor, "/audit?limit=200")).contains("/audit/bodies/");
-        page(403, scene.chair(stage), path);
+        page(403, fixture.chair(stage), path);
         page(404, auditor, "/audit/bodies/nothing");
     }
 
     @Test
     void onlyTheVoterAndAuditorsSeeABallotUntilTheRoundCloses() {
-        Stage stage = scene.registered();
-        scene.workUntilNothingWaits(stage);
+        Stage stage = fixture.registered();
+        fixture.completeAllSteps(stage);
         List<UUID> members = members(stage);
-        String round = "/api/rounds/" + scene.openRound(stage).id();
+        String round = "/api/rounds/" + fixture.openRound(stage).id();
         api(200, members.get(2), post(round + "/recusals"), "{\"grounds\":\"Es mi empresa\"}");
         api(
                 200,
@@ -176,10 +176,10 @@ class HistoryByRoleTest {
                     .anyMatch(it -> it.startsWith("Se votó en representación"))
                     .noneMatch(it -> it.contains("Devolver") || it.contains("RETURN"));
         }
-        for (UUID seeing : List.of(members.get(1), scene.person("auditor", "AUDITOR"))) {
+        for (UUID seeing : List.of(members.get(1), fixture.person("auditor", "AUDITOR"))) {
             assertThat(history(stage, seeing)).contains("Motivo reservado");
         }
-        scene.council(stage, Vote.RETURN);
+        fixture.council(stage, Vote.RETURN);
         assertThat(history(stage, members.get(0))).contains("Motivo reservado");
         assertThat(history(stage, members.get(2)))
                 .contains("council.ballot-cast")
@@ -188,7 +188,7 @@ class HistoryByRoleTest {
 
     @Test
     void changingOnlyTheReasonShowsTheVoteAsUnchanged() {
-        CouncilScene.Before asked = council.council(5);
+        CouncilFixture.SubmittedMilestone asked = council.council(5);
         String ballot = "/api/rounds/" + council.last(asked).id() + "/ballot";
         for (String grounds : List.of("Cuesta mucho dinero", "Cuesta demasiado")) {
             api(
@@ -197,7 +197,7 @@ class HistoryByRoleTest {
                     put(ballot),
                     "{\"data\":{\"vote\":\"REJECT\",\"grounds\":\"%s\"}}".formatted(grounds));
         }
-        UUID auditor = scene.person("auditor", "AUDITOR");
+        UUID auditor = fixture.person("auditor", "AUDITOR");
         String path = "/initiatives/" + asked.initiative() + "/history";
 
         int changed = JsonPath.<List<Integer>>read(
@@ -212,7 +212,7 @@ class HistoryByRoleTest {
 
     @Test
     void theCsvExportHasARecusalRulingsReasonInItsOwnCell() {
-        CouncilScene.Before asked = council.council(5);
+        CouncilFixture.SubmittedMilestone asked = council.council(5);
         String recusals = "/api/rounds/" + council.last(asked).id() + "/recusals";
         api(
                 200,
@@ -233,7 +233,7 @@ class HistoryByRoleTest {
 
         String sheet = page(
                 200,
-                scene.person("auditor", "AUDITOR"),
+                fixture.person("auditor", "AUDITOR"),
                 "/initiatives/" + asked.initiative() + "/history.csv?kind=council");
         assertThat(sheet.lines().filter(it -> it.contains("council.recusal-upheld")))
                 .as("in a cell of its own, not only among all that was entered")
@@ -244,7 +244,7 @@ class HistoryByRoleTest {
 
     @Test
     void recusalEntriesNameTheChallengedMemberAndAreFoundByThatMember() {
-        CouncilScene.Before asked = council.council(5);
+        CouncilFixture.SubmittedMilestone asked = council.council(5);
         UUID member = asked.members().get(2);
         String name = jdbc.sql("SELECT display_name FROM person WHERE id = ?")
                 .param(member)
@@ -266,7 +266,7 @@ class HistoryByRoleTest {
 
         String found = api(
                 200,
-                scene.person("auditor", "AUDITOR"),
+                fixture.person("auditor", "AUDITOR"),
                 get("/api/audit/search?kind=council&limit=200&about=" + member),
                 null);
         assertThat(JsonPath.<List<String>>read(found, "$.items[*].event"))
@@ -293,14 +293,14 @@ class HistoryByRoleTest {
 
     @Test
     void advisersAndOutsidersCannotReadTheHistory() {
-        Stage stage = scene.registered();
-        UUID adviser = scene.adviser(stage);
+        Stage stage = fixture.registered();
+        UUID adviser = fixture.adviser(stage);
         String path = "/initiatives/" + stage.initiative();
         page(200, adviser, path);
         for (String part : List.of("/history", "/history/1", "/history.csv", "/history.json")) {
             page(403, adviser, path + part);
-            page(404, scene.person("stranger", null), path + part);
-            page(404, scene.person("admin", "ADMINISTRATOR"), path + part);
+            page(404, fixture.person("stranger", null), path + part);
+            page(404, fixture.person("admin", "ADMINISTRATOR"), path + part);
         }
         api(403, adviser, get("/api" + path + "/history"), null);
         assertThat(page(200, adviser, path))
@@ -310,7 +310,7 @@ class HistoryByRoleTest {
 
     @Test
     void entriesDistinguishPeopleFromTheProcessAndNameWhoTriggeredIt() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String history = history(stage, stage.director());
         String username = JsonPath.<List<String>>read(history, "$.items[?(@.seq==1)].actor.username")
                 .get(0);
@@ -329,8 +329,8 @@ class HistoryByRoleTest {
 
     @Test
     void anExportContainsAllEntriesVisibleToItsReaderAndIsLogged() {
-        Stage stage = scene.registered();
-        scene.work(
+        Stage stage = fixture.registered();
+        fixture.work(
                 stage,
                 data -> data.put("hypothesis", "=HYPERLINK(\"http://x\";\"y\"), con \"comillas\"\ny otra línea"));
         String path = "/initiatives/" + stage.initiative();
@@ -344,7 +344,7 @@ class HistoryByRoleTest {
         List<Integer> seqs = JsonPath.read(history(stage, stage.director()), "$.items[*].seq");
         assertThat(csv.lines().filter(it -> it.matches("\"\\d+\",.*"))).hasSameSizeAs(seqs);
         assertThat(csv).contains("con \\\"\"comillas").doesNotContain(",\"=");
-        assertThat(page(200, scene.chair(stage), path + "/history.csv")).doesNotContain("HYPERLINK");
+        assertThat(page(200, fixture.chair(stage), path + "/history.csv")).doesNotContain("HYPERLINK");
         List<Object> entries = JsonPath.read(page(200, stage.director(), path + "/history.json"), "$[*].hash");
         assertThat(entries).hasSameSizeAs(seqs);
         assertThat(system("audit.exported")).filteredOn(it -> it.contains(path)).hasSize(3);
@@ -352,15 +352,15 @@ class HistoryByRoleTest {
 
     @Test
     void onlyAuditorsVerifyTheHistoryAndOnlyTheirReadsAreLogged() {
-        Stage stage = scene.registered();
-        UUID auditor = scene.person("auditor", "AUDITOR");
+        Stage stage = fixture.registered();
+        UUID auditor = fixture.person("auditor", "AUDITOR");
         String path = "/initiatives/" + stage.initiative();
         String verdict = api(200, auditor, get("/api" + path + "/history/verification"), null);
         assertThat(JsonPath.<Boolean>read(verdict, "$.whole")).isTrue();
         page(200, auditor, path + "/history/verification");
         page(200, auditor, path + "/history?kind=task");
         assertThat(system("audit.read")).anyMatch(it -> it.contains(path + "/history?kind=task"));
-        for (UUID other : List.of(stage.director(), scene.chair(stage))) {
+        for (UUID other : List.of(stage.director(), fixture.chair(stage))) {
             api(403, other, get("/api" + path + "/history/verification"), null);
             page(403, other, path + "/history/verification");
             page(200, other, path + "/history?phase=MOBILISATION");
@@ -372,7 +372,7 @@ class HistoryByRoleTest {
 
     @Test
     void aDiagramLinksToTheRunningPhaseAndShowsStepsByRole() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         hypothesis(stage);
         String diagram = "/initiatives/" + stage.initiative() + "/diagram";
         String tree = api(200, stage.director(), get("/api/initiatives/" + stage.initiative() + "/processes"), null);
@@ -382,46 +382,46 @@ class HistoryByRoleTest {
         assertThat(inside).contains("UserTask_FormulateHypothesis", "UserTask_AssessEnvironment");
         String done = diagram + "/" + phase + "/steps/UserTask_FormulateHypothesis";
         assertThat(page(200, stage.director(), done)).contains(TYPED);
-        assertThat(page(200, scene.chair(stage), done))
+        assertThat(page(200, fixture.chair(stage), done))
                 .doesNotContain(TYPED)
                 .contains("aún no se ha presentado al consejo");
-        assertThat(page(200, scene.person("auditor", "AUDITOR"), done)).contains(TYPED);
+        assertThat(page(200, fixture.person("auditor", "AUDITOR"), done)).contains(TYPED);
         String open = diagram + "/" + phase + "/steps/UserTask_AssessEnvironment";
-        String task = scene.open(stage).get(0).id();
+        String task = fixture.open(stage).get(0).id();
         assertThat(page(200, stage.director(), open)).contains("/tasks/" + task);
-        assertThat(page(200, scene.chair(stage), open)).doesNotContain("/tasks/" + task);
+        assertThat(page(200, fixture.chair(stage), open)).doesNotContain("/tasks/" + task);
 
-        Stage other = scene.registered();
+        Stage other = fixture.registered();
         page(404, other.director(), "/initiatives/" + other.initiative() + "/diagram/" + phase);
         page(404, stage.director(), diagram + "/" + phase + "/steps/UserTask_Nothing");
-        page(404, scene.person("stranger", null), diagram);
+        page(404, fixture.person("stranger", null), diagram);
     }
 
     @Test
     void theInitiativePageShowsTasksAndActionsByRole() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String path = "/initiatives/" + stage.initiative();
-        String task = "/tasks/" + scene.open(stage).get(0).id();
+        String task = "/tasks/" + fixture.open(stage).get(0).id();
         assertThat(page(200, stage.director(), path))
                 .contains(task, path + "/withdraw", path + "/hold", path + "/plan");
-        assertThat(page(200, scene.person("auditor", "AUDITOR"), path))
+        assertThat(page(200, fixture.person("auditor", "AUDITOR"), path))
                 .contains("Formular la hipótesis")
                 .doesNotContain(task, path + "/withdraw", path + "/hold");
-        assertThat(page(200, scene.chair(stage), path))
+        assertThat(page(200, fixture.chair(stage), path))
                 .doesNotContain(task, "Formular la hipótesis", path + "/withdraw");
-        assertThat(page(200, scene.adviser(stage), path)).doesNotContain(task, path + "/withdraw");
-        page(404, scene.person("stranger", null), path);
-        scene.workUntilNothingWaits(stage);
-        String round = "/rounds/" + scene.openRound(stage).id();
-        assertThat(page(200, scene.chair(stage), path)).contains(round);
+        assertThat(page(200, fixture.adviser(stage), path)).doesNotContain(task, path + "/withdraw");
+        page(404, fixture.person("stranger", null), path);
+        fixture.completeAllSteps(stage);
+        String round = "/rounds/" + fixture.openRound(stage).id();
+        assertThat(page(200, fixture.chair(stage), path)).contains(round);
     }
 
     private void hypothesis(Stage stage) {
-        assertThat(scene.work(stage, data -> data.put("hypothesis", TYPED))).isEqualTo("formulate-hypothesis");
+        assertThat(fixture.work(stage, data -> data.put("hypothesis", TYPED))).isEqualTo("formulate-hypothesis");
     }
 
     private List<UUID> members(Stage stage) {
-        return bodies.seats(scene.initiative(stage).body()).stream()
+        return bodies.seats(fixture.initiative(stage).body()).stream()
                 .map(Seat::holder)
                 .toList();
     }

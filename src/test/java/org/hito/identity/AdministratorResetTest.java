@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.UUID;
 import javax.sql.DataSource;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Api;
 import org.hito.testing.As;
@@ -27,7 +27,7 @@ class AdministratorResetTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     People people;
@@ -49,7 +49,7 @@ class AdministratorResetTest {
 
     @Test
     void resetRemovesPasskeysIsListedForAuditorsAndItsLinkExpiresAfterAnHour() {
-        UUID admin = scene.person("solo", "ADMINISTRATOR");
+        UUID admin = fixture.person("solo", "ADMINISTRATOR");
         jdbc.sql(
                         """
                         INSERT INTO passkey (id, person, label, credential, public_key, signatures, verified, transports, backup_eligible, backed_up, made_at)
@@ -63,8 +63,9 @@ class AdministratorResetTest {
 
         assertThat(reset.removedPasskeys()).isOne();
         Api api = new Api(mvc, as);
-        assertThat(api.page(scene.person("auditor", "AUDITOR"), "/inbox")).contains("se restableció desde el servidor");
-        assertThat(api.page(scene.person("director", "DIRECTOR"), "/inbox")).doesNotContain("se restableció");
+        assertThat(api.page(fixture.person("auditor", "AUDITOR"), "/inbox"))
+                .contains("se restableció desde el servidor");
+        assertThat(api.page(fixture.person("director", "DIRECTOR"), "/inbox")).doesNotContain("se restableció");
         String token = reset.path().substring(reset.path().indexOf('=') + 1);
         assertThat(passwords.ofLink(token)).map(PersonView::id).contains(admin);
         clock.advance(Duration.ofMinutes(61));

@@ -15,7 +15,7 @@ import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
 import org.hito.command.Commands;
 import org.hito.command.Target;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.identity.PeopleRegister.Change;
 import org.hito.identity.PeopleRegister.NewPerson;
 import org.hito.identity.erasure.ErasureReason;
@@ -48,7 +48,7 @@ class PersonRecordsTest {
     Commands commands;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     Community community;
@@ -88,7 +88,7 @@ class PersonRecordsTest {
     @Test
     void movingAPersonIntoAndOutOfAFirmKeepsTheNameConsistentWithTheAuditLog() {
         String firm = "Telares " + mark;
-        community.takesPart(scene.registered().initiative(), firm, ActorKind.FIRM);
+        community.addParticipant(fixture.registered().initiative(), firm, ActorKind.FIRM);
         UUID person = added("Luis Gil " + mark);
         change(person, new Change("Luis Gil Paz " + mark, null, null, null, firm));
         assertThat(differences(person)).isEmpty();
@@ -117,7 +117,7 @@ class PersonRecordsTest {
     @Test
     void theAddressOfAnAccountFromAProviderIsCompared(@Autowired AccountProvisioning provisioning) {
         String address = "provided." + mark + "@example.org";
-        UUID person = scene.inTransaction(() -> community.as(admin, () -> provisioning.open(mark, "Eva", address)))
+        UUID person = fixture.inTransaction(() -> community.as(admin, () -> provisioning.open(mark, "Eva", address)))
                 .id();
         mustReportForgedAddress(person, address);
     }
@@ -126,7 +126,7 @@ class PersonRecordsTest {
     void aFirmUserHasNoRolesAndTheAddressIsLoggedOnlyAfterLeavingTheFirm() {
         String firm = "Hilos " + mark;
         String address = "firm." + mark + "@example.org";
-        community.takesPart(scene.registered().initiative(), firm, ActorKind.FIRM);
+        community.addParticipant(fixture.registered().initiative(), firm, ActorKind.FIRM);
         UUID person = added("Luis Paz " + mark);
         change(person, new Change(null, null, null, null, firm));
         change(person, new Change(null, address, null, null, null));
@@ -207,7 +207,7 @@ class PersonRecordsTest {
     @Test
     void erasingAFirmUserLeavesNoUsernameInTheAuditLog() {
         String firm = "Tintes " + mark;
-        community.takesPart(scene.registered().initiative(), firm, ActorKind.FIRM);
+        community.addParticipant(fixture.registered().initiative(), firm, ActorKind.FIRM);
         UUID person = added("Olga Gil " + mark);
         String username = jdbc.sql("SELECT username FROM person WHERE id = ?")
                 .param(person)

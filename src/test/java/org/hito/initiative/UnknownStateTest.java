@@ -7,8 +7,8 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
@@ -26,7 +26,7 @@ import org.springframework.test.web.servlet.MockMvc;
 class UnknownStateTest {
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     Environment environment;
@@ -45,13 +45,13 @@ class UnknownStateTest {
     })
     void unknownStoredStateStillRendersPagesAndRejectsCommandsWithAMessage(
             String table, String column, String key, String was) {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         UUID id = stage.initiative();
         String change = "UPDATE %s SET %s = '%%s' WHERE %s = '%s' AND %2$s = '%%s'".formatted(table, column, key, id);
         asOwner(change.formatted("NONE_OF_THEM", was));
         String page = "/initiatives/" + id;
         try {
-            assertThat(page(scene.person("auditor", "AUDITOR"), page))
+            assertThat(page(fixture.person("auditor", "AUDITOR"), page))
                     .contains("NONE_OF_THEM", "En el historial figura");
             for (String it : List.of("", "/history", "/dossier", "/actors", "/council", "/projects", "/diagram")) {
                 assertThat(page(stage.director(), page + it)).as(it).doesNotContain("NONE_OF_THEM");

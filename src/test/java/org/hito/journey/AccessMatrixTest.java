@@ -183,7 +183,7 @@ class AccessMatrixTest {
 
     private void refuse(String person, Endpoint endpoint, String id, List<String> wrong) {
         Endpoint asked = endpoint.with(id);
-        int status = client.ask(person, asked.method, asked.path).status();
+        int status = client.sendJson(person, asked.method, asked.path).status();
         if (!REFUSED.contains(status)) {
             wrong.add(person + " " + status + " " + asked);
         }
@@ -201,7 +201,7 @@ class AccessMatrixTest {
                                 || endpoint.path.startsWith("/api/initiatives/{id}/migration")
                                 || endpoint.path.matches("/api/initiatives/\\{id}/(direction|team|council)(/.*)?"));
                 if (endpoint.path.startsWith("/api/initiatives/{") && !nameOnly) {
-                    int status = client.ask(stranger, endpoint.method, endpoint.with(initiative).path)
+                    int status = client.sendJson(stranger, endpoint.method, endpoint.with(initiative).path)
                             .status();
                     if (status != 404) {
                         wrong.add(stranger + " " + status + " " + endpoint);
@@ -234,7 +234,7 @@ class AccessMatrixTest {
                 List.of("admin", "auditor", "professional", "secretary", "chair", "council1", "advisor1")) {
             for (Endpoint endpoint : endpoints()) {
                 if (endpoint.path.startsWith("/api/tasks/{")) {
-                    int status = client.ask(stranger, endpoint.method, endpoint.with(task).path)
+                    int status = client.sendJson(stranger, endpoint.method, endpoint.with(task).path)
                             .status();
                     if (status != 404) {
                         wrong.add(stranger + " " + status + " " + endpoint);

@@ -76,11 +76,11 @@ public class ApiClient {
     }
 
     Answer put(String person, String path, Object body) {
-        return ask(person, "PUT", path, body);
+        return sendJson(person, "PUT", path, body);
     }
 
     /** Any method, with a JSON body. */
-    Answer ask(String person, String method, String path, Object body) {
+    Answer sendJson(String person, String method, String path, Object body) {
         return send(
                 person,
                 request(path)
@@ -89,7 +89,7 @@ public class ApiClient {
     }
 
     /** Sends a request with any method, and an empty JSON object if it needs a body. */
-    Answer ask(String person, String method, String path) {
+    Answer sendJson(String person, String method, String path) {
         return send(person, bare(method, path));
     }
 
@@ -109,7 +109,7 @@ public class ApiClient {
 
     /** Uploads a file and returns its id. */
     Answer upload(String person, String initiative, String name, byte[] content) {
-        return bring(
+        return uploadFile(
                 person,
                 "/api/documents",
                 "--" + BOUNDARY + "\r\nContent-Disposition: form-data; name=\"initiative\"\r\n\r\n" + initiative
@@ -119,11 +119,11 @@ public class ApiClient {
     }
 
     /** Uploads a file without other form fields. */
-    Answer bring(String person, String path, String name, byte[] content) {
-        return bring(person, path, "", name, content);
+    Answer uploadFile(String person, String path, String name, byte[] content) {
+        return uploadFile(person, path, "", name, content);
     }
 
-    private Answer bring(String person, String path, String before, String name, byte[] content) {
+    private Answer uploadFile(String person, String path, String before, String name, byte[] content) {
         String head = before + "--" + BOUNDARY + "\r\nContent-Disposition: form-data; name=\"file\"; filename=\"" + name
                 + "\"\r\nContent-Type: application/octet-stream\r\n\r\n";
         String tail = "\r\n--" + BOUNDARY + "--\r\n";

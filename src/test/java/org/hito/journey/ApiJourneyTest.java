@@ -1,9 +1,9 @@
 package org.hito.journey;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.hito.journey.Player.COUNCIL;
-import static org.hito.journey.Player.EVERYBODY;
-import static org.hito.journey.Player.TEAM;
+import static org.hito.journey.DemoUserDriver.COUNCIL;
+import static org.hito.journey.DemoUserDriver.EVERYBODY;
+import static org.hito.journey.DemoUserDriver.TEAM;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,12 +27,12 @@ class ApiJourneyTest {
     int port;
 
     private ApiClient client;
-    private Player player;
+    private DemoUserDriver player;
 
     @BeforeEach
     void connect() {
         client = new ApiClient(port);
-        player = new Player(client);
+        player = new DemoUserDriver(client);
     }
 
     @Test

@@ -19,8 +19,8 @@ import java.util.regex.Pattern;
 import org.hito.audit.AuditLogVerifier;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Checkpoints;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
 import org.hito.platform.past.AsOfReader;
@@ -44,7 +44,7 @@ class AsOfPageTest {
     private static final String CLOSED = "\"enabled\":false";
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     MovableClock clock;
@@ -73,7 +73,7 @@ class AsOfPageTest {
     @BeforeEach
     void heldTwoDaysAfterItsRegistration() throws Exception {
         clock.moveTo(clock.instant());
-        stage = scene.registered();
+        stage = fixture.registered();
         before = calendar.today();
         clock.advance(Duration.ofDays(2));
         mvc.perform(post("/api/initiatives/" + stage.initiative() + "/hold")
@@ -89,7 +89,7 @@ class AsOfPageTest {
         AuditStream history = AuditStream.initiative(stage.initiative());
 
         assertThat(page(
-                        scene.person("auditor", "AUDITOR"),
+                        fixture.person("auditor", "AUDITOR"),
                         "/initiatives/" + stage.initiative() + "/history/verification",
                         before.toString()))
                 .contains("El historial está íntegro");
@@ -127,11 +127,11 @@ class AsOfPageTest {
 
     @Test
     void pastPagesLinkAuditorsToTheChangesSinceThatDate() throws Exception {
-        UUID auditor = scene.person("auditor", "AUDITOR");
-        UUID admin = scene.person("admin", "ADMINISTRATOR");
-        UUID person = scene.person("promoted", "DIRECTOR");
-        UUID other = scene.person("other", "DIRECTOR");
-        UUID body = scene.initiative(stage).body();
+        UUID auditor = fixture.person("auditor", "AUDITOR");
+        UUID admin = fixture.person("admin", "ADMINISTRATOR");
+        UUID person = fixture.person("promoted", "DIRECTOR");
+        UUID other = fixture.person("other", "DIRECTOR");
+        UUID body = fixture.initiative(stage).body();
         // a day on which no other test writes
         clock.advance(Duration.ofDays(57));
         LocalDate then = calendar.today();
@@ -162,7 +162,7 @@ class AsOfPageTest {
         assertThat(page(auditor, "/bodies/" + body + "/members", then.toString()))
                 .as("votes change the record of members, not seats alone")
                 .contains("/audit/search?about=" + body + "&amp;");
-        assertThat(page(scene.person("admin", "ADMINISTRATOR"), "/people", then.toString()))
+        assertThat(page(fixture.person("admin", "ADMINISTRATOR"), "/people", then.toString()))
                 .as("whoever reads no histories is not sent to one")
                 .contains("Así estaba")
                 .doesNotContain("/audit/search");
@@ -189,10 +189,10 @@ class AsOfPageTest {
     @Test
     void recordCreatedAfterTheAsOfDateShowsANotFoundPageWithALinkToToday() throws Exception {
         clock.advance(Duration.ofDays(1));
-        UUID later = scene.registered().initiative();
+        UUID later = fixture.registered().initiative();
         assertThat(mvc.perform(get("/initiatives/" + later)
                                 .queryParam("at", before.toString())
-                                .with(as.visitor(scene.person("auditor", "AUDITOR"))))
+                                .with(as.visitor(fixture.person("auditor", "AUDITOR"))))
                         .andExpect(status().isNotFound())
                         .andReturn()
                         .getResponse()
@@ -228,9 +228,9 @@ class AsOfPageTest {
     @Test
     void asOfReadChecksCurrentAccessAndIsAudited() throws Exception {
         String path = "/api/initiatives/" + stage.initiative() + "?at=" + before;
-        UUID auditor = scene.person("auditor", "AUDITOR");
+        UUID auditor = fixture.person("auditor", "AUDITOR");
 
-        mvc.perform(get(path).with(as.person(scene.person("stranger", "DIRECTOR"))))
+        mvc.perform(get(path).with(as.person(fixture.person("stranger", "DIRECTOR"))))
                 .andExpect(status().isNotFound());
         assertThat(page(auditor, "/initiatives/" + stage.initiative(), before.toString()))
                 .contains("Así estaba");
@@ -239,9 +239,9 @@ class AsOfPageTest {
 
     @Test
     void personIsShownWithTheRolesAndEnabledStateOfTheAsOfDate() throws Exception {
-        UUID auditor = scene.person("auditor", "AUDITOR");
-        UUID admin = scene.person("admin", "ADMINISTRATOR");
-        UUID person = scene.person("promoted", "DIRECTOR");
+        UUID auditor = fixture.person("auditor", "AUDITOR");
+        UUID admin = fixture.person("admin", "ADMINISTRATOR");
+        UUID person = fixture.person("promoted", "DIRECTOR");
         LocalDate then = calendar.today();
         clock.advance(Duration.ofDays(1));
         mvc.perform(patch("/api/people/" + person)
@@ -267,7 +267,7 @@ class AsOfPageTest {
 
     @Test
     void peopleListSupportsAnAsOfDate() throws Exception {
-        UUID auditor = scene.person("auditor", "AUDITOR");
+        UUID auditor = fixture.person("auditor", "AUDITOR");
         LocalDate then = calendar.today();
         clock.advance(Duration.ofDays(1));
         String late = "late" + UUID.randomUUID().toString().substring(0, 8);
@@ -275,7 +275,7 @@ class AsOfPageTest {
                         .contentType(APPLICATION_JSON)
                         .content("{\"username\":\"%s\",\"displayName\":\"Llegó después\",\"roles\":[\"SECRETARY\"]}"
                                 .formatted(late))
-                        .with(as.person(scene.person("admin", "ADMINISTRATOR"))))
+                        .with(as.person(fixture.person("admin", "ADMINISTRATOR"))))
                 .andExpect(status().isCreated());
 
         assertThat(read(auditor, "/api/people?q=" + late, "")).contains(late);

@@ -51,12 +51,12 @@ class AsOfViewTest {
     MovableClock clock;
 
     private ApiClient client;
-    private Player player;
+    private DemoUserDriver player;
 
     @BeforeEach
     void connect() {
         client = new ApiClient(port, as);
-        player = new Player(client, clock);
+        player = new DemoUserDriver(client, clock);
     }
 
     @Test
@@ -67,7 +67,7 @@ class AsOfViewTest {
         Map<String, Map<String, JsonNode>> answered = new LinkedHashMap<>();
 
         for (int day = 0; day < DAYS; day++) {
-            Player.EVERYBODY.forEach(person -> player.tasks(person, id).stream()
+            DemoUserDriver.EVERYBODY.forEach(person -> player.tasks(person, id).stream()
                     .findFirst()
                     .ifPresent(task -> player.complete(person, id, task, Map.of())));
             answered.put(clock.instant().toString(), answers(id, project, ""));

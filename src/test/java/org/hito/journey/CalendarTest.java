@@ -84,9 +84,9 @@ class CalendarTest extends ProjectJourney {
         String another = made("council1");
         assertThat(read(address).status()).isEqualTo(404);
         assertThat(read(another).status()).isEqualTo(200);
-        client.ask("council1", "DELETE", "/api/calendar/address").must(204);
+        client.sendJson("council1", "DELETE", "/api/calendar/address").must(204);
         assertThat(read(another).status()).isEqualTo(404);
-        client.ask("council1", "DELETE", "/api/calendar/address").must(404);
+        client.sendJson("council1", "DELETE", "/api/calendar/address").must(404);
     }
 
     @Test
@@ -116,7 +116,7 @@ class CalendarTest extends ProjectJourney {
     }
 
     private String made(String person) {
-        String address = client.ask(person, "POST", "/api/calendar/address")
+        String address = client.sendJson(person, "POST", "/api/calendar/address")
                 .must(201)
                 .body()
                 .path("address")

@@ -44,7 +44,7 @@ class DeadlinesTest extends ProjectJourney {
                         Set.of("ACTION", "PLEDGE").contains(it.path("type").asString()))
                 .toList();
         List<String> urls = texts(overdue, "url");
-        String address = client.ask("director", "POST", "/api/calendar/address")
+        String address = client.sendJson("director", "POST", "/api/calendar/address")
                 .must(201)
                 .body()
                 .path("address")

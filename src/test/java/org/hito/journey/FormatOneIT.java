@@ -65,7 +65,7 @@ class FormatOneIT extends ReleasedData {
      */
     @Test
     void auditLogMatchesTheOldCheckpointsAndNewOnesContinueThem() {
-        people.theAuditLogIsWhole();
+        people.assertAuditLogIntact();
         String minutes = "/api/minutes/"
                 + client.get("chair", "/api/minutes?status=DRAFT")
                         .must(200)
@@ -85,7 +85,7 @@ class FormatOneIT extends ReleasedData {
                         .asString())
                 .as("continues the two of that time")
                 .matches("[3-9] .*");
-        people.theAuditLogIsWhole();
+        people.assertAuditLogIntact();
     }
 
     @Test

@@ -26,7 +26,7 @@ class GateCrashScenario {
     private static final int ANSWERS_BEFORE_THE_KILL = Depth.of(12, 30);
     private static final int AMOUNT = 7;
 
-    private final Player player;
+    private final DemoUserDriver player;
     private final List<String> projects = new ArrayList<>();
     private final AtomicInteger spendings = new AtomicInteger();
     private final Set<String> spent = ConcurrentHashMap.newKeySet();
@@ -34,7 +34,7 @@ class GateCrashScenario {
     private final String initiative;
 
     GateCrashScenario(ApiClient client) {
-        player = new Player(client);
+        player = new DemoUserDriver(client);
         initiative = player.register("Interrumpida");
         for (int n = 0; n < PROJECTS; n++) {
             String id = player.propose("director", initiative, Map.of("screeningCost", number(1_000_000)));
@@ -43,18 +43,18 @@ class GateCrashScenario {
         }
     }
 
-    void work(UntilKilled workers) {
+    void work(CrashWorkers workers) {
         for (String id : projects) {
             workers.work(() -> spend(workers, id));
             workers.work(() -> decide(workers, id));
         }
     }
 
-    boolean areUnderWay() {
+    boolean isInProgress() {
         return spent.size() + decided.size() >= ANSWERS_BEFORE_THE_KILL && !spent.isEmpty() && !decided.isEmpty();
     }
 
-    void mustHold() {
+    void assertConsistent() {
         List<String> concepts = new ArrayList<>();
         for (String id : projects) {
             concepts.addAll(moneyAgrees(player.client(), id));
@@ -133,14 +133,14 @@ class GateCrashScenario {
         return found;
     }
 
-    private void spend(UntilKilled workers, String id) {
+    private void spend(CrashWorkers workers, String id) {
         while (!workers.killed()) {
             ApiClient.Answer answer = spendOnce(id);
             if (answer.status() == 409) {
                 return; // the project has passed its last gate
             }
             spent.add(answer.must(201).body().path("concept").asString());
-            if (areUnderWay()) {
+            if (isInProgress()) {
                 workers.waitForOthers();
             }
         }
@@ -166,13 +166,13 @@ class GateCrashScenario {
                                         "STUDIES")));
     }
 
-    private void decide(UntilKilled workers, String id) {
+    private void decide(CrashWorkers workers, String id) {
         List<JsonNode> open = open(id);
         while (!workers.killed() && !open.isEmpty()) {
             JsonNode task = open.get(0);
             player.complete("director", initiative, task, Map.of());
             decided.add(task.path("id").asString());
-            if (areUnderWay()) {
+            if (isInProgress()) {
                 workers.waitForOthers();
             }
             open = open(id);

@@ -208,7 +208,7 @@ class GateSeparationOfDutiesTest extends ProjectJourney {
         next(project, "decide-gate");
         next(project, "formulate-project");
         while (tasks("council1", project).isEmpty()) {
-            Player.EVERYBODY.forEach(
+            DemoUserDriver.EVERYBODY.forEach(
                     it -> tasks(it, project).forEach(task -> player.complete(it, initiative, task, Map.of())));
         }
 

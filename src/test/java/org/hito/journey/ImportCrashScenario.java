@@ -39,16 +39,16 @@ class ImportCrashScenario {
     }
 
     /** Uploads a file, which is parsed and then waits for confirmation. */
-    void bring(String name) {
+    void upload(String name) {
         mark = name;
-        read = client.bring("director", "/api/actor-imports", "firmas.csv", file(name))
+        read = client.uploadFile("director", "/api/actor-imports", "firmas.csv", file(name))
                 .must(201)
                 .body()
                 .path("id")
                 .asString();
     }
 
-    void deliver(UntilKilled workers) {
+    void deliver(CrashWorkers workers) {
         workers.work(() -> deliverUntil(workers));
         awaitAnswered(workers, 2);
     }
@@ -57,19 +57,19 @@ class ImportCrashScenario {
      * @param deliveries how many deliveries to wait for after the confirmation: one reaches the start of the import, a few
      *     its middle
      */
-    void confirm(UntilKilled workers, int deliveries) {
+    void confirm(CrashWorkers workers, int deliveries) {
         confirmed.set(0);
         workers.work(() -> confirmed.set(client.post("director", "/api/actor-imports/" + read + "/confirm", Map.of())
                 .status()));
         awaitAnswered(workers, deliveries);
     }
 
-    private void awaitAnswered(UntilKilled workers, int more) {
+    private void awaitAnswered(CrashWorkers workers, int more) {
         int enough = answered.size() + more;
         workers.await(() -> answered.size() >= enough);
     }
 
-    void mustHold() {
+    void assertConsistent() {
         whole();
         inForce();
     }
@@ -106,7 +106,7 @@ class ImportCrashScenario {
                 .doesNotContain("\"whole\":false");
     }
 
-    private void deliverUntil(UntilKilled workers) {
+    private void deliverUntil(CrashWorkers workers) {
         while (!workers.killed()) {
             String firm = client.get("director", "/api/forms/deliver-service?about=" + service)
                     .must(200)

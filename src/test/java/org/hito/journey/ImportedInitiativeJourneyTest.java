@@ -1,8 +1,8 @@
 package org.hito.journey;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.hito.journey.Player.COUNCIL;
-import static org.hito.journey.Player.EVERYBODY;
+import static org.hito.journey.DemoUserDriver.COUNCIL;
+import static org.hito.journey.DemoUserDriver.EVERYBODY;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
 import java.io.ByteArrayOutputStream;
@@ -60,12 +60,12 @@ class ImportedInitiativeJourneyTest {
     MockMvc mvc;
 
     private ApiClient client;
-    private Player player;
+    private DemoUserDriver player;
 
     @BeforeEach
     void connect() {
         client = new ApiClient(port, as);
-        player = new Player(client);
+        player = new DemoUserDriver(client);
     }
 
     @ParameterizedTest
@@ -345,7 +345,7 @@ class ImportedInitiativeJourneyTest {
     void templateExampleImportsWithoutErrors() throws Exception {
         byte[] template = client.bytes("director", "/api/initiatives/brought-in/template.xlsx");
 
-        JsonNode read = client.bring("director", "/api/initiatives/brought-in/file", "nuestra.xlsx", template)
+        JsonNode read = client.uploadFile("director", "/api/initiatives/brought-in/file", "nuestra.xlsx", template)
                 .must(200)
                 .body();
 
@@ -374,7 +374,7 @@ class ImportedInitiativeJourneyTest {
                 Alcaldía;Ayuntamiento;Andes
                 """;
 
-        JsonNode read = client.bring(
+        JsonNode read = client.uploadFile(
                         "director",
                         "/api/initiatives/brought-in/file",
                         "aliados.csv",
@@ -390,7 +390,7 @@ class ImportedInitiativeJourneyTest {
                     assertThat(it.path("message").asString()).isNotBlank();
                 })
                 .anySatisfy(it -> assertThat(it.path("sheet").asString()).isEqualTo("Iniciativa"));
-        client.bring(
+        client.uploadFile(
                         "director",
                         "/api/initiatives/brought-in/file",
                         "notas.csv",
@@ -417,7 +417,8 @@ class ImportedInitiativeJourneyTest {
                     "secretary");
         }
 
-        JsonNode read = client.bring("director", "/api/initiatives/brought-in/file", "nuestra.xlsx", file.toByteArray())
+        JsonNode read = client.uploadFile(
+                        "director", "/api/initiatives/brought-in/file", "nuestra.xlsx", file.toByteArray())
                 .must(200)
                 .body();
 
@@ -445,7 +446,7 @@ class ImportedInitiativeJourneyTest {
                 """;
         String initiative = "¿En qué punto está la iniciativa?;Nombre de la iniciativa\nen la luna;Cluster del Sur\n";
 
-        JsonNode read = client.bring(
+        JsonNode read = client.uploadFile(
                         "director",
                         "/api/initiatives/brought-in/file",
                         "dinero.csv",
@@ -464,7 +465,7 @@ class ImportedInitiativeJourneyTest {
                 .singleElement()
                 .satisfies(it -> assertThat(it.path("row").asInt()).isEqualTo(4));
 
-        JsonNode wrong = client.bring(
+        JsonNode wrong = client.uploadFile(
                         "director",
                         "/api/initiatives/brought-in/file",
                         "iniciativa.csv",

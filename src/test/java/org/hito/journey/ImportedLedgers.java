@@ -35,7 +35,7 @@ public final class ImportedLedgers {
         for (int number = 0; number < FUNDERS; number++) {
             String funder = "Fondo Regional " + (char) ('A' + number);
             pledge(initiative, funder, (rows / ROWS_PER_RECEIPT + 1) * RECEIPT);
-            JsonNode preview = client.bring(DIRECTOR, imports, "auxiliar.csv", file(funder, number * rows, rows))
+            JsonNode preview = client.uploadFile(DIRECTOR, imports, "auxiliar.csv", file(funder, number * rows, rows))
                     .must(201)
                     .body();
             JsonNode result = client.post(

@@ -20,13 +20,13 @@ abstract class InitiativeJourney {
     As as;
 
     ApiClient client;
-    Player player;
+    DemoUserDriver player;
     String initiative = "";
 
     @BeforeEach
     void begin() {
         client = new ApiClient(port, as);
-        player = new Player(client);
+        player = new DemoUserDriver(client);
         initiative = player.register(getClass().getSimpleName());
     }
 }

@@ -67,7 +67,7 @@ class InitiativeStatusIT {
     void everyLevelEqualsTheWorstThatTheOracleFinds() {
         Map<String, Set<String>> seen = new TreeMap<>();
         for (int seed = 0; seed < LIVES; seed++) {
-            GeneratedLife life = seed % 4 == 3 ? life("STRUCTURING", seed) : operating(seed);
+            RandomInitiativeDriver life = seed % 4 == 3 ? life("STRUCTURING", seed) : operating(seed);
             List<Runnable> events = new ArrayList<>(Collections.nCopies(STEPS, life::step));
             events.addAll(
                     seed * 5 % STEPS,
@@ -129,7 +129,7 @@ class InitiativeStatusIT {
 
     @Test
     void aPledgeIsOverdueFromTheDayAfterItsDateAndProjectFundsStayApart() {
-        GeneratedLife life = life("MOBILISATION", 0);
+        RandomInitiativeDriver life = life("MOBILISATION", 0);
         life.receive(life.pledge("INITIATIVE", 1000, "COP", 0), 400);
         life.pledge(life.propose(), 70, "COP", 0);
         assertThat(levels(status(life, "director"))).containsEntry("FUNDING", ON);
@@ -145,7 +145,7 @@ class InitiativeStatusIT {
 
     @Test
     void aProjectThatTheCouncilCannotSeeSetsTheLevelButIsNotNamed() {
-        GeneratedLife life = life("MOBILISATION", 0);
+        RandomInitiativeDriver life = life("MOBILISATION", 0);
         String project = life.propose();
         String pledge = life.pledge(project, 70, "COP", 0);
         life.waitDays(60);
@@ -165,10 +165,10 @@ class InitiativeStatusIT {
 
     @Test
     void aRecusedMemberSeesTheLevelOfThePlanButNotItsActions() {
-        GeneratedLife life = operating(0);
+        RandomInitiativeDriver life = operating(0);
         life.waitDays(360);
         life.submitAnnualReport();
-        String round = new Player(life.client()).newestRound(life.id());
+        String round = new DemoUserDriver(life.client()).newestRound(life.id());
         life.client()
                 .post("council2", "/api/rounds/" + round + "/recusals", Map.of("grounds", "Mi firma es parte"))
                 .must(200);
@@ -185,7 +185,7 @@ class InitiativeStatusIT {
 
     @Test
     void anOverdueActionThatIsMovedStaysAtRiskAndKeepsItsFirstDateAndReason() {
-        GeneratedLife life = operating(0);
+        RandomInitiativeDriver life = operating(0);
         String first = calendar.today().plusDays(90).toString();
         life.waitDays(125);
         JsonNode year = life.client()
@@ -231,7 +231,7 @@ class InitiativeStatusIT {
 
     @Test
     void aVoteThatIsCalledAgainAndAgainCountsFromItsFirstLapse() {
-        GeneratedLife life = operating(0);
+        RandomInitiativeDriver life = operating(0);
         life.submitAnnualReport();
         assertThat(levels(status(life, "director"))).containsEntry("SCHEDULE", ON);
 
@@ -253,7 +253,7 @@ class InitiativeStatusIT {
 
     @Test
     void aGateHasTheSameMarkAndTheSamePersonOnEveryPage() {
-        GeneratedLife life = life("MOBILISATION", 0);
+        RandomInitiativeDriver life = life("MOBILISATION", 0);
         String project = "/projects/" + life.propose();
         String board = "/initiatives/" + life.id() + "/projects";
         assertThat(page(life, board)).doesNotContain("status-mark");
@@ -266,7 +266,7 @@ class InitiativeStatusIT {
             }
         }
         String name = as.view("director").displayName();
-        JsonNode gate = new Player(life.client())
+        JsonNode gate = new DemoUserDriver(life.client())
                 .tasks("director", life.id()).stream()
                         .filter(it -> it.hasNonNull("project"))
                         .findFirst()
@@ -279,7 +279,7 @@ class InitiativeStatusIT {
 
     @Test
     void aLateMilestoneHasOneDelayAndStaysAtRiskOnceItIsMoved() {
-        GeneratedLife life = life("MOBILISATION", 0);
+        RandomInitiativeDriver life = life("MOBILISATION", 0);
         life.vote(); // confirms the import
         String home = "/initiatives/" + life.id();
         JsonNode initiative = life.client().get("director", "/api" + home).body();
@@ -314,7 +314,7 @@ class InitiativeStatusIT {
         assertThat(overview(life, "director")).contains("Venció el cierre de la movilización", "Motivo: Faltan firmas");
     }
 
-    private static String openRound(GeneratedLife life) {
+    private static String openRound(RandomInitiativeDriver life) {
         return life.client()
                 .get("director", "/api/rounds?initiative=" + life.id())
                 .body()
@@ -327,7 +327,7 @@ class InitiativeStatusIT {
                 .asString();
     }
 
-    private static JsonNode report(GeneratedLife life, String action, Map<String, Object> progress) {
+    private static JsonNode report(RandomInitiativeDriver life, String action, Map<String, Object> progress) {
         return life.client()
                 .post("director", "/api" + action, progress)
                 .must(200)
@@ -349,26 +349,26 @@ class InitiativeStatusIT {
         return "data-level=\"" + level + "\"";
     }
 
-    private String page(GeneratedLife life, String path) {
+    private String page(RandomInitiativeDriver life, String path) {
         return life.client().page(as.session("director"), path);
     }
 
-    private GeneratedLife operating(int seed) {
-        GeneratedLife life = life("OPERATING", seed);
+    private RandomInitiativeDriver operating(int seed) {
+        RandomInitiativeDriver life = life("OPERATING", seed);
         life.approvePlan();
         return life;
     }
 
-    private GeneratedLife life(String phase, int seed) {
+    private RandomInitiativeDriver life(String phase, int seed) {
         clock.moveTo(START);
-        return new GeneratedLife(() -> new ApiClient(port, as), clock, phase, seed);
+        return new RandomInitiativeDriver(() -> new ApiClient(port, as), clock, phase, seed);
     }
 
-    private String overview(GeneratedLife life, String reader) {
+    private String overview(RandomInitiativeDriver life, String reader) {
         return life.client().page(as.session(reader), "/initiatives/" + life.id());
     }
 
-    private static JsonNode status(GeneratedLife life, String reader) {
+    private static JsonNode status(RandomInitiativeDriver life, String reader) {
         return life.client()
                 .get(reader, "/api/initiatives/" + life.id() + "/status")
                 .must(200)

@@ -73,7 +73,7 @@ class KillableApplication implements AutoCloseable {
     }
 
     /** Stops the application and asserts that its database stops too. */
-    void mustEndInOrder() throws InterruptedException {
+    void assertStopsCleanly() throws InterruptedException {
         ChildJvm asked = Objects.requireNonNull(running);
         asked.stop();
         assertThat(asked.isAlive()).isFalse();

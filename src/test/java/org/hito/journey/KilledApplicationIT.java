@@ -28,39 +28,39 @@ class KilledApplicationIT {
             ImportCrashScenario actors = new ImportCrashScenario(client);
             webhooks.awaitFailedAttempt();
 
-            UntilKilled first = new UntilKilled();
-            actors.bring("MatadaA");
+            CrashWorkers first = new CrashWorkers();
+            actors.upload("MatadaA");
             tasks.work(first);
             gates.work(first);
             votes.vote(first);
-            first.await(() -> tasks.areUnderWay() && gates.areUnderWay() && votes.areUnderWay());
+            first.await(() -> tasks.isInProgress() && gates.isInProgress() && votes.isInProgress());
             actors.deliver(first);
-            first.goOn();
+            first.proceed();
             actors.confirm(first, 1);
             first.kill(application);
             webhooks.restoreReceiver();
 
             application.start();
-            tasks.mustHold();
-            gates.mustHold();
-            actors.mustHold();
-            votes.mustHoldToTheEnd();
+            tasks.assertConsistent();
+            gates.assertConsistent();
+            actors.assertConsistent();
+            votes.assertConsistentToTheEnd();
 
             if (Depth.isThorough()) {
-                UntilKilled second = new UntilKilled();
-                actors.bring("MatadaB");
+                CrashWorkers second = new CrashWorkers();
+                actors.upload("MatadaB");
                 actors.deliver(second);
                 actors.confirm(second, 3);
                 votes.close(second);
                 second.kill(application);
 
                 application.start();
-                actors.mustHold();
+                actors.assertConsistent();
             }
-            votes.mustHaveClosed();
-            webhooks.mustHaveEveryEvent();
+            votes.assertClosed();
+            webhooks.assertAllEventsDelivered();
             assertThat(client.anonymous("GET", "/actuator/health").status()).isEqualTo(200);
-            application.mustEndInOrder();
+            application.assertStopsCleanly();
         }
     }
 }

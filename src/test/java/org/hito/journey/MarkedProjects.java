@@ -25,7 +25,7 @@ final class MarkedProjects {
 
     private static final List<String> EVERYBODY = Stream.of(
                     Stream.of("director"),
-                    Player.COUNCIL.stream(),
+                    DemoUserDriver.COUNCIL.stream(),
                     IntStream.rangeClosed(1, 9).mapToObj(it -> "advisor" + it))
             .flatMap(it -> it)
             .toList();
@@ -34,14 +34,14 @@ final class MarkedProjects {
 
     private final MarkedRecords records;
     private final ApiClient client;
-    private final Player player;
+    private final DemoUserDriver player;
     private final JdbcTemplate jdbc;
     private final String initiative;
 
     MarkedProjects(MarkedRecords records, ApiClient client, JdbcTemplate jdbc, String initiative) {
         this.records = records;
         this.client = client;
-        this.player = new Player(client);
+        this.player = new DemoUserDriver(client);
         this.jdbc = jdbc;
         this.initiative = initiative;
     }

@@ -96,7 +96,7 @@ class ProjectDocumentsTest extends InitiativeJourney {
                 .must(200);
         client.get("council6", "/api/projects/" + id + "/documents").must(403);
         client.get("council6", "/api" + before.get(0).path("href").asString()).must(403);
-        Player.COUNCIL.forEach(person -> open(person, id).stream()
+        DemoUserDriver.COUNCIL.forEach(person -> open(person, id).stream()
                 .findFirst()
                 .ifPresent(task -> player.complete(person, initiative, task, Map.of("vote", text("APPROVE")))));
         next("director", id);

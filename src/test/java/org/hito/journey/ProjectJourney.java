@@ -1,7 +1,7 @@
 package org.hito.journey;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.hito.journey.Player.COUNCIL;
+import static org.hito.journey.DemoUserDriver.COUNCIL;
 
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package org.hito.journey;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.hito.journey.Player.COUNCIL;
-import static org.hito.journey.Player.EVERYBODY;
+import static org.hito.journey.DemoUserDriver.COUNCIL;
+import static org.hito.journey.DemoUserDriver.EVERYBODY;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
 import java.math.BigDecimal;
@@ -376,7 +376,7 @@ class ProjectJourneyTest extends InitiativeJourney {
                 .toList();
         assertThat(rule).anyMatch(it -> it.startsWith("Hay quórum"));
         assertThat(proof.text("index.html")).contains(rule).contains("Mi firma es parte");
-        assertThat(proof.verify().exit()).isZero();
+        assertThat(proof.verify().exitCode()).isZero();
     }
 
     @Test
@@ -689,12 +689,13 @@ class ProjectJourneyTest extends InitiativeJourney {
                 .isFalse();
         client.put("director", path, Map.of("data", Map.of("name", 7))).must(422);
         client.put("director", path, Map.of("data", Map.of("stage", "CLOSED"))).must(422);
-        client.ask("director", "DELETE", path).must(204);
+        client.sendJson("director", "DELETE", path).must(204);
         client.get("director", path).must(404);
 
         client.put("director", "/api/forms/register-initiative/draft", Map.of("data", Map.of("name", "Café")))
                 .must(204);
-        client.ask("director", "DELETE", "/api/forms/register-initiative/draft").must(204);
+        client.sendJson("director", "DELETE", "/api/forms/register-initiative/draft")
+                .must(204);
         client.get("director", "/api/forms/register-initiative/draft").must(404);
         client.get("director", "/api/forms/no-such-form/draft").must(404);
     }

@@ -13,8 +13,8 @@ import org.assertj.core.api.AbstractStringAssert;
 import org.hito.audit.Forgeries;
 import org.hito.audit.RecordCheck;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.form.SchemaClient;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.organisation.register.KnownFirm;
@@ -50,7 +50,7 @@ class QuestionsOfTheMethodTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     CommunityCalendar calendar;
@@ -62,29 +62,30 @@ class QuestionsOfTheMethodTest {
 
     @BeforeAll
     void aYearGoesByAndAnotherBegins() {
-        stage = scene.registered();
+        stage = fixture.registered();
         path = "/initiatives/" + stage.initiative();
         year = calendar.today().getYear();
-        while (scene.initiative(stage).status() != InitiativeStatus.OPERATING) {
-            scene.workUntilNothingWaits(stage);
-            scene.council(stage, Vote.APPROVE);
+        while (fixture.initiative(stage).status() != InitiativeStatus.OPERATING) {
+            fixture.completeAllSteps(stage);
+            fixture.council(stage, Vote.APPROVE);
         }
-        scene.workOn(stage, "plan-year", data -> {
+        fixture.workOn(stage, "plan-year", data -> {
             data.put("goal", "Que los talleres vendan fuera");
             ((ObjectNode) data.path("actions").get(0)).put("axis", "INNOVATION").put("name", "Abrir un laboratorio");
         });
-        scene.council(stage, Vote.APPROVE);
-        scene.workUntil(stage, "review-factors");
-        scene.workOn(stage, "review-factors", data -> ((ObjectNode)
+        fixture.council(stage, Vote.APPROVE);
+        fixture.workUntil(stage, "review-factors");
+        fixture.workOn(stage, "review-factors", data -> ((ObjectNode)
                         data.path("factors").get(3))
                 .put("rating", "POOR")
                 .put("evidence", "El programa se quedó sin presupuesto"));
         firmMeasured();
-        scene.workOn(stage, "evaluate-year", data -> data.put("results", "Doce talleres venden por primera vez fuera"));
-        scene.workOn(stage, "report-year");
-        scene.council(stage, Vote.APPROVE);
-        adviser = scene.advisers(stage, 9).get(0);
-        scene.workOn(stage, "plan-year");
+        fixture.workOn(
+                stage, "evaluate-year", data -> data.put("results", "Doce talleres venden por primera vez fuera"));
+        fixture.workOn(stage, "report-year");
+        fixture.council(stage, Vote.APPROVE);
+        adviser = fixture.advisers(stage, 9).get(0);
+        fixture.workOn(stage, "plan-year");
     }
 
     @Test
@@ -242,7 +243,7 @@ class QuestionsOfTheMethodTest {
 
     @Test
     void advisoryCouncilPageListsItsFirmsAndPosts() {
-        String body = "/bodies/" + scene.initiative(stage).advisoryBody();
+        String body = "/bodies/" + fixture.initiative(stage).advisoryBody();
 
         assertThat(read(body).split("Empresa asesora \\d", -1)).hasSizeGreaterThan(9);
         page(body).contains("Gerente");

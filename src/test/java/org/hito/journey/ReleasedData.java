@@ -57,7 +57,7 @@ import tools.jackson.databind.json.JsonMapper;
  * that no other test touches, unless its class declares a method order.
  */
 @DemoTest
-@Import(StandingClock.class)
+@Import(FrozenClock.class)
 @TestInstance(Lifecycle.PER_CLASS)
 @ValidatesResponses
 @OwnContext("upgrades released data at startup")
@@ -102,7 +102,7 @@ abstract class ReleasedData {
     private final HttpClient browser =
             HttpClient.newBuilder().followRedirects(HttpClient.Redirect.NORMAL).build();
     ApiClient client;
-    Player player;
+    DemoUserDriver player;
     ReleasedWork people;
     private final Map<String, Integer> forms = new TreeMap<>();
     private Instant newestAuditEntry;
@@ -136,10 +136,10 @@ abstract class ReleasedData {
     @BeforeAll
     void inspectTheUntouchedDataAndReplayRequests() {
         newestAuditEntry = jdbc.queryForObject("SELECT max(at) FROM audit_entry", Instant.class);
-        clock.moveTo(StandingClock.day(environment));
+        clock.moveTo(FrozenClock.day(environment));
         client = new ApiClient(port, as);
-        Clock communityClock = StandingClock.inCommunityZone(environment);
-        player = new Player(client, communityClock);
+        Clock communityClock = FrozenClock.inCommunityZone(environment);
+        player = new DemoUserDriver(client, communityClock);
         people = new ReleasedWork(client, player);
         for (String person : ReleasedWork.EVERYBODY) {
             for (JsonNode task : people.tasks(person, it -> true)) {
@@ -174,12 +174,12 @@ abstract class ReleasedData {
 
     @BeforeEach
     void thatDay() {
-        clock.moveTo(StandingClock.day(environment));
+        clock.moveTo(FrozenClock.day(environment));
     }
 
     @Test
     void startupWorkRunsAtTheTimeOfTheData() {
-        assertThat(newestAuditEntry).isBeforeOrEqualTo(StandingClock.day(environment));
+        assertThat(newestAuditEntry).isBeforeOrEqualTo(FrozenClock.day(environment));
     }
 
     @Test
@@ -213,7 +213,7 @@ abstract class ReleasedData {
 
     @Test
     void theAuditLogMatchesItsCheckpoints() {
-        people.theAuditLogIsWhole();
+        people.assertAuditLogIntact();
     }
 
     @Test
@@ -254,8 +254,8 @@ abstract class ReleasedData {
         UnpackedProof.Verdict verdict = UnpackedProof.of(zip, folder)
                 .verify(checkpoints.toAbsolutePath().toString());
 
-        assertThat(verdict.says()).contains("Everything fits");
-        assertThat(verdict.exit()).as(verdict.says()).isZero();
+        assertThat(verdict.output()).contains("Everything fits");
+        assertThat(verdict.exitCode()).as(verdict.output()).isZero();
     }
 
     @ParameterizedTest
@@ -291,7 +291,7 @@ abstract class ReleasedData {
         UnpackedProof proof = UnpackedProof.of(zip, folder);
 
         assertThat(proof.text("candidates.csv").lines()).hasSizeGreaterThan(1);
-        assertThat(proof.verify().says()).contains("The draw fits");
+        assertThat(proof.verify().output()).contains("The draw fits");
     }
 
     /** Reads each list, and all details of its first element. */

@@ -28,7 +28,7 @@ import tools.jackson.databind.JsonNode;
  * version into its {@code hito.models-dir}. Those copies must still work after the upgrade.
  */
 @DemoTest
-@Import(StandingClock.class)
+@Import(FrozenClock.class)
 @OwnContext("starts with released data and a regional folder")
 abstract class ReleasedRegion {
 
@@ -48,7 +48,7 @@ abstract class ReleasedRegion {
     Environment environment;
 
     private ApiClient client;
-    private Player player;
+    private DemoUserDriver player;
     private ReleasedWork people;
 
     /** The folder of the release below {@code src/test/resources/released}. */
@@ -68,9 +68,9 @@ abstract class ReleasedRegion {
 
     @BeforeEach
     void connect() {
-        clock.moveTo(StandingClock.day(environment));
+        clock.moveTo(FrozenClock.day(environment));
         client = new ApiClient(port, as);
-        player = new Player(client, StandingClock.inCommunityZone(environment));
+        player = new DemoUserDriver(client, FrozenClock.inCommunityZone(environment));
         people = new ReleasedWork(client, player);
     }
 
@@ -106,7 +106,7 @@ abstract class ReleasedRegion {
         assertThat(people.years(id))
                 .extracting(year -> year.path("status").asString())
                 .containsExactly("PLANNING", "CLOSED");
-        people.theAuditLogIsWhole();
+        people.assertAuditLogIntact();
     }
 
     @Test
@@ -140,7 +140,7 @@ abstract class ReleasedRegion {
                 .must(200);
 
         assertThat(task(initiative, project).path("definition").asString()).isEqualTo("decide-gate");
-        people.theAuditLogIsWhole();
+        people.assertAuditLogIntact();
     }
 
     private JsonNode task(String initiative, String project) {

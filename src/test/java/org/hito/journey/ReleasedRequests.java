@@ -73,13 +73,13 @@ final class ReleasedRequests {
         }
         if (request.has("file")) {
             byte[] content = request.at("/file/text").asString().getBytes(StandardCharsets.UTF_8);
-            return client.bring(user, path, request.at("/file/name").asString(), content);
+            return client.uploadFile(user, path, request.at("/file/name").asString(), content);
         }
         if (!request.has("body")) {
-            return client.ask(user, method, path);
+            return client.sendJson(user, method, path);
         }
         JsonNode body = JsonMapper.shared().readTree(filled(request.path("body").toString()));
-        return client.ask(user, method, path, body);
+        return client.sendJson(user, method, path, body);
     }
 
     private String filled(String text) {

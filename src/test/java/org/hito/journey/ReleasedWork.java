@@ -11,14 +11,14 @@ import tools.jackson.databind.JsonNode;
 /**
  * A helper for upgrade tests. Acting as the demo users, it completes the tasks that an earlier Hito version left open.
  */
-record ReleasedWork(ApiClient client, Player player) {
+record ReleasedWork(ApiClient client, DemoUserDriver player) {
 
     private static final int MOST_TASKS = 300;
     private static final List<String> ADVISERS =
             IntStream.rangeClosed(1, 9).mapToObj(n -> "advisor" + n).toList();
-    private static final List<List<String>> GROUPS = List.of(Player.TEAM, Player.COUNCIL, ADVISERS);
+    private static final List<List<String>> GROUPS = List.of(DemoUserDriver.TEAM, DemoUserDriver.COUNCIL, ADVISERS);
     static final List<String> EVERYBODY =
-            Stream.concat(Player.EVERYBODY.stream(), ADVISERS.stream()).toList();
+            Stream.concat(DemoUserDriver.EVERYBODY.stream(), ADVISERS.stream()).toList();
 
     /**
      * Completes matching tasks until the condition holds. The team, the council and the advisers work in turn, each until it has nothing
@@ -84,7 +84,7 @@ record ReleasedWork(ApiClient client, Player player) {
                 .toList();
     }
 
-    void theAuditLogIsWhole() {
+    void assertAuditLogIntact() {
         List<JsonNode> streams = client.get("auditor", "/api/audit/verification")
                 .must(200)
                 .body()

@@ -64,7 +64,7 @@ class RequiredAnswersOnlyTest extends InitiativeJourney {
     }
 
     private void completeNextTask(boolean optionalRows) {
-        for (String person : Player.EVERYBODY) {
+        for (String person : DemoUserDriver.EVERYBODY) {
             List<JsonNode> tasks = player.tasks(person, initiative);
             if (!tasks.isEmpty()) {
                 String path = "/api/tasks/" + tasks.get(0).path("id").asString();

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.UUID;
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.journey.RoundTripCounter.User;
 import org.hito.organisation.register.KnownFirm;
 import org.hito.organisation.register.ParticipantRegister;
@@ -67,10 +67,10 @@ class RoundTripsIT {
     ParticipantRegister register;
 
     @Autowired
-    CreationScene creation;
+    CreationFixture creation;
 
     @Autowired
-    CouncilScene councils;
+    CouncilFixture councils;
 
     private RoundTripCounter counter;
     private Channel channel;
@@ -212,7 +212,7 @@ class RoundTripsIT {
     }
 
     private void council(User auditor) throws Exception {
-        Before council = councils.council(3);
+        SubmittedMilestone council = councils.council(3);
         User chair = new User("chair", council.chair());
         User member = new User("member", council.members().get(1));
         String round = "/rounds/" + councils.last(council).id();
@@ -235,7 +235,7 @@ class RoundTripsIT {
         session(council, chair, member);
     }
 
-    private void session(Before council, User chair, User member) throws Exception {
+    private void session(SubmittedMilestone council, User chair, User member) throws Exception {
         String body = "/bodies/" + council.body();
         councils.strategic(council, "Prioridades del año");
         Map<String, Object> data = new HashMap<>(JsonPath.<Map<String, Object>>read(

@@ -1,7 +1,7 @@
 package org.hito.journey;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.hito.journey.Player.EVERYBODY;
+import static org.hito.journey.DemoUserDriver.EVERYBODY;
 
 import java.util.List;
 import java.util.Map;

@@ -17,7 +17,7 @@ import org.springframework.test.context.DynamicPropertySource;
 
 /** Simulates chambers that start with the data of the last release. */
 @DemoTest
-@Import(StandingClock.class)
+@Import(FrozenClock.class)
 @OwnContext("upgrades released data at startup")
 @AtDepth(Depth.THOROUGH)
 class SimulatedUpgradeIT extends SimulationTestBase {

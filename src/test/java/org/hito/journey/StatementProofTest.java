@@ -83,8 +83,8 @@ class StatementProofTest extends ProjectJourney {
 
     private void assertVerdict(UnpackedProof proof, int exit, String message) throws Exception {
         UnpackedProof.Verdict verdict = proof.verify();
-        assertThat(verdict.says()).contains(message);
-        assertThat(verdict.exit()).isEqualTo(exit);
+        assertThat(verdict.output()).contains(message);
+        assertThat(verdict.exitCode()).isEqualTo(exit);
     }
 
     private UnpackedProof download(String person, String path) throws Exception {

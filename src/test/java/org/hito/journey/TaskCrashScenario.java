@@ -32,15 +32,15 @@ class TaskCrashScenario {
         }
     }
 
-    void work(UntilKilled workers) {
+    void work(CrashWorkers workers) {
         initiatives.forEach(it -> workers.work(() -> workOn(it, workers)));
     }
 
-    boolean areUnderWay() {
+    boolean isInProgress() {
         return answered.size() >= INITIATIVES * 3;
     }
 
-    void mustHold() {
+    void assertConsistent() {
         for (String initiative : initiatives) {
             List<String> submitted = submitted(client, initiative);
             assertThat(submitted).doesNotHaveDuplicates();
@@ -107,7 +107,7 @@ class TaskCrashScenario {
                 .equals("CLOSED");
     }
 
-    private void workOn(String initiative, UntilKilled workers) {
+    private void workOn(String initiative, CrashWorkers workers) {
         for (List<JsonNode> open = open(client, initiative); !open.isEmpty(); open = open(client, initiative)) {
             String id = open.get(open.size() - 1).path("id").asString();
             JsonNode form = client.get("director", "/api/tasks/" + id + "/form")
@@ -123,7 +123,7 @@ class TaskCrashScenario {
             client.post("director", "/api/tasks/" + id + "/complete", Map.of("data", filler.fill(form)))
                     .must(200);
             answered.add(initiative + " " + id);
-            if (areUnderWay()) {
+            if (isInProgress()) {
                 workers.waitForOthers();
             }
         }

@@ -37,14 +37,14 @@ class TeamworkTest extends ProjectJourney {
         assertThat(page("professional", todo)).contains(todo + "/complete");
         assertThat(page("director", "/initiatives/" + initiative + "/todos")).contains(todo);
 
-        client.ask("secretary", "POST", "/api" + todo + "/complete").must(403);
-        client.ask("auditor", "POST", "/api" + todo + "/complete").must(403);
-        client.ask("professional", "POST", "/api" + todo + "/complete").must(200);
-        client.ask("professional", "POST", "/api" + todo + "/complete").must(409);
+        client.sendJson("secretary", "POST", "/api" + todo + "/complete").must(403);
+        client.sendJson("auditor", "POST", "/api" + todo + "/complete").must(403);
+        client.sendJson("professional", "POST", "/api" + todo + "/complete").must(200);
+        client.sendJson("professional", "POST", "/api" + todo + "/complete").must(409);
         assertThat(pending("professional")).isEmpty();
         assertThat(notified(todo)).containsExactly("director");
 
-        client.ask("director", "POST", "/api" + todo + "/reopen").must(200);
+        client.sendJson("director", "POST", "/api" + todo + "/reopen").must(200);
         client.post("director", "/api" + todo + "/edit", form("Escribir", "secretary", today()))
                 .must(200);
         assertThat(pending("secretary")).containsExactly(todo);
@@ -180,14 +180,14 @@ class TeamworkTest extends ProjectJourney {
                 .must(200);
 
         for (String step : List.of("/complete", "/reopen", "/complete")) {
-            client.ask("professional", "POST", "/api" + first + step).must(200);
+            client.sendJson("professional", "POST", "/api" + first + step).must(200);
         }
         String second = onlyOpenTodo(year + "-04-30");
         assertThat(page("professional", second)).contains("Cada mes");
-        client.ask("professional", "POST", "/api" + second + "/complete").must(200);
+        client.sendJson("professional", "POST", "/api" + second + "/complete").must(200);
         String third = onlyOpenTodo(year + "-05-31");
         repeat(third, year + "-05-31", "NEVER");
-        client.ask("professional", "POST", "/api" + third + "/complete").must(200);
+        client.sendJson("professional", "POST", "/api" + third + "/complete").must(200);
 
         assertThat(client.get("director", todos()).body().path("items")).isEmpty();
     }
@@ -208,8 +208,8 @@ class TeamworkTest extends ProjectJourney {
         assertThat(client.get(person, "/api/inbox/views").body().findValuesAsString("query"))
                 .containsExactly("type=PAYMENT&due=WEEK");
         assertThat(page(person, "/inbox")).contains("/inbox?type=PAYMENT&amp;due=WEEK");
-        client.ask("director", "DELETE", "/api/inbox/views/" + id).must(404);
-        client.ask(person, "DELETE", "/api/inbox/views/" + id).must(204);
+        client.sendJson("director", "DELETE", "/api/inbox/views/" + id).must(404);
+        client.sendJson(person, "DELETE", "/api/inbox/views/" + id).must(204);
         assertThat(client.get(person, "/api/inbox/views").body().path("items")).isEmpty();
     }
 

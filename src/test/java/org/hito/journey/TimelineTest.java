@@ -121,7 +121,7 @@ class TimelineTest extends ProjectJourney {
         byte[] paper = client.bytes("director", "/api/portfolio/report");
         List<JsonNode> lines = portfolio("director");
 
-        PdfUa.mustHold(paper);
+        PdfUa.assertConforms(paper);
         try (PDDocument pdf = Loader.loadPDF(paper)) {
             String text = new PDFTextStripper().getText(pdf);
             assertThat(lines)

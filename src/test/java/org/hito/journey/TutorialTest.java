@@ -32,13 +32,13 @@ class TutorialTest {
     CommunityCalendar calendar;
 
     private ApiClient client;
-    private Player player;
+    private DemoUserDriver player;
     private String tutorial;
 
     @BeforeEach
     void connect() throws IOException {
         client = new ApiClient(port, as);
-        player = new Player(client);
+        player = new DemoUserDriver(client);
         tutorial = Files.readString(Path.of("src/docs/getting-started.md"));
     }
 

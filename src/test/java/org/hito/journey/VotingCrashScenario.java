@@ -40,27 +40,27 @@ class VotingCrashScenario {
         begun(session);
     }
 
-    void vote(UntilKilled workers) {
+    void vote(CrashWorkers workers) {
         workers.work(() -> opensPoints(session));
         COUNCIL.forEach(member -> workers.work(() -> votes(workers, member)));
     }
 
-    boolean areUnderWay() {
+    boolean isInProgress() {
         return answered.size() >= BALLOTS_BEFORE_THE_KILL;
     }
 
-    void mustHoldToTheEnd() {
+    void assertConsistentToTheEnd() {
         assertThat(answered).as("the kill came while they voted").hasSizeLessThan(POINTS * COUNCIL.size());
         everyAnswerIsInForceOnce(session);
         voteToTheEnd(session);
         everyAnswerIsInForceOnce(session);
     }
 
-    void close(UntilKilled workers) {
+    void close(CrashWorkers workers) {
         workers.work(() -> client.post(SECRETARY, session + "/close", Map.of()).must(200));
     }
 
-    void mustHaveClosed() {
+    void assertClosed() {
         if (!seen(session).path("status").asString().equals("CLOSED")) {
             client.post(SECRETARY, session + "/close", Map.of()).must(200);
         }
@@ -119,7 +119,7 @@ class VotingCrashScenario {
         return agenda.valueStream().anyMatch(it -> it.path("status").asString().equals("WAITING"));
     }
 
-    private void votes(UntilKilled workers, String member) {
+    private void votes(CrashWorkers workers, String member) {
         while (!workers.killed()) {
             seen(session)
                     .path("agenda")
@@ -128,7 +128,7 @@ class VotingCrashScenario {
                     .map(it -> it.path("round").asString())
                     .filter(round -> !answered.containsKey(round + " " + member))
                     .forEach(round -> cast(round, member));
-            if (areUnderWay()) {
+            if (isInProgress()) {
                 workers.waitForOthers();
             }
         }

@@ -52,7 +52,7 @@ class WebhookCrashScenario {
         lostRequests = receiver.requests().size();
     }
 
-    void mustHaveEveryEvent() throws Exception {
+    void assertAllEventsDelivered() throws Exception {
         List<JsonNode> events = pollFeed();
         assertThat(events)
                 .extracting(it -> it.path("type").asString())

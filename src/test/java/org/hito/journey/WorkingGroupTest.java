@@ -32,14 +32,14 @@ class WorkingGroupTest {
     MovableClock clock;
 
     private ApiClient client;
-    private Player player;
+    private DemoUserDriver player;
     private String initiative = "";
     private String group = "";
 
     @BeforeEach
     void connect() {
         client = new ApiClient(port, as);
-        player = new Player(client);
+        player = new DemoUserDriver(client);
         initiative = player.register("Con grupos");
         group = player.group(initiative, "advisor9");
     }

@@ -6,8 +6,8 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
 import org.hito.assurance.finding.FindingReassigned;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.identity.People;
 import org.hito.initiative.DirectorChangeKind;
 import org.hito.initiative.DirectorHandover;
@@ -26,7 +26,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 class DirectorChangeNotificationTest {
 
     @Autowired
-    CreationScene creation;
+    CreationFixture creation;
 
     @Autowired
     DirectorHandover handover;
@@ -51,7 +51,7 @@ class DirectorChangeNotificationTest {
         Stage stage = creation.registered();
         UUID other = creation.person("reemplazo", "PROFESSIONAL");
         for (UUID person : List.of(stage.director(), other)) {
-            jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationScene.address(person), person);
+            jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationFixture.address(person), person);
         }
         creation.as(
                 stage.director(),
@@ -80,7 +80,7 @@ class DirectorChangeNotificationTest {
         UUID next = standInStays ? standIn : creation.person("siguiente", "PROFESSIONAL");
         List<UUID> all = List.of(stage.director(), standIn, next);
         for (UUID person : all) {
-            jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationScene.address(person), person);
+            jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationFixture.address(person), person);
         }
         creation.as(
                 stage.director(),
@@ -120,7 +120,7 @@ class DirectorChangeNotificationTest {
         UUID before = creation.person("antes", "PROFESSIONAL");
         UUID now = creation.person("ahora", "PROFESSIONAL");
         for (UUID person : List.of(before, now)) {
-            jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationScene.address(person), person);
+            jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationFixture.address(person), person);
         }
         UUID finding = UUID.randomUUID();
         creation.as(

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.TaxId;
@@ -39,7 +39,7 @@ class EnrolmentNotificationTest {
     As as;
 
     @Autowired
-    CreationScene creation;
+    CreationFixture creation;
 
     @Autowired
     Team team;
@@ -68,7 +68,7 @@ class EnrolmentNotificationTest {
                 .orElseThrow()
                 .person();
         for (UUID person : List.of(stage.director(), professional)) {
-            jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationScene.address(person), person);
+            jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationFixture.address(person), person);
         }
         jdbc.update("DELETE FROM notification_outbox");
         jdbc.update("DELETE FROM notification_mail");

@@ -11,8 +11,8 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
 import org.hito.audit.RecordCheck;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.firms.question.OutcomeQuestionScheduler;
 import org.hito.firms.reminder.PaymentReminderScheduler;
 import org.hito.firms.service.ServiceLine;
@@ -54,7 +54,7 @@ class FirmMailRequestsTest {
     As as;
 
     @Autowired
-    CreationScene creation;
+    CreationFixture creation;
 
     @Autowired
     ParticipantRegister register;
@@ -214,12 +214,12 @@ class FirmMailRequestsTest {
         send(201, post(needs + "/questions"), asked(firm));
         mailJob.run();
         assertThat(letters()).isEmpty();
-        assertThat(creation.waiting(stage)).contains("record-need", "record-outcome");
+        assertThat(creation.openSteps(stage)).contains("record-need", "record-outcome");
 
         creation.workOn(stage, "record-need");
         assertThat(items(needs)).hasSize(2);
         send(200, post(need + "/outcome"), "{\"data\":{\"gained\":0,\"content\":\"CONTENT\"}}");
-        assertThat(creation.waiting(stage)).doesNotContain("record-need", "record-outcome");
+        assertThat(creation.openSteps(stage)).doesNotContain("record-need", "record-outcome");
     }
 
     @Test
@@ -228,7 +228,7 @@ class FirmMailRequestsTest {
         String charge = owed(firm);
         String path = "/api/charges/" + charge;
         send(201, post(path + "/reminders"), null);
-        assertThat(creation.waiting(stage)).contains("tell-payment");
+        assertThat(creation.openSteps(stage)).contains("tell-payment");
         send(409, post(path + "/reminders"), null);
         creation.workOn(stage, "tell-payment");
         assertThat(JsonPath.<List<String>>read(send(200, get(path), null), "$.changes[*].kind"))
@@ -262,12 +262,12 @@ class FirmMailRequestsTest {
         String payment = "{\"data\":{\"day\":\"2026-01-20\",\"amount\":400,\"evidence\":[\"%s\"]}}";
         send(200, post(path + "/payments"), payment.formatted(creation.upload(stage)));
         send(201, post(path + "/reminders"), null);
-        assertThat(creation.waiting(stage)).contains("tell-payment");
+        assertThat(creation.openSteps(stage)).contains("tell-payment");
 
         String correction = "{\"data\":{\"amount\":400,\"payBy\":\"2026-02-11\",\"grounds\":\"Se cobró de más\"}}";
         send(200, post(path + "/correction"), correction);
 
-        assertThat(creation.waiting(stage)).doesNotContain("tell-payment");
+        assertThat(creation.openSteps(stage)).doesNotContain("tell-payment");
     }
 
     @Test
@@ -316,7 +316,7 @@ class FirmMailRequestsTest {
         outcomeQuestionScheduler.sendDueQuestions();
         String link = link("taller@ejemplo.org");
         sender.gone.clear();
-        assertThat(creation.waiting(stage)).contains("record-outcome");
+        assertThat(creation.openSteps(stage)).contains("record-outcome");
 
         both.forEach(
                 it -> send(200, post(it + "/answer"), "{\"data\":{\"answer\":\"NOTHING\",\"words\":\"Se canceló\"}}"));
@@ -325,7 +325,7 @@ class FirmMailRequestsTest {
         assertThat(Answer.of(mvc, 200, get(link("taller@ejemplo.org")).accept(HTML)))
                 .contains("Se canceló");
         assertThat(items(needs + "/questions")).isEmpty();
-        assertThat(creation.waiting(stage)).doesNotContain("record-outcome");
+        assertThat(creation.openSteps(stage)).doesNotContain("record-outcome");
         assertThat(records.findAll()).isEmpty();
     }
 
@@ -347,7 +347,7 @@ class FirmMailRequestsTest {
 
         creation.workOn(stage, "record-outcome");
 
-        assertThat(creation.waiting(stage)).doesNotContain("record-outcome");
+        assertThat(creation.openSteps(stage)).doesNotContain("record-outcome");
         assertThat(send(200, get(need), null)).contains("Se canceló", "\"outcome\":null");
         // Other tests compare the tables with the audit log.
         jdbc.sql("DELETE FROM business_answer WHERE need = ? AND kind = 'NOTHING'")
@@ -364,7 +364,7 @@ class FirmMailRequestsTest {
         sender.gone.clear();
         clock.advance(Duration.ofDays(100));
         outcomeQuestionScheduler.sendDueQuestions();
-        assertThat(creation.waiting(stage)).contains("record-outcome");
+        assertThat(creation.openSteps(stage)).contains("record-outcome");
 
         both.forEach(it ->
                 send(200, post(it.replace("/needs/", "/records/need/") + "/annul"), "{\"grounds\":\"Repetida\"}"));
@@ -373,7 +373,7 @@ class FirmMailRequestsTest {
         assertThat(letters()).isEmpty();
         Answer.of(mvc, 404, get(link).accept(HTML));
         assertThat(items(needs + "/questions")).isEmpty();
-        assertThat(creation.waiting(stage)).doesNotContain("record-outcome");
+        assertThat(creation.openSteps(stage)).doesNotContain("record-outcome");
         assertThat(records.findAll()).isEmpty();
     }
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.UUID;
 import org.camunda.bpm.engine.ManagementService;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.workflow.engine.ModelFailure;
 import org.hito.workflow.engine.ModelIncidents;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 class IncidentMailTest {
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     ModelIncidents incidents;
@@ -31,16 +31,16 @@ class IncidentMailTest {
 
     @Test
     void anAdministratorGetsOneMailForEachIncident() {
-        UUID administrator = scene.person("admin", "ADMINISTRATOR");
+        UUID administrator = fixture.person("admin", "ADMINISTRATOR");
         mailbox.create(administrator);
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
 
-        incidents.reportTask(scene.open(stage).get(0).id(), ModelFailure.notShown("formulate-hypothesis"));
+        incidents.reportTask(fixture.open(stage).get(0).id(), ModelFailure.notShown("formulate-hypothesis"));
 
         assertThat(mailbox.of(administrator)).hasSize(1);
         job.runTimedWork();
         assertThat(mailbox.of(administrator)).singleElement().satisfies(it -> assertThat(it.plain())
-                .contains("Formular la hipótesis", scene.initiative(stage).name(), "/incidents"));
+                .contains("Formular la hipótesis", fixture.initiative(stage).name(), "/incidents"));
 
         management.setJobRetries(management.createJobQuery().list().get(0).getId(), 0);
         job.runTimedWork();

@@ -10,8 +10,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ParticipantRegister;
@@ -40,7 +40,7 @@ class InvitedFirmsTest {
     As as;
 
     @Autowired
-    CreationScene creation;
+    CreationFixture creation;
 
     @Autowired
     ParticipantRegister register;
@@ -91,7 +91,7 @@ class InvitedFirmsTest {
         send(200, post(encounter + "/call-off"), "{\"data\":{\"grounds\":\"Se cayó el vuelo\"}}");
         mailJob.run();
         assertThat(sender.gone).noneMatch(it -> it.reader().email().equals(MAIL));
-        assertThat(creation.waiting(stage)).contains("answer-invitation");
+        assertThat(creation.openSteps(stage)).contains("answer-invitation");
         assertThat(Answer.of(mvc, 200, get(link).accept(HTML))).contains("Se cayó el vuelo");
     }
 

@@ -25,7 +25,7 @@ public class Mailbox {
     }
 
     public void create(UUID person) {
-        jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationScene.address(person), person);
+        jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationFixture.address(person), person);
     }
 
     /** The plain texts of the mails to an address. Delivers all waiting mail first. */

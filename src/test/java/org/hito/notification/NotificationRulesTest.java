@@ -27,8 +27,8 @@ import org.hito.council.session.MoveSessionRequest;
 import org.hito.council.session.SessionMode;
 import org.hito.council.session.SessionTextRequest;
 import org.hito.initiative.Phase;
-import org.hito.notification.NotificationScene.Before;
-import org.hito.notification.NotificationScene.Council;
+import org.hito.notification.NotificationFixture.Council;
+import org.hito.notification.NotificationFixture.SubmittedMilestone;
 import org.hito.notification.smtp.FailureReason;
 import org.hito.notification.smtp.SendFailed;
 import org.hito.platform.MovableClock;
@@ -46,7 +46,7 @@ class NotificationRulesTest {
     private static final Instant WEDNESDAY = Instant.parse("2027-02-10T15:00:00Z");
 
     @Autowired
-    NotificationScene scene;
+    NotificationFixture fixture;
 
     @Autowired
     RecordingMailSender sender;
@@ -83,15 +83,15 @@ class NotificationRulesTest {
 
     @Test
     void onlyMembersAreNotifiedOfAnOpenRound() {
-        Council council = scene.council(3);
-        Before before = scene.called(council, "M1 Actores movilizados");
+        Council council = fixture.council(3);
+        SubmittedMilestone submitted = fixture.submitMilestone(council, "M1 Actores movilizados");
         mailJob.run();
 
         assertThat(sender.gone)
                 .extracting(it -> it.mail().person())
                 .containsExactlyInAnyOrderElementsOf(council.members());
         Mail mail = sender.to(council.members().get(1)).get(0);
-        String link = "http://localhost:8080/rounds/" + scene.round(before).id();
+        String link = "http://localhost:8080/rounds/" + fixture.round(submitted).id();
         assertThat(mail.kind()).isEqualTo("ROUND_OPENED");
         assertThat(mail.subject()).isEqualTo("Votación abierta: M1 Actores movilizados");
         assertThat(mail.plain()).contains(link, "Iniciativa de prueba", "17 feb 2027, 23:59");
@@ -102,8 +102,8 @@ class NotificationRulesTest {
 
     @Test
     void sentMailsAreDeletedAfterNinetyDaysAndCounted() {
-        Council council = scene.council(3);
-        scene.called(council, "M1");
+        Council council = fixture.council(3);
+        fixture.submitMilestone(council, "M1");
         mailJob.run();
         clock.moveTo(WEDNESDAY.plus(Duration.ofDays(89)));
         mailJob.runTimedWork();
@@ -124,8 +124,8 @@ class NotificationRulesTest {
 
     @Test
     void minutesAreMailedOnlyWhileTheRecipientsApprovalOrSignatureIsPending() {
-        Council council = scene.council(3);
-        UUID secretary = scene.person("secretary", "SECRETARY");
+        Council council = fixture.council(3);
+        UUID secretary = fixture.person("secretary", "SECRETARY");
         UUID minutes = UUID.randomUUID();
         jdbc.update(
                 """
@@ -162,11 +162,11 @@ class NotificationRulesTest {
 
     @Test
     void rolledBackTransactionSendsNoMail() {
-        Council council = scene.council(3);
-        assertThatThrownBy(() -> scene.as(
+        Council council = fixture.council(3);
+        assertThatThrownBy(() -> fixture.as(
                         council.director(),
-                        () -> scene.inTransaction(() -> {
-                            scene.call(council, "Nunca");
+                        () -> fixture.inTransaction(() -> {
+                            fixture.call(council, "Nunca");
                             throw new IllegalStateException("on purpose");
                         })))
                 .hasMessage("on purpose");
@@ -177,12 +177,12 @@ class NotificationRulesTest {
 
     @Test
     void decisionIsMailedToMembersAndTeamExceptTheLastVoter() {
-        Council council = scene.council(3);
-        Before before = scene.called(council, "M1");
+        Council council = fixture.council(3);
+        SubmittedMilestone submitted = fixture.submitMilestone(council, "M1");
         mailJob.run();
         sender.gone.clear();
-        scene.approve(before, 0);
-        scene.approve(before, 1);
+        fixture.approve(submitted, 0);
+        fixture.approve(submitted, 1);
         mailJob.run();
 
         assertThat(sender.gone)
@@ -194,8 +194,8 @@ class NotificationRulesTest {
 
     @Test
     void repeatedDispatchSendsEachMailOnce() {
-        Council council = scene.council(2);
-        scene.called(council, "M1");
+        Council council = fixture.council(2);
+        fixture.submitMilestone(council, "M1");
         mailJob.run();
         mailJob.run();
         clock.advance(Duration.ofHours(2));
@@ -206,15 +206,15 @@ class NotificationRulesTest {
 
     @Test
     void mailFollowsEachRecipientsLanguageAndFrequency() {
-        Council council = scene.council(3);
+        Council council = fixture.council(3);
         UUID english = council.members().get(0);
         UUID daily = council.members().get(1);
         UUID never = council.members().get(2);
         choose(english, "en", Frequency.AT_ONCE);
         choose(daily, "es", Frequency.DAILY);
         choose(never, null, Frequency.NEVER);
-        scene.called(council, "M1");
-        scene.called(council, "M2");
+        fixture.submitMilestone(council, "M1");
+        fixture.submitMilestone(council, "M2");
         mailJob.run();
 
         assertThat(sender.to(english))
@@ -241,15 +241,15 @@ class NotificationRulesTest {
 
     @Test
     void dailyDigestOmitsClosedVotesAndSkipsDaysOff() {
-        Council council = scene.council(3);
+        Council council = fixture.council(3);
         UUID daily = council.members().get(2);
         choose(daily, null, Frequency.DAILY);
         clock.moveTo(Instant.parse("2027-02-12T15:00:00Z"));
-        Before over = scene.called(council, "M1");
-        scene.called(council, "M2");
+        SubmittedMilestone over = fixture.submitMilestone(council, "M1");
+        fixture.submitMilestone(council, "M2");
         mailJob.run();
-        scene.approve(over, 0);
-        scene.approve(over, 1);
+        fixture.approve(over, 0);
+        fixture.approve(over, 1);
         mailJob.run();
         clock.moveTo(Instant.parse("2027-02-13T15:00:00Z"));
         mailJob.runTimedWork();
@@ -266,15 +266,15 @@ class NotificationRulesTest {
 
     @Test
     void dailyDigestHasASeparateCalendarEntryForEachSession() {
-        Council council = scene.council(2);
+        Council council = fixture.council(2);
         UUID daily = council.members().get(1);
-        scene.as(daily, () -> {
+        fixture.as(daily, () -> {
             notificationPreferences.choose(null, Map.of("SESSION_CONVENED", Frequency.DAILY));
             return daily;
         });
         UUID held = convened(council, "2027-04-14T15:00:00Z");
         UUID off = convened(council, "2027-04-21T15:00:00Z");
-        scene.run(
+        fixture.run(
                 council.members().get(0),
                 () -> commands.run(
                         CancelSession.class,
@@ -299,12 +299,12 @@ class NotificationRulesTest {
 
     @Test
     void a_new_venue_is_mailed_with_an_updated_calendar_entry() {
-        Council council = scene.council(2);
+        Council council = fixture.council(2);
         UUID member = council.members().get(1);
         UUID session = convened(council, "2027-04-14T15:00:00Z");
         mailJob.run();
 
-        scene.run(
+        fixture.run(
                 council.members().get(0),
                 () -> commands.run(
                         MoveSession.class,
@@ -319,11 +319,11 @@ class NotificationRulesTest {
     }
 
     private UUID convened(Council council, String planned) {
-        return scene.as(
+        return fixture.as(
                 council.members().get(0),
                 () -> convene.execute(new ConveneSession.Plan(
                         council.body(),
-                        scene.person("secretary", "SECRETARY"),
+                        fixture.person("secretary", "SECRETARY"),
                         Instant.parse(planned),
                         60,
                         SessionMode.IN_PERSON,
@@ -335,9 +335,9 @@ class NotificationRulesTest {
 
     @Test
     void nonVotersAreRemindedOnceOnTheWorkingDayBeforeTheDeadline() {
-        Council council = scene.council(4);
-        Before before = scene.called(council, "M1");
-        scene.approve(before, 0);
+        Council council = fixture.council(4);
+        SubmittedMilestone submitted = fixture.submitMilestone(council, "M1");
+        fixture.approve(submitted, 0);
         mailJob.run();
         sender.gone.clear();
 
@@ -366,9 +366,9 @@ class NotificationRulesTest {
 
     @Test
     void overdueTaskIsMailedOnceToItsAssigneeAndEscalatedAfterFiveWorkingDays() {
-        Council council = scene.council(1);
-        UUID administrator = scene.person("administrator", "ADMINISTRATOR");
-        UUID initiative = scene.begun(council);
+        Council council = fixture.council(1);
+        UUID administrator = fixture.person("administrator", "ADMINISTRATOR");
+        UUID initiative = fixture.startInitiative(council);
         mailJob.run();
         sender.gone.clear();
         String task = jdbc.queryForObject(
@@ -422,26 +422,26 @@ class NotificationRulesTest {
 
     @Test
     void dueConditionIsMailedToOwnerAndTeamAndALapsedOneToTheDirector() {
-        Council council = scene.council(1);
-        Before before = scene.called(council, "M1");
+        Council council = fixture.council(1);
+        SubmittedMilestone submitted = fixture.submitMilestone(council, "M1");
         mailJob.run();
         sender.gone.clear();
-        UUID owner = scene.person("owner", null);
+        UUID owner = fixture.person("owner", null);
         LocalDate due = LocalDate.parse("2027-03-12");
-        happens(new ConditionDue(UUID.randomUUID(), owner, before.initiative(), "Firmar el convenio", due));
+        happens(new ConditionDue(UUID.randomUUID(), owner, submitted.initiative(), "Firmar el convenio", due));
         mailJob.run();
         assertThat(sender.gone)
                 .extracting(it -> it.mail().person())
                 .containsExactlyInAnyOrder(owner, council.director(), council.professional());
         assertThat(sender.to(owner).get(0).subject()).isEqualTo("Condición por vencer: Firmar el convenio");
-        assertThat(sender.to(owner).get(0).plain()).contains("12 mar 2027", "/initiatives/" + before.initiative());
+        assertThat(sender.to(owner).get(0).plain()).contains("12 mar 2027", "/initiatives/" + submitted.initiative());
 
         sender.gone.clear();
         happens(new ConditionLapsed(
                 UUID.randomUUID(),
-                before.item(),
+                submitted.item(),
                 ItemKind.MILESTONE,
-                before.initiative(),
+                submitted.initiative(),
                 Phase.MOBILISATION,
                 council.body(),
                 owner,
@@ -455,8 +455,8 @@ class NotificationRulesTest {
 
     @Test
     void chairAndDirectorAreNotifiedOnceWhenADecisionIsDueForReview() {
-        Council council = scene.council(3);
-        Before before = scene.called(council, "M1");
+        Council council = fixture.council(3);
+        SubmittedMilestone submitted = fixture.submitMilestone(council, "M1");
         mailJob.run();
         sender.gone.clear();
         UUID round = UUID.randomUUID();
@@ -464,7 +464,7 @@ class NotificationRulesTest {
                 round,
                 "Sede de la feria",
                 council.body(),
-                before.initiative(),
+                submitted.initiative(),
                 LocalDate.parse("2027-03-12"),
                 "Al año de operar");
         happens(due);
@@ -481,14 +481,14 @@ class NotificationRulesTest {
 
     @Test
     void ownerAndChairAreNotifiedOfALapsedConditionWithoutAnInitiative() {
-        Council council = scene.council(2);
-        Before before = scene.called(council, "M1");
+        Council council = fixture.council(2);
+        SubmittedMilestone submitted = fixture.submitMilestone(council, "M1");
         mailJob.run();
         sender.gone.clear();
-        UUID owner = scene.person("owner", null);
+        UUID owner = fixture.person("owner", null);
         happens(new ConditionLapsed(
                 UUID.randomUUID(),
-                before.item(),
+                submitted.item(),
                 ItemKind.STRATEGIC,
                 null,
                 null,
@@ -504,13 +504,13 @@ class NotificationRulesTest {
 
     @Test
     void disabledPeopleAndPeopleWithoutAnAddressGetNoMail() {
-        Council council = scene.council(3);
+        Council council = fixture.council(3);
         jdbc.update(
                 "UPDATE person SET email = NULL WHERE id = ?", council.members().get(0));
         jdbc.update(
                 "UPDATE person SET enabled = false WHERE id = ?",
                 council.members().get(1));
-        scene.called(council, "M1");
+        fixture.submitMilestone(council, "M1");
         mailJob.run();
 
         assertThat(sender.gone)
@@ -520,9 +520,9 @@ class NotificationRulesTest {
 
     @Test
     void mailIsRetriedAfterAServerFailureButNotAfterARejectedRecipient() {
-        Council council = scene.council(2);
+        Council council = fixture.council(2);
         sender.shut = Optional.of(new SendFailed(FailureReason.UNREACHABLE, "no answer from <somebody@test.example>"));
-        scene.called(council, "M1");
+        fixture.submitMilestone(council, "M1");
         mailJob.run();
         assertThat(sender.gone).isEmpty();
         assertThat(errors(council)).contains("no answer from <…@…>").hasSize(1);
@@ -536,7 +536,7 @@ class NotificationRulesTest {
 
         sender.gone.clear();
         sender.shut = Optional.of(new SendFailed(FailureReason.RECIPIENT_REJECTED, "550 no such mailbox"));
-        scene.called(council, "M2");
+        fixture.submitMilestone(council, "M2");
         mailJob.run();
         clock.advance(Duration.ofDays(3));
         sender.shut = Optional.empty();
@@ -546,8 +546,8 @@ class NotificationRulesTest {
 
     @Test
     void expiredClaimResendsTheMailWithTheSameId() {
-        Council council = scene.council(1);
-        scene.called(council, "M1");
+        Council council = fixture.council(1);
+        fixture.submitMilestone(council, "M1");
         mailJob.run();
         Mail first = sender.to(council.members().get(0)).get(0);
         jdbc.update("UPDATE notification_mail SET state = 'WAITING', sent_at = NULL WHERE id = ?", first.id());
@@ -561,7 +561,7 @@ class NotificationRulesTest {
     }
 
     private void happens(Object event) {
-        scene.inTransaction(() -> {
+        fixture.inTransaction(() -> {
             events.publishEvent(event);
             return event;
         });
@@ -579,7 +579,7 @@ class NotificationRulesTest {
     }
 
     private void choose(UUID person, String language, Frequency frequency) {
-        scene.as(person, () -> {
+        fixture.as(person, () -> {
             notificationPreferences.choose(language, Map.of("ROUND_OPENED", frequency));
             return person;
         });

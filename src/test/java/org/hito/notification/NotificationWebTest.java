@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.notification.NotificationScene.Council;
+import org.hito.notification.NotificationFixture.Council;
 import org.hito.notification.smtp.FailureReason;
 import org.hito.notification.smtp.SendFailed;
 import org.hito.testing.As;
@@ -34,7 +34,7 @@ class NotificationWebTest {
     As as;
 
     @Autowired
-    NotificationScene scene;
+    NotificationFixture fixture;
 
     @Autowired
     RecordingMailSender sender;
@@ -104,8 +104,8 @@ class NotificationWebTest {
     @Test
     void administratorSeesMailFailuresWithoutContentAndCanRetry() throws Exception {
         sender.shut = Optional.of(new SendFailed(FailureReason.UNREACHABLE, "connection refused"));
-        Council council = scene.council(2);
-        scene.called(council, "M1 que nadie más lee");
+        Council council = fixture.council(2);
+        fixture.submitMilestone(council, "M1 que nadie más lee");
         mailJob.run();
 
         String standing = ok(get("/api/mail-queue").with(as.person("admin")));
@@ -154,9 +154,9 @@ class NotificationWebTest {
 
     @Test
     void usersReadOnlyTheirOwnMails() throws Exception {
-        Council council = scene.council(2);
+        Council council = fixture.council(2);
         UUID member = council.members().get(0);
-        scene.called(council, "M1");
+        fixture.submitMilestone(council, "M1");
         mailJob.run();
         String name = jdbc.queryForObject("SELECT username FROM person WHERE id = ?", String.class, member);
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 import org.hito.platform.MovableClock;
 import org.hito.testing.TestClock;
 import org.junit.jupiter.api.Test;
@@ -36,9 +36,9 @@ class OverdueMailTest {
     void anOverduePledgeIsMailedWeeklyUntilItArrives() {
         LocalDate monday = LocalDate.of(2031, 2, 3);
         pass(monday);
-        MoneyScene money = new MoneyScene(context);
+        MoneyFixture money = new MoneyFixture(context);
         UUID director = money.stage.director();
-        jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationScene.address(director), director);
+        jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationFixture.address(director), director);
         String pledge = money.pledge(100, "due", monday, "contributor", "Fondo Lento");
         money.pledge(100, "due", monday.plusDays(7), "contributor", "Fondo Tardío");
 

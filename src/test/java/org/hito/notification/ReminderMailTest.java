@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.workflow.task.ReminderSent;
 import org.hito.workflow.task.TaskOpened;
 import org.hito.workflow.task.TaskOperations;
@@ -19,7 +19,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 class ReminderMailTest {
 
     @Autowired
-    CreationScene creation;
+    CreationFixture creation;
 
     @Autowired
     TaskOperations tasks;
@@ -38,9 +38,9 @@ class ReminderMailTest {
 
     @Test
     void aHolderOutsideTheTeamGetsTheTaskAndItsRemindersWhileItIsOpen() {
-        CreationScene.Stage stage = creation.registered();
+        CreationFixture.Stage stage = creation.registered();
         UUID lawyer = creation.person("abogada", null);
-        jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationScene.address(lawyer), lawyer);
+        jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationFixture.address(lawyer), lawyer);
         TaskRow task = tasks.openIn(stage.initiative()).get(0);
         String path = "/tasks/" + task.id();
         ReminderSent reminder = new ReminderSent(

@@ -14,7 +14,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 class RequestMailTest {
 
     @Autowired
-    NotificationScene scene;
+    NotificationFixture fixture;
 
     @Autowired
     CouncilCommands councils;
@@ -24,23 +24,23 @@ class RequestMailTest {
 
     @Test
     void theMailsNameTheAmountExceptToARecusedMember() {
-        NotificationScene.Council council = scene.council(4);
+        NotificationFixture.Council council = fixture.council(4);
         ItemDocument paper =
                 new ItemDocument("Solicitud", "/requests/" + UUID.randomUUID() + "/papers/1", "0".repeat(64));
-        NotificationScene.Before vote = scene.as(
+        NotificationFixture.SubmittedMilestone vote = fixture.as(
                 council.director(),
-                () -> scene.inTransaction(
-                        () -> scene.call(council, "Viaje", "¿Se aprueba?\n• Valor: 25.000.000", List.of(paper))));
+                () -> fixture.inTransaction(
+                        () -> fixture.call(council, "Viaje", "¿Se aprueba?\n• Valor: 25.000.000", List.of(paper))));
         UUID recused = council.members().get(3);
-        scene.run(recused, () -> councils.recuse(scene.round(vote).id(), "Viajo yo"));
+        fixture.run(recused, () -> councils.recuse(fixture.round(vote).id(), "Viajo yo"));
 
-        for (int member = 0; member < 3 && scene.round(vote).open(); member++) {
-            scene.approve(vote, member);
+        for (int member = 0; member < 3 && fixture.round(vote).open(); member++) {
+            fixture.approve(vote, member);
         }
 
-        assertThat(mailbox.to(NotificationScene.address(council.members().get(0))))
+        assertThat(mailbox.to(NotificationFixture.address(council.members().get(0))))
                 .anySatisfy(it -> assertThat(it).containsIgnoringCase("aprobad").contains("Valor: 25.000.000"));
-        assertThat(mailbox.to(NotificationScene.address(recused)))
+        assertThat(mailbox.to(NotificationFixture.address(recused)))
                 .isNotEmpty()
                 .noneMatch(it -> it.contains("25.000.000"));
     }

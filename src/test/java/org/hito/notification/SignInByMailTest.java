@@ -19,7 +19,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.hito.council.minutes.MinutesScene;
+import org.hito.council.minutes.MinutesFixture;
 import org.hito.identity.ForgottenPassword;
 import org.hito.identity.NewCredentials;
 import org.hito.platform.MovableClock;
@@ -75,7 +75,7 @@ class SignInByMailTest {
     MovableClock clock;
 
     @Autowired
-    MinutesScene minutes;
+    MinutesFixture minutes;
 
     @Autowired
     NewCredentials credentials;

@@ -49,8 +49,8 @@ import org.hito.council.session.SessionOfTask;
 import org.hito.council.session.SessionSeat;
 import org.hito.council.session.SessionTextRequest;
 import org.hito.council.session.TakeAttendance;
-import org.hito.notification.NotificationScene.Before;
-import org.hito.notification.NotificationScene.Council;
+import org.hito.notification.NotificationFixture.Council;
+import org.hito.notification.NotificationFixture.SubmittedMilestone;
 import org.hito.notification.smtp.ScriptedSmtp;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
@@ -97,7 +97,7 @@ class SmtpIT {
     private static final int PORT = freePort();
 
     @Autowired
-    NotificationScene scene;
+    NotificationFixture fixture;
 
     @Autowired
     MailJob mailJob;
@@ -177,13 +177,13 @@ class SmtpIT {
     @Test
     void mailHasTextAndHtmlPartsThatLinkToTheRound() throws Exception {
         GreenMail smtp = started();
-        Council council = scene.council(1);
-        Before before = scene.called(council, "M1 Añoranza");
+        Council council = fixture.council(1);
+        SubmittedMilestone submitted = fixture.submitMilestone(council, "M1 Añoranza");
         mailJob.run();
 
         MimeMessage mail = only(smtp, council.members().get(0));
         UUID id = jdbc.queryForObject("SELECT id FROM notification_mail", UUID.class);
-        String link = "https://hito.example/rounds/" + scene.round(before).id();
+        String link = "https://hito.example/rounds/" + fixture.round(submitted).id();
         assertThat(mail.getMessageID()).isEqualTo("<" + id + "@hito.example>");
         assertThat(mail.getSubject()).isEqualTo("Votación abierta: M1 Añoranza");
         assertThat(mail.getFrom()[0].toString()).contains("avisos@hito.example");
@@ -225,9 +225,9 @@ class SmtpIT {
     @Test
     void several_nodes_send_each_mail_once() throws Exception {
         GreenMail smtp = started();
-        Council council = scene.council(7);
+        Council council = fixture.council(7);
         for (int i = 0; i < 4; i++) {
-            scene.called(council, "M" + i);
+            fixture.submitMilestone(council, "M" + i);
         }
         ExecutorService nodes = Executors.newFixedThreadPool(4);
         List<Future<?>> done = new ArrayList<>();
@@ -248,8 +248,8 @@ class SmtpIT {
 
     @Test
     void mailsWaitWhileTheServerIsDownAndTheApplicationStaysHealthy(CapturedOutput output) throws Exception {
-        Council council = scene.council(3);
-        scene.called(council, "M1");
+        Council council = fixture.council(3);
+        fixture.submitMilestone(council, "M1");
         mailJob.run();
         clock.advance(Duration.ofMinutes(10));
         mailJob.run();
@@ -267,7 +267,7 @@ class SmtpIT {
 
     @Test
     void dueMailsShareOneSignInAndAnEmptyQueueNeedsNone() throws Exception {
-        scene.called(scene.council(3), "M1");
+        fixture.submitMilestone(fixture.council(3), "M1");
         try (ScriptedSmtp smtp = new ScriptedSmtp(PORT)) {
             mailJob.run();
             mailJob.run();
@@ -278,7 +278,7 @@ class SmtpIT {
 
     @Test
     void aServerThatHangsUpBetweenMailsGetsEachOnce() throws Exception {
-        scene.called(scene.council(3), "M1");
+        fixture.submitMilestone(fixture.council(3), "M1");
         try (ScriptedSmtp smtp = new ScriptedSmtp(PORT).replying("NOOP", ScriptedSmtp.HANG_UP)) {
             mailJob.run();
             assertThat(smtp.messages()).hasSize(3).doesNotHaveDuplicates();
@@ -296,7 +296,7 @@ class SmtpIT {
     })
     void aPauseIsExplainedToTheAdministrator(String command, String reply, String reason, String explanation)
             throws Exception {
-        scene.called(scene.council(3), "M1");
+        fixture.submitMilestone(fixture.council(3), "M1");
         try (ScriptedSmtp smtp = new ScriptedSmtp(PORT).replying(command, reply)) {
             mailJob.run();
             mailJob.run();
@@ -314,7 +314,7 @@ class SmtpIT {
     @ValueSource(strings = {"454 4.7.0 Too many login attempts", "535 5.7.8 Username and Password not accepted"})
     void allInstancesTogetherSignInOnceAfterEachGrowingPause(String reply) throws Exception {
         List<MailDispatcher> instances = List.of(mailDispatcher, beans.createBean(MailDispatcher.class));
-        scene.called(scene.council(3), "M1");
+        fixture.submitMilestone(fixture.council(3), "M1");
         try (ScriptedSmtp smtp = new ScriptedSmtp(PORT).replying("AUTH", reply)) {
             mailJob.run();
             int signIns = 1;
@@ -337,13 +337,13 @@ class SmtpIT {
     @ParameterizedTest
     @ValueSource(strings = {"retry", "test"})
     void aRetryOrASuccessfulTestMailCutsThePauseShort(String action) throws Exception {
-        scene.called(scene.council(3), "M1");
+        fixture.submitMilestone(fixture.council(3), "M1");
         mailJob.run();
         started();
         mailJob.run();
         assertThat(state()).isEqualTo("WAITING");
 
-        mvc.perform(post("/api/mail-queue/" + action).with(as.person(scene.person("administrator", "ADMINISTRATOR"))))
+        mvc.perform(post("/api/mail-queue/" + action).with(as.person(fixture.person("administrator", "ADMINISTRATOR"))))
                 .andExpect(status().isOk());
         mailDispatcher.sendDue();
 
@@ -354,7 +354,7 @@ class SmtpIT {
     @ParameterizedTest
     @CsvSource({"RCPT, 450 4.2.0 greylisted", "RCPT, 554 5.7.1 Relay access denied", "., 451 4.3.2 later"})
     void aReplyAboutOneMailKeepsTheQueueAndTheConnectionGoing(String command, String reply) throws Exception {
-        scene.called(scene.council(3), "M1");
+        fixture.submitMilestone(fixture.council(3), "M1");
         try (ScriptedSmtp smtp = new ScriptedSmtp(PORT).replying(command, reply)) {
             mailJob.run();
             mailJob.run();
@@ -367,19 +367,19 @@ class SmtpIT {
 
     @Test
     void aMailThatPausesTheQueueGivesWayToNewerOnes() {
-        Council council = scene.council(1);
-        scene.called(council, "M1");
+        Council council = fixture.council(1);
+        fixture.submitMilestone(council, "M1");
         mailJob.run();
         clock.advance(Duration.ofMinutes(1));
-        scene.called(council, "M2");
+        fixture.submitMilestone(council, "M2");
         mailJob.run();
         assertThat(tries()).containsExactly(1, 1);
     }
 
     @Test
     void mailToARejectedRecipientIsMarkedRefused() throws Exception {
-        Council council = scene.council(1);
-        scene.called(council, "M1");
+        Council council = fixture.council(1);
+        fixture.submitMilestone(council, "M1");
         try (ScriptedSmtp stubborn =
                 new ScriptedSmtp(PORT).replying("RCPT", "550 5.1.1 <member@test.example> unknown")) {
             mailJob.run();
@@ -394,8 +394,8 @@ class SmtpIT {
 
     @Test
     void permanentlyRejectedMessageIsReportedToTheAdministrator() throws Exception {
-        Council council = scene.council(1);
-        scene.called(council, "M1");
+        Council council = fixture.council(1);
+        fixture.submitMilestone(council, "M1");
         try (ScriptedSmtp stubborn =
                 new ScriptedSmtp(PORT).replying(ScriptedSmtp.END_OF_DATA, "554 5.7.1 looks like spam")) {
             mailJob.run();
@@ -410,8 +410,8 @@ class SmtpIT {
 
     @Test
     void temporaryFailureIsRetriedWithBackoffAndEventuallyAbandoned() throws Exception {
-        Council council = scene.council(1);
-        scene.called(council, "M1");
+        Council council = fixture.council(1);
+        fixture.submitMilestone(council, "M1");
         try (ScriptedSmtp busy = new ScriptedSmtp(PORT).replying(ScriptedSmtp.END_OF_DATA, "451 4.3.2 later")) {
             mailJob.run();
             Duration first = pause();
@@ -436,7 +436,7 @@ class SmtpIT {
     })
     void a_rejected_sender_makes_all_mail_wait_and_warns_the_administrator(String command, String reply)
             throws Exception {
-        scene.called(scene.council(3), "M1");
+        fixture.submitMilestone(fixture.council(3), "M1");
         try (ScriptedSmtp rejecting = new ScriptedSmtp(PORT).replying(command, reply)) {
             mailJob.run();
             assertThat(tries()).as("the round ends at the first failure").containsExactlyInAnyOrder(1, 0, 0);
@@ -460,7 +460,7 @@ class SmtpIT {
     @Test
     void a_test_mail_goes_at_once_to_the_administrator_or_to_a_given_address() throws Exception {
         GreenMail smtp = started();
-        UUID administrator = scene.person("administrator", "ADMINISTRATOR");
+        UUID administrator = fixture.person("administrator", "ADMINISTRATOR");
         int before = entries("notification.test-sent");
 
         mvc.perform(post("/api/mail-queue/test").with(as.person(administrator)))
@@ -472,7 +472,7 @@ class SmtpIT {
         assertThat(pageAfterTestMail("ana@test.example", "es"))
                 .contains("aceptó el correo de prueba para ana@test.example");
         assertThat(recipients(smtp))
-                .containsExactlyInAnyOrder(NotificationScene.address(administrator), "ana@test.example");
+                .containsExactlyInAnyOrder(NotificationFixture.address(administrator), "ana@test.example");
         assertThat(entries("notification.test-sent")).isEqualTo(before + 2);
     }
 
@@ -567,8 +567,8 @@ class SmtpIT {
 
     @Test
     void lostServerReplyResendsTheMailWithTheSameMessageId() throws Exception {
-        Council council = scene.council(1);
-        scene.called(council, "M1");
+        Council council = fixture.council(1);
+        fixture.submitMilestone(council, "M1");
         String first;
         try (ScriptedSmtp stubborn = new ScriptedSmtp(PORT).replying(ScriptedSmtp.END_OF_DATA, ScriptedSmtp.HANG_UP)) {
             mailJob.run();
@@ -586,10 +586,10 @@ class SmtpIT {
     @Test
     void sessionInvitationWithCalendarEntryAndSignatureRequestAreEachMailedOnce() throws Exception {
         GreenMail smtp = started();
-        Council council = scene.council(3);
+        Council council = fixture.council(3);
         UUID chair = council.members().get(0);
-        UUID secretary = scene.person("secretary", "SECRETARY");
-        UUID session = scene.as(
+        UUID secretary = fixture.person("secretary", "SECRETARY");
+        UUID session = fixture.as(
                 chair,
                 () -> convene.execute(new ConveneSession.Plan(
                         council.body(),
@@ -612,16 +612,16 @@ class SmtpIT {
                 .contains("method=REQUEST", "METHOD:REQUEST", "UID:" + session + "@hito", "SEQUENCE:0");
         smtp.purgeEmailFromAllMailboxes();
 
-        Map<UUID, AttendanceMode> there = scene.as(chair, () -> attendance.seats(sessions.get(session))).stream()
+        Map<UUID, AttendanceMode> there = fixture.as(chair, () -> attendance.seats(sessions.get(session))).stream()
                 .collect(Collectors.toMap(SessionSeat::seat, it -> AttendanceMode.IN_PERSON));
-        scene.run(secretary, () -> attendance.execute(session, there));
-        scene.run(secretary, () -> commands.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE));
-        UUID minutes = scene.as(chair, () -> minutesList
+        fixture.run(secretary, () -> attendance.execute(session, there));
+        fixture.run(secretary, () -> commands.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE));
+        UUID minutes = fixture.as(chair, () -> minutesList
                 .page(new MinutesList.Filter(council.body(), null, null), null, 1)
                 .items()
                 .get(0)
                 .id());
-        scene.run(chair, () -> commands.run(ApproveMinutes.class, Target.of(minutes)));
+        fixture.run(chair, () -> commands.run(ApproveMinutes.class, Target.of(minutes)));
         mailJob.run();
         mailJob.run();
 
@@ -632,28 +632,28 @@ class SmtpIT {
         assertThat(asked)
                 .as("the secretary is asked to sign; the chair just approved")
                 .hasSize(1);
-        assertThat(asked.get(0)).contains(NotificationScene.address(secretary));
+        assertThat(asked.get(0)).contains(NotificationFixture.address(secretary));
         assertThat(ids(smtp)).isNotEmpty().doesNotHaveDuplicates();
     }
 
     @Test
     void members_get_the_signed_minutes_and_the_team_gets_its_extract() throws Exception {
         GreenMail smtp = started();
-        Council council = scene.council(3);
+        Council council = fixture.council(3);
         UUID chair = council.members().get(0);
-        UUID secretary = scene.person("secretary", "SECRETARY");
-        Before before = scene.called(council, "M1 Añoranza");
-        scene.approve(before, 0);
-        scene.approve(before, 1);
+        UUID secretary = fixture.person("secretary", "SECRETARY");
+        SubmittedMilestone submitted = fixture.submitMilestone(council, "M1 Añoranza");
+        fixture.approve(submitted, 0);
+        fixture.approve(submitted, 1);
         String username = jdbc.queryForObject("SELECT username FROM person WHERE id = ?", String.class, secretary);
-        UUID id = scene.as(
+        UUID id = fixture.as(
                         chair,
                         () -> commands.run(
                                 DraftWrittenVoteMinutes.class,
-                                Target.of(scene.round(before).id()),
+                                Target.of(fixture.round(submitted).id()),
                                 new WrittenVoteMinutesRequest(username, null)))
                 .id();
-        scene.run(chair, () -> commands.run(ApproveMinutes.class, Target.of(id)));
+        fixture.run(chair, () -> commands.run(ApproveMinutes.class, Target.of(id)));
         sign(secretary, id);
         mailJob.run();
         smtp.purgeEmailFromAllMailboxes();
@@ -684,7 +684,7 @@ class SmtpIT {
                 "UPDATE person SET password_hash = ? WHERE id = ?",
                 new BCryptPasswordEncoder(4).encode(password),
                 person);
-        scene.run(
+        fixture.run(
                 person,
                 () -> commands.run(
                         SignMinutes.class,
@@ -693,7 +693,7 @@ class SmtpIT {
     }
 
     private static MimeBodyPart attachment(GreenMail smtp, UUID person) throws Exception {
-        MimeMessage mail = smtp.getReceivedMessages()[recipients(smtp).indexOf(NotificationScene.address(person))];
+        MimeMessage mail = smtp.getReceivedMessages()[recipients(smtp).indexOf(NotificationFixture.address(person))];
         MimeMultipart parts = (MimeMultipart) mail.getContent();
         assertThat(parts.getCount()).isEqualTo(2);
         return (MimeBodyPart) parts.getBodyPart(1);
@@ -712,7 +712,7 @@ class SmtpIT {
     }
 
     private static List<String> addresses(List<UUID> people) {
-        return people.stream().map(NotificationScene::address).toList();
+        return people.stream().map(NotificationFixture::address).toList();
     }
 
     /** Returns the mail's recipient and all its parts, decoded. */
@@ -747,7 +747,7 @@ class SmtpIT {
     private static MimeMessage only(GreenMail smtp, UUID person) throws Exception {
         MimeMessage[] received = smtp.getReceivedMessages();
         assertThat(received).hasSize(1);
-        assertThat(received[0].getAllRecipients()[0].toString()).contains(NotificationScene.address(person));
+        assertThat(received[0].getAllRecipients()[0].toString()).contains(NotificationFixture.address(person));
         return received[0];
     }
 

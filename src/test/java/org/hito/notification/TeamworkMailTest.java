@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.workflow.task.HandOverTask;
 import org.hito.workflow.teamwork.ColleaguesAddressed;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 class TeamworkMailTest {
 
     @Autowired
-    CreationScene creation;
+    CreationFixture creation;
 
     @Autowired
     RecordingMailSender sender;
@@ -41,11 +41,12 @@ class TeamworkMailTest {
 
     @Test
     void aTaskThatIsHandedOverIsMailedToItsNewAssignee() {
-        CreationScene.Stage stage = creation.registered();
+        CreationFixture.Stage stage = creation.registered();
         UUID professional = creation.member(stage, "PROFESSIONAL");
         String task = creation.open(stage).get(0).id();
         mailJob.run();
-        jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationScene.address(professional), professional);
+        jdbc.update(
+                "UPDATE person SET email = ? WHERE id = ?", NotificationFixture.address(professional), professional);
 
         creation.as(stage.director(), () -> {
             handOver.execute(task, handOver.colleagues(task).get(0).username());
@@ -61,9 +62,9 @@ class TeamworkMailTest {
 
     @Test
     void aMailAboutARequestIsInTheRecipientsLanguage(@Autowired NotificationPreferences preferences) {
-        CreationScene.Stage stage = creation.registered();
+        CreationFixture.Stage stage = creation.registered();
         UUID reader = stage.director();
-        jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationScene.address(reader), reader);
+        jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationFixture.address(reader), reader);
         creation.as(reader, () -> {
             preferences.choose("en", Map.of());
             return true;
@@ -86,10 +87,11 @@ class TeamworkMailTest {
     @ParameterizedTest
     @ValueSource(strings = {"todo.assigned", "todo.completed", "comment.mentioned"})
     void teamworkMailIsSentOnlyToTeamMembers(String event) {
-        CreationScene.Stage stage = creation.registered();
+        CreationFixture.Stage stage = creation.registered();
         UUID outsider = creation.person("externa", "PROFESSIONAL");
         Set<UUID> both = Set.of(stage.director(), outsider);
-        both.forEach(it -> jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationScene.address(it), it));
+        both.forEach(
+                it -> jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationFixture.address(it), it));
 
         creation.inTransaction(() -> {
             events.publishEvent(new ColleaguesAddressed(

@@ -15,7 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.identity.AccountMail;
 import org.hito.identity.TokenScope;
 import org.hito.identity.TokenTerms;
@@ -58,7 +58,7 @@ class TokenMailTest {
     JdbcTemplate jdbc;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Test
     void ownersAreWarnedOnceButNotOfThrowAwayTokens() throws Exception {
@@ -106,7 +106,7 @@ class TokenMailTest {
     @Test
     void noTokenReadsAPasswordLinkFromAWaitingMail() throws Exception {
         UUID owner = withAddress("PROFESSIONAL");
-        scene.inTransaction(() -> {
+        fixture.inTransaction(() -> {
             accountMail.write(owner, null, "notification.token", Map.of(), "/new-password?token=secret");
             return true;
         });
@@ -121,8 +121,8 @@ class TokenMailTest {
     }
 
     private UUID withAddress(String role) {
-        UUID person = scene.person("token", role);
-        jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationScene.address(person), person);
+        UUID person = fixture.person("token", role);
+        jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationFixture.address(person), person);
         return person;
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.junit.jupiter.api.Test;
@@ -20,36 +20,37 @@ class VoteMailTest {
     Mailbox mailbox;
 
     @Test
-    void theMailNamesTheQuestionTheAmountAndTheSubmission(@Autowired NotificationScene scene) {
-        NotificationScene.Council council = scene.council(3);
-        scene.as(
+    void theMailNamesTheQuestionTheAmountAndTheSubmission(@Autowired NotificationFixture fixture) {
+        NotificationFixture.Council council = fixture.council(3);
+        fixture.as(
                 council.director(),
-                () -> scene.inTransaction(() ->
-                        scene.call(council, "Feria", "Ir a la feria.\nOtro detalle\nCuesta 5.000 COP.", List.of())));
+                () -> fixture.inTransaction(() ->
+                        fixture.call(council, "Feria", "Ir a la feria.\nOtro detalle\nCuesta 5.000 COP.", List.of())));
 
-        assertThat(mailbox.to(NotificationScene.address(council.members().get(1))))
+        assertThat(mailbox.to(NotificationFixture.address(council.members().get(1))))
                 .anySatisfy(it -> assertThat(it).contains("Ir a la feria. Cuesta 5.000 COP.", "primera vez"));
     }
 
     @Test
-    void aRecallAndTheResubmissionAreMailed(@Autowired CreationScene scene, @Autowired MockMvc mvc, @Autowired As as) {
-        CreationScene.Stage stage = scene.registered();
-        UUID chair = scene.chair(stage);
+    void aRecallAndTheResubmissionAreMailed(
+            @Autowired CreationFixture creationFixture, @Autowired MockMvc mvc, @Autowired As as) {
+        CreationFixture.Stage stage = creationFixture.registered();
+        UUID chair = creationFixture.chair(stage);
         mailbox.create(chair);
-        scene.workUntilNothingWaits(stage);
+        creationFixture.completeAllSteps(stage);
 
         new Api(mvc, as)
                 .call(
                         200,
                         stage.director(),
-                        "POST /api/rounds/" + scene.openRound(stage).id() + "/recall",
+                        "POST /api/rounds/" + creationFixture.openRound(stage).id() + "/recall",
                         Map.of("grounds", "Falta un anexo"));
-        assertThat(mailbox.to(NotificationScene.address(chair)))
+        assertThat(mailbox.to(NotificationFixture.address(chair)))
                 .anySatisfy(it -> assertThat(it).contains("Ya no es necesario votar"));
 
-        scene.workUntil(stage, "submit-milestone");
-        scene.workOn(stage, "submit-milestone", data -> data.put("request", "Aprobar con el anexo."));
-        assertThat(mailbox.to(NotificationScene.address(chair)))
+        creationFixture.workUntil(stage, "submit-milestone");
+        creationFixture.workOn(stage, "submit-milestone", data -> data.put("request", "Aprobar con el anexo."));
+        assertThat(mailbox.to(NotificationFixture.address(chair)))
                 .anySatisfy(it -> assertThat(it).contains("Aprobar con el anexo.", "Se presenta de nuevo"));
     }
 }

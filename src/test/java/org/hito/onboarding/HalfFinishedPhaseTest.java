@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,50 +32,50 @@ class HalfFinishedPhaseTest {
     })
     void theStudyReachesTheCouncilInPlaceOfTheFinishedSteps(
             int passed, String phase, String last, String next, String shown) {
-        try (ArrivalScene scene = new ArrivalScene(context)) {
-            Stage stage = scene.stage(TestWorkbook.confirm(
-                    scene.api,
+        try (InitiativeImportFixture fixture = new InitiativeImportFixture(context)) {
+            Stage stage = fixture.stage(TestWorkbook.confirm(
+                    fixture.api,
                     201,
-                    scene.director,
-                    inPhase(scene, phase, passed).upload(scene.api, scene.director, "")));
-            scene.creation.council(stage, Vote.APPROVE);
+                    fixture.director,
+                    inPhase(fixture, phase, passed).upload(fixture.api, fixture.director, "")));
+            fixture.creation.council(stage, Vote.APPROVE);
             String home = "/initiatives/" + stage.initiative();
-            String file = scene.creation.upload(stage);
-            assertThat(scene.money.page(home + "/arrival")).contains(home + "/arrival/study");
+            String file = fixture.creation.upload(stage);
+            assertThat(fixture.money.page(home + "/arrival")).contains(home + "/arrival/study");
             Map<String, Object> study = new HashMap<>(Map.of(
                     "lastStep",
                     "UserTask_SubmitMilestone",
                     "study",
                     "Estudio de 2020",
                     "finishedOn",
-                    scene.today.minusYears(1),
+                    fixture.today.minusYears(1),
                     "files",
                     List.of(file)));
-            scene.money.submit(422, "/api" + home + "/arrival/study", study);
+            fixture.money.submit(422, "/api" + home + "/arrival/study", study);
 
             study.put("lastStep", last);
-            scene.money.submit(200, "/api" + home + "/arrival/study", study);
+            fixture.money.submit(200, "/api" + home + "/arrival/study", study);
 
-            assertThat(scene.creation.waiting(stage)).containsExactly(next);
-            assertThat(scene.money.page(home + "/arrival")).doesNotContain(home + "/arrival/study");
-            assertThat(scene.money.page(home + "/dossier?phase=" + phase)).contains("Estudio de 2020");
-            scene.creation.workUntilNothingWaits(stage);
-            UUID chair = scene.creation.chair(stage);
-            assertThat(scene.api.page(chair, home + "/dossier?round=1&phase=" + phase))
+            assertThat(fixture.creation.openSteps(stage)).containsExactly(next);
+            assertThat(fixture.money.page(home + "/arrival")).doesNotContain(home + "/arrival/study");
+            assertThat(fixture.money.page(home + "/dossier?phase=" + phase)).contains("Estudio de 2020");
+            fixture.creation.completeAllSteps(stage);
+            UUID chair = fixture.creation.chair(stage);
+            assertThat(fixture.api.page(chair, home + "/dossier?round=1&phase=" + phase))
                     .contains("Estudio de 2020", file, shown)
                     .doesNotContain("??");
-            scene.api.page(chair, "/documents/" + file);
-            assertThat(scene.differences()).isEmpty();
+            fixture.api.page(chair, "/documents/" + file);
+            assertThat(fixture.differences()).isEmpty();
         }
     }
 
-    private static TestWorkbook inPhase(ArrivalScene scene, String phase, int passed) {
-        TestWorkbook workbook = scene.operating().sheet("Iniciativa", "Pregunta;Respuesta");
+    private static TestWorkbook inPhase(InitiativeImportFixture fixture, String phase, int passed) {
+        TestWorkbook workbook = fixture.operating().sheet("Iniciativa", "Pregunta;Respuesta");
         Map<String, Object> answers = new HashMap<>(Map.of(
                 "phase",
                 phase,
                 "name",
-                "Cluster " + scene.mark,
+                "Cluster " + fixture.mark,
                 "opportunity",
                 "Crece la demanda.",
                 "economicActivity",
@@ -92,11 +92,12 @@ class HalfFinishedPhaseTest {
             if (milestone <= passed) {
                 answers.put(
                         "decidedM" + milestone,
-                        scene.today.minusYears(5 - milestone).toString());
+                        fixture.today.minusYears(5 - milestone).toString());
                 answers.put("decidedByM" + milestone, "Junta");
             } else {
                 answers.put(
-                        "plannedM" + milestone, scene.today.plusYears(milestone).toString());
+                        "plannedM" + milestone,
+                        fixture.today.plusYears(milestone).toString());
             }
         }
         answers.forEach((question, answer) -> workbook.row("Iniciativa", question, answer));

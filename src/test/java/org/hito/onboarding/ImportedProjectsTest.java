@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.time.LocalDate;
 import java.util.Map;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,57 +25,57 @@ class ImportedProjectsTest {
     @Autowired
     ApplicationContext context;
 
-    private ArrivalScene scene;
+    private InitiativeImportFixture fixture;
     private LocalDate start;
     private String firm;
 
     @BeforeEach
     void aDirectorWithACouncil() {
-        scene = new ArrivalScene(context);
-        start = scene.today.minusYears(1);
-        firm = "Chocolates " + scene.mark;
+        fixture = new InitiativeImportFixture(context);
+        start = fixture.today.minusYears(1);
+        firm = "Chocolates " + fixture.mark;
     }
 
     @AfterEach
     void restoreTheCouncil() {
-        scene.close();
+        fixture.close();
     }
 
     @Test
     void aProjectThatArrivesInFormulationReachesItsGateWithAMergedContributor() {
-        Stage stage = scene.stage(importAt("Formulación"));
-        scene.creation.council(stage, Vote.APPROVE);
-        String survivor = scene.money.organisation("FIRM").path("id").asString();
-        scene.money.post(
+        Stage stage = fixture.stage(importAt("Formulación"));
+        fixture.creation.council(stage, Vote.APPROVE);
+        String survivor = fixture.money.organisation("FIRM").path("id").asString();
+        fixture.money.post(
                 200, "/api/actors/" + survivor + "/merge", Map.of("other", firmId(stage), "grounds", "Son la misma."));
 
-        scene.creation.workOn(stage, "formulate-project", data -> data.path("contributions")
+        fixture.creation.workOn(stage, "formulate-project", data -> data.path("contributions")
                 .forEach(it -> ((ObjectNode) it).put("contributor", firm)));
 
-        assertThat(scene.creation.waiting(stage)).contains("decide-gate");
+        assertThat(fixture.creation.openSteps(stage)).contains("decide-gate");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"Idea", "Ejecución"})
     void annullingTheWorkbookLeavesNothing(String projectStage) {
         JsonNode imported = importAt(projectStage);
-        Stage stage = scene.stage(imported);
+        Stage stage = fixture.stage(imported);
 
         JsonNode annulment =
-                scene.money.annul(200, "import", imported.path("import").asString());
+                fixture.money.annul(200, "import", imported.path("import").asString());
 
         assertThat(annulment.path("kept")).isEmpty();
-        assertThat(scene.get(stage, "").path("annulled").asBoolean()).isTrue();
-        assertThat(scene.differences()).isEmpty();
+        assertThat(fixture.get(stage, "").path("annulled").asBoolean()).isTrue();
+        assertThat(fixture.differences()).isEmpty();
     }
 
     @Test
     void aProjectStaysWithItsPledgesIfOneWasChanged() {
         JsonNode imported = importAt("Ejecución");
-        scene.money.writeOff(200, pledge(scene.stage(imported)).path("id").asString(), 10);
+        fixture.money.writeOff(200, pledge(fixture.stage(imported)).path("id").asString(), 10);
 
         JsonNode annulment =
-                scene.money.annul(200, "import", imported.path("import").asString());
+                fixture.money.annul(200, "import", imported.path("import").asString());
 
         assertThat(annulment.path("kept").findValuesAsString("type")).contains("project", "contribution");
     }
@@ -85,44 +85,44 @@ class ImportedProjectsTest {
         JsonNode imported = confirm(workbookAt("Ejecución")
                 .sheet("Movimientos", "Fecha;Tipo;Valor;Aportante;Proyecto;Concepto")
                 .row("Movimientos", start, "Ingreso", 300, firm, "Marca", "Contrapartida"));
-        Stage stage = scene.stage(imported);
-        scene.money.post(
+        Stage stage = fixture.stage(imported);
+        fixture.money.post(
                 200,
                 "/api/records/project/" + project(stage) + "/correct",
                 Map.of("data", Map.of("name", "Marca regional"), "grounds", "Faltaba una palabra."));
 
         JsonNode annulment =
-                scene.money.annul(200, "import", imported.path("import").asString());
+                fixture.money.annul(200, "import", imported.path("import").asString());
 
         assertThat(annulment.path("kept").findValuesAsString("type")).contains("project", "contribution", "movement");
         assertThat(pledge(stage).path("received").asInt()).isEqualTo(300);
-        assertThat(scene.money
+        assertThat(fixture.money
                         .get("/api/projects/" + project(stage))
                         .path("status")
                         .asString())
                 .isEqualTo("ACTIVE");
-        assertThat(scene.differences()).isEmpty();
+        assertThat(fixture.differences()).isEmpty();
     }
 
     @Test
     void anIdeaCanBeAnnulledOnceItsPledgeIs() {
-        Stage stage = scene.stage(importAt("Idea"));
+        Stage stage = fixture.stage(importAt("Idea"));
         String project = project(stage);
         String pledge = pledge(stage).path("id").asString();
-        assertThat(scene.money.page("/records/project/" + project + "/annul")).contains("/contributions/" + pledge);
+        assertThat(fixture.money.page("/records/project/" + project + "/annul")).contains("/contributions/" + pledge);
 
-        scene.money.annul(200, "contribution", pledge);
+        fixture.money.annul(200, "contribution", pledge);
 
-        assertThat(scene.money.page("/projects/" + project)).contains(project + "/annul\"");
-        scene.money.annul(200, "project", project);
+        assertThat(fixture.money.page("/projects/" + project)).contains(project + "/annul\"");
+        fixture.money.annul(200, "project", project);
     }
 
     @Test
     void aStatementHasTheReleaseFromBeforeTheImport() {
-        Stage stage = scene.stage(importAt("Ejecución"));
+        Stage stage = fixture.stage(importAt("Ejecución"));
 
         JsonNode releases =
-                scene.money.get("/api/actors/" + firmId(stage) + "/statement").at("/projects/0/releases");
+                fixture.money.get("/api/actors/" + firmId(stage) + "/statement").at("/projects/0/releases");
 
         assertThat(releases)
                 .extracting(
@@ -132,7 +132,7 @@ class ImportedProjectsTest {
     }
 
     private String project(Stage stage) {
-        return scene.money
+        return fixture.money
                 .get("/api/projects?initiative=" + stage.initiative())
                 .at("/items/0/id")
                 .asString();
@@ -144,7 +144,7 @@ class ImportedProjectsTest {
 
     private TestWorkbook workbookAt(String stage) {
         boolean idea = stage.equals("Idea");
-        return scene.operating()
+        return fixture.operating()
                 .sheet("Actores", "Nombre de la organización;Tipo de actor;Eslabón de la cadena;Tamaño;Municipio")
                 .row("Actores", firm, "Empresa", "Productos o servicios finales", "Mediana", "Neira")
                 .sheet(
@@ -167,11 +167,12 @@ class ImportedProjectsTest {
     }
 
     private JsonNode confirm(TestWorkbook workbook) {
-        return TestWorkbook.confirm(scene.api, 201, scene.director, workbook.upload(scene.api, scene.director, ""));
+        return TestWorkbook.confirm(
+                fixture.api, 201, fixture.director, workbook.upload(fixture.api, fixture.director, ""));
     }
 
     private JsonNode pledge(Stage stage) {
-        return scene.get(stage, "/funding").at("/contributions/0");
+        return fixture.get(stage, "/funding").at("/contributions/0");
     }
 
     private String firmId(Stage stage) {

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.Answer;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
@@ -27,18 +27,18 @@ class UndocumentedMilestonesTest {
     @Autowired
     ApplicationContext context;
 
-    private ArrivalScene scene;
+    private InitiativeImportFixture fixture;
     private LocalDate day;
 
     @BeforeEach
     void aDirectorWithACouncil() {
-        scene = new ArrivalScene(context);
-        day = LocalDate.of(scene.today.getYear() - 1, 2, 16);
+        fixture = new InitiativeImportFixture(context);
+        day = LocalDate.of(fixture.today.getYear() - 1, 2, 16);
     }
 
     @AfterEach
     void restoreTheCouncil() {
-        scene.close();
+        fixture.close();
     }
 
     @Test
@@ -47,16 +47,16 @@ class UndocumentedMilestonesTest {
         String home = "/initiatives/" + stage.initiative();
 
         for (String path : List.of("", "/arrival")) {
-            assertThat(scene.get(stage, path).findValuesAsString("undocumented"))
+            assertThat(fixture.get(stage, path).findValuesAsString("undocumented"))
                     .containsExactly("true", "true", "true", "false");
-            assertThat(scene.money.page(home + path)).contains("sin documentar");
+            assertThat(fixture.money.page(home + path)).contains("sin documentar");
         }
-        assertThat(scene.get(stage, "/arrival").findValuesAsString("decided")).containsOnly(day.toString());
-        assertThat(scene.money.page(home + "/history"))
+        assertThat(fixture.get(stage, "/arrival").findValuesAsString("decided")).containsOnly(day.toString());
+        assertThat(fixture.money.page(home + "/history"))
                 .contains("no está documentado")
                 .doesNotContain("??");
-        assertThat(scene.creation.openRound(stage).item().text()).contains("sin documentar");
-        assertThat(scene.differences()).isEmpty();
+        assertThat(fixture.creation.openRound(stage).item().text()).contains("sin documentar");
+        assertThat(fixture.differences()).isEmpty();
     }
 
     @Test
@@ -72,31 +72,31 @@ class UndocumentedMilestonesTest {
         for (boolean undocumented : List.of(false, true)) {
             data.put("undocumented", undocumented);
             data.keySet().removeIf(it -> undocumented && it.matches(".*M[123]|launchedOn"));
-            scene.money.post(
+            fixture.money.post(
                     200, "/api/initiatives/" + stage.initiative() + "/arrival/correction", Map.of("data", data));
 
             assertThat(List.of("", "/arrival"))
-                    .extracting(it -> scene.get(stage, it)
+                    .extracting(it -> fixture.get(stage, it)
                             .at("/milestones/0/undocumented")
                             .asBoolean())
                     .containsOnly(undocumented);
-            assertThat(scene.differences()).isEmpty();
+            assertThat(fixture.differences()).isEmpty();
         }
     }
 
     @Test
     void aRecusedMemberDoesNotReadWhyACorrectionRecalledTheVote() {
         Stage stage = arrive();
-        UUID member = scene.creation.chair(stage);
+        UUID member = fixture.creation.chair(stage);
         String home = "/initiatives/" + stage.initiative();
         String reason = "Faltaba revisar un acta";
-        scene.api.call(
+        fixture.api.call(
                 200,
                 member,
-                "POST /api/rounds/" + scene.creation.openRound(stage).id() + "/recusals",
+                "POST /api/rounds/" + fixture.creation.openRound(stage).id() + "/recusals",
                 Map.of("grounds", "Tengo un interés"));
 
-        scene.money.post(
+        fixture.money.post(
                 200,
                 "/api" + home + "/arrival/correction",
                 Map.of(
@@ -113,12 +113,12 @@ class UndocumentedMilestonesTest {
                                 "grounds",
                                 reason)));
 
-        assertThat(scene.money.page(home + "/history")).contains(reason);
+        assertThat(fixture.money.page(home + "/history")).contains(reason);
         assertThat(Answer.of(
-                        scene.api.mvc(),
+                        fixture.api.mvc(),
                         200,
                         MockMvcRequestBuilders.get(home + "/history")
-                                .with(scene.api.as().visitor(member))))
+                                .with(fixture.api.as().visitor(member))))
                 .doesNotContain(reason, "{grounds}");
     }
 
@@ -129,18 +129,18 @@ class UndocumentedMilestonesTest {
     }
 
     private Stage arrive() {
-        return scene.stage(TestWorkbook.confirm(scene.api, 201, scene.director, preview("OPERATING", day)));
+        return fixture.stage(TestWorkbook.confirm(fixture.api, 201, fixture.director, preview("OPERATING", day)));
     }
 
     private JsonNode preview(String phase, Object decided) {
-        return scene.operating()
+        return fixture.operating()
                 .sheet(
                         "Iniciativa",
                         "phase;name;opportunity;economicActivity;activityName;scope;territory;objectives;decidedM4;decidedByM4")
                 .row(
                         "Iniciativa",
                         phase,
-                        "Cluster " + scene.mark,
+                        "Cluster " + fixture.mark,
                         "Crece la compra de café especial.",
                         "0123",
                         "Cultivo de café",
@@ -149,6 +149,6 @@ class UndocumentedMilestonesTest {
                         "LOCAL_VALUE",
                         decided,
                         "Junta")
-                .upload(scene.api, scene.director, "");
+                .upload(fixture.api, fixture.director, "");
     }
 }

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.onboarding.TestWorkbook.Formatted;
 import org.hito.platform.InvalidData;
 import org.hito.testing.Answer;
@@ -48,172 +48,177 @@ class WorkbookImportTest {
     @Autowired
     ApplicationContext context;
 
-    private ArrivalScene scene;
+    private InitiativeImportFixture fixture;
     private LocalDate past;
 
     @BeforeEach
     void aDirectorWithACouncil() {
-        scene = new ArrivalScene(context);
-        past = LocalDate.of(scene.today.getYear() - 2, 3, 1);
+        fixture = new InitiativeImportFixture(context);
+        past = LocalDate.of(fixture.today.getYear() - 2, 3, 1);
     }
 
     @AfterEach
     void restoreTheCouncil() {
-        scene.close();
+        fixture.close();
     }
 
     @Test
     void sixYearClusterIsImportedCompletelyAndAnnulledCompletely() {
-        SixYearCluster cluster = new SixYearCluster(scene.today, scene.mark, "Neira");
-        JsonNode imported = cluster.importAndCompare(scene.api, scene.director);
-        Stage stage = scene.stage(imported);
+        SixYearCluster cluster = new SixYearCluster(fixture.today, fixture.mark, "Neira");
+        JsonNode imported = cluster.importAndCompare(fixture.api, fixture.director);
+        Stage stage = fixture.stage(imported);
 
-        assertThat(scene.creation.waiting(stage))
+        assertThat(fixture.creation.openSteps(stage))
                 .contains("report-progress", "formulate-project", "report-results", "report-quarter")
                 .doesNotContain("plan-year");
-        assertThat(scene.creation.openRound(stage).item().text())
-                .contains("Marca de origen", "Plan de " + scene.today.getYear(), "Línea base de «Indicador 7»");
+        assertThat(fixture.creation.openRound(stage).item().text())
+                .contains("Marca de origen", "Plan de " + fixture.today.getYear(), "Línea base de «Indicador 7»");
         String project = project(stage, SixYearCluster.PROJECTS.get(0));
-        assertThat(scene.money.get("/api/projects/" + project).path("decisions"))
+        assertThat(fixture.money.get("/api/projects/" + project).path("decisions"))
                 .isEmpty();
-        assertThat(scene.money.page("/projects/" + project)).contains("Lo decidió Junta directiva", "Acta 41");
+        assertThat(fixture.money.page("/projects/" + project)).contains("Lo decidió Junta directiva", "Acta 41");
         String home = "/initiatives/" + stage.initiative();
-        assertThat(scene.money.page(home + "/years/" + past.getYear())).contains("Plan importado", "Misión comercial");
+        assertThat(fixture.money.page(home + "/years/" + past.getYear()))
+                .contains("Plan importado", "Misión comercial");
         for (String page : List.of(
                 "", "/arrival", "/history", "/results", "/funding", "/projects", "/years", "/arrival/workbook")) {
-            assertThat(scene.money.page(home + page)).as(page).doesNotContain("??");
+            assertThat(fixture.money.page(home + page)).as(page).doesNotContain("??");
         }
-        assertThat(scene.differences()).isEmpty();
+        assertThat(fixture.differences()).isEmpty();
 
         JsonNode annulled =
-                scene.money.annul(200, "import", imported.path("import").asString());
+                fixture.money.annul(200, "import", imported.path("import").asString());
 
         assertThat(annulled.path("kept")).isEmpty();
-        assertThat(scene.money
+        assertThat(fixture.money
                         .get("/api/records/initiative/" + stage.initiative())
                         .path("annulment")
                         .isObject())
                 .isTrue();
-        assertThat(scene.money.get("/api/actors?q=" + scene.mark).path("items")).isEmpty();
-        assertThat(scene.money.page(home + "/history")).doesNotContain("??");
-        assertThat(scene.differences()).isEmpty();
+        assertThat(fixture.money.get("/api/actors?q=" + fixture.mark).path("items"))
+                .isEmpty();
+        assertThat(fixture.money.page(home + "/history")).doesNotContain("??");
+        assertThat(fixture.differences()).isEmpty();
     }
 
     @Test
     void annullingALaterWorkbookRestoresEveryFigureAndWithdrawsItsVote() {
-        Stage stage = scene.arrived();
+        Stage stage = fixture.importedInitiative();
         List<JsonNode> before = figures(stage);
-        String batch = scene.add(stage, smallPast());
-        String round = scene.creation.openRound(stage).id().toString();
+        String batch = fixture.add(stage, smallPast());
+        String round = fixture.creation.openRound(stage).id().toString();
         assertThat(figures(stage)).doesNotContainAnyElementsOf(before);
-        assertThat(scene.preview(stage, smallPast()).at("/totals/records")).isEmpty();
+        assertThat(fixture.preview(stage, smallPast()).at("/totals/records")).isEmpty();
 
-        assertThat(scene.money.annul(200, "import", batch).path("kept")).isEmpty();
+        assertThat(fixture.money.annul(200, "import", batch).path("kept")).isEmpty();
 
         assertThat(figures(stage)).isEqualTo(before);
-        assertThat(scene.money.get("/api/rounds/" + round).path("status").asString())
+        assertThat(fixture.money.get("/api/rounds/" + round).path("status").asString())
                 .isEqualTo("WITHDRAWN");
-        assertThat(scene.creation.waiting(stage))
+        assertThat(fixture.creation.openSteps(stage))
                 .contains("plan-year")
                 .doesNotContain("report-quarter", "report-progress");
-        assertThat(scene.differences()).isEmpty();
-        scene.add(stage, smallPast());
-        assertThat(scene.differences()).isEmpty();
+        assertThat(fixture.differences()).isEmpty();
+        fixture.add(stage, smallPast());
+        assertThat(fixture.differences()).isEmpty();
     }
 
     @Test
     void noMoneyIsReleasedUntilTheCouncilConfirmsEvenIfTheImportIsAnnulled() {
-        Stage stage = scene.arrived();
-        String batch = scene.add(stage, project(new TestWorkbook(), past, "En ejecución"));
-        scene.creation.workOn(stage, "report-progress", data -> ((ObjectNode) data.at("/deliverables/0"))
+        Stage stage = fixture.importedInitiative();
+        String batch = fixture.add(stage, project(new TestWorkbook(), past, "En ejecución"));
+        fixture.creation.workOn(stage, "report-progress", data -> ((ObjectNode) data.at("/deliverables/0"))
                 .put("status", "IN_PROGRESS"));
         theGateIsBlocked(stage);
 
-        assertThat(scene.money.annul(200, "import", batch).path("kept").findValuesAsString("title"))
+        assertThat(fixture.money.annul(200, "import", batch).path("kept").findValuesAsString("title"))
                 .containsExactly("Marca");
-        scene.creation.council(stage, Vote.RETURN);
+        fixture.creation.council(stage, Vote.RETURN);
         theGateIsBlocked(stage);
 
-        scene.money.post(200, "/api/initiatives/" + stage.initiative() + "/arrival/ask", Map.of());
-        scene.creation.council(stage, Vote.APPROVE);
-        scene.creation.workOn(stage, "decide-gate");
-        assertThat(scene.money
+        fixture.money.post(200, "/api/initiatives/" + stage.initiative() + "/arrival/ask", Map.of());
+        fixture.creation.council(stage, Vote.APPROVE);
+        fixture.creation.workOn(stage, "decide-gate");
+        assertThat(fixture.money
                         .get("/api/projects/" + project(stage, "Marca"))
                         .at("/decisions/0/released")
                         .asLong())
                 .isEqualTo(600);
-        assertThat(scene.differences()).isEmpty();
+        assertThat(fixture.differences()).isEmpty();
     }
 
     @Test
     void annullingAnImportWithdrawsItsAdjournedConfirmation() {
-        Stage stage = scene.arrived();
-        String batch = scene.add(stage, smallPast());
-        String round = "/api/rounds/" + scene.creation.openRound(stage).id();
-        scene.api.call(
-                200, scene.creation.chair(stage), "POST " + round + "/adjourn", Map.of("grounds", "Faltan las actas"));
+        Stage stage = fixture.importedInitiative();
+        String batch = fixture.add(stage, smallPast());
+        String round = "/api/rounds/" + fixture.creation.openRound(stage).id();
+        fixture.api.call(
+                200,
+                fixture.creation.chair(stage),
+                "POST " + round + "/adjourn",
+                Map.of("grounds", "Faltan las actas"));
 
-        scene.money.annul(200, "import", batch);
+        fixture.money.annul(200, "import", batch);
 
-        assertThat(scene.money.get(round).path("status").asString()).isEqualTo("WITHDRAWN");
-        assertThat(scene.get(stage, "/status").toString()).doesNotContain("Confirmar las decisiones");
-        assertThat(scene.differences()).isEmpty();
+        assertThat(fixture.money.get(round).path("status").asString()).isEqualTo("WITHDRAWN");
+        assertThat(fixture.get(stage, "/status").toString()).doesNotContain("Confirmar las decisiones");
+        assertThat(fixture.differences()).isEmpty();
     }
 
     @Test
     void annullingAConfirmedImportRequiresACouncilVote() {
-        Stage stage = scene.arrived();
+        Stage stage = fixture.importedInitiative();
         List<JsonNode> before = figures(stage);
-        String batch = scene.add(stage, smallPast());
-        scene.creation.council(stage, Vote.APPROVE);
+        String batch = fixture.add(stage, smallPast());
+        fixture.creation.council(stage, Vote.APPROVE);
 
-        assertThat(scene.money.annul(200, "import", batch).has("councilItem")).isTrue();
-        assertThat(scene.money.page("/confirmed-imports/" + batch))
+        assertThat(fixture.money.annul(200, "import", batch).has("councilItem")).isTrue();
+        assertThat(fixture.money.page("/confirmed-imports/" + batch))
                 .contains("ya está votando")
                 .doesNotContain(batch + "/annul");
-        scene.money.annul(409, "import", batch);
-        scene.creation.council(stage, Vote.RETURN);
+        fixture.money.annul(409, "import", batch);
+        fixture.creation.council(stage, Vote.RETURN);
         assertThat(figures(stage)).isNotEqualTo(before);
 
-        scene.money.annul(200, "import", batch);
-        scene.creation.council(stage, Vote.APPROVE);
+        fixture.money.annul(200, "import", batch);
+        fixture.creation.council(stage, Vote.APPROVE);
         assertThat(figures(stage)).isEqualTo(before);
-        assertThat(scene.differences()).isEmpty();
+        assertThat(fixture.differences()).isEmpty();
     }
 
     @Test
     void importedWorkContinuesToItsEnd() {
-        Stage stage = scene.arrived();
-        scene.add(
+        Stage stage = fixture.importedInitiative();
+        fixture.add(
                 stage,
-                plan(project(new TestWorkbook(), past, "En cierre"), scene.today.getYear(), past, "Terminada", ""));
-        scene.creation.council(stage, Vote.APPROVE);
+                plan(project(new TestWorkbook(), past, "En cierre"), fixture.today.getYear(), past, "Terminada", ""));
+        fixture.creation.council(stage, Vote.APPROVE);
 
-        scene.creation.workOn(stage, "report-results");
-        scene.creation.workOn(stage, "decide-gate");
-        scene.creation.workOn(stage, "report-quarter");
+        fixture.creation.workOn(stage, "report-results");
+        fixture.creation.workOn(stage, "decide-gate");
+        fixture.creation.workOn(stage, "report-quarter");
 
-        assertThat(scene.money
+        assertThat(fixture.money
                         .get("/api/projects/" + project(stage, "Marca"))
                         .path("status")
                         .asString())
                 .isEqualTo("CLOSED");
-        assertThat(scene.differences()).isEmpty();
+        assertThat(fixture.differences()).isEmpty();
     }
 
     @Test
     void decisionsFromTheDayOfArrivalOnAreRefusedWithTheirCells() {
-        Stage stage = scene.arrived();
+        Stage stage = fixture.importedInitiative();
         TestWorkbook late = indicator(
                 plan(
-                        project(new TestWorkbook(), scene.today, "En ejecución"),
-                        scene.today.getYear(),
-                        scene.today,
+                        project(new TestWorkbook(), fixture.today, "En ejecución"),
+                        fixture.today.getYear(),
+                        fixture.today,
                         "En curso",
                         0.5),
-                scene.today);
+                fixture.today);
 
-        JsonNode preview = scene.preview(stage, late);
+        JsonNode preview = fixture.preview(stage, late);
 
         assertThat(preview.path("faults"))
                 .extracting(it -> it.path("sheet").asString() + " "
@@ -223,67 +228,68 @@ class WorkbookImportTest {
                         "Planes 2 Fecha de aprobación",
                         "Planes 2 Avance (%)",
                         "Indicadores 2 Fecha línea base");
-        TestWorkbook.confirm(scene.api, 409, scene.director, preview);
+        TestWorkbook.confirm(fixture.api, 409, fixture.director, preview);
         assertThat(projects(stage).path("items")).isEmpty();
     }
 
     @Test
     void onlyTheDirectorOfAnImportedInitiativeCanImportItsHistory() {
-        Stage stage = scene.arrived();
-        String batch = scene.add(stage, smallPast());
-        UUID stranger = scene.creation.registered().director();
+        Stage stage = fixture.importedInitiative();
+        String batch = fixture.add(stage, smallPast());
+        UUID stranger = fixture.creation.registered().director();
 
-        upload(404, scene.director, scene.money.stage.initiative());
+        upload(404, fixture.director, fixture.money.stage.initiative());
         upload(404, stranger, stage.initiative());
-        upload(403, scene.creation.chair(stage), stage.initiative());
-        scene.api.call(404, stranger, "POST /api/records/import/" + batch + "/annul", Map.of("grounds", "No"));
-        scene.api.call(404, scene.creation.chair(stage), "GET /api/records/import/" + batch, null);
+        upload(403, fixture.creation.chair(stage), stage.initiative());
+        fixture.api.call(404, stranger, "POST /api/records/import/" + batch + "/annul", Map.of("grounds", "No"));
+        fixture.api.call(404, fixture.creation.chair(stage), "GET /api/records/import/" + batch, null);
     }
 
     @Test
     void thePagesAskOnceForAMissingChoiceAndNameReplacedValues() throws Exception {
-        Stage stage = scene.arrived();
-        scene.add(stage, measurement(indicator(new TestWorkbook(), past), 12));
+        Stage stage = fixture.importedInitiative();
+        fixture.add(stage, measurement(indicator(new TestWorkbook(), past), 12));
         TestWorkbook workbook = measurement(new TestWorkbook(), 14)
                 .sheet("Convenios", "Financiador;Valor;Fecha de firma")
-                .row("Convenios", "Fondo " + scene.mark, 900, past);
+                .row("Convenios", "Fondo " + fixture.mark, 900, past);
 
         String columns = redirect(multipart("/initiatives/" + stage.initiative() + "/arrival/workbook")
                 .file(workbook.file())
                 .with(csrf())
-                .with(scene.api.as().visitor(scene.director)));
-        assertThat(scene.money.page(columns)).contains("all.pledges.source", "Origen de los recursos");
+                .with(fixture.api.as().visitor(fixture.director)));
+        assertThat(fixture.money.page(columns)).contains("all.pledges.source", "Origen de los recursos");
         String preview = submit(columns + "?all.pledges.source=COOPERATION");
-        assertThat(scene.money.page(preview))
+        assertThat(fixture.money.page(preview))
                 .contains("cambia de 12 a 14", "Recursos por año", "31 de diciembre")
                 .doesNotContain("??", "Continuar en el formulario");
 
         assertThat(submit(preview + "/confirm")).endsWith("/arrival");
-        assertThat(scene.get(stage, "/status").at("/money/0/pledged").asLong()).isEqualTo(900);
+        assertThat(fixture.get(stage, "/status").at("/money/0/pledged").asLong())
+                .isEqualTo(900);
     }
 
     @Test
     void aCurrencyInAFormatOrHeadingIsNeverReadAsPesos() {
-        Stage stage = scene.arrived();
-        String funder = "Fondo " + scene.mark;
+        Stage stage = fixture.importedInitiative();
+        String funder = "Fondo " + fixture.mark;
         TestWorkbook workbook = new TestWorkbook()
                 .sheet("Aportes", "Aportante;Origen;Valor;Fecha del compromiso;Estado")
                 .row("Aportes", funder, "Cooperación", new Formatted(25_000, "[$USD] #,##0"), past, "")
                 .row(
                         "Aportes",
-                        "Alcaldía " + scene.mark,
+                        "Alcaldía " + fixture.mark,
                         "Público local",
                         new Formatted(900, "[$$-409]#,##0"),
                         past,
                         "")
-                .row("Aportes", "Cámara " + scene.mark, "Público local", 7_000, past, "ANULADO")
+                .row("Aportes", "Cámara " + fixture.mark, "Público local", 7_000, past, "ANULADO")
                 .sheet("Convenios", "Aportante;Origen;Valor comprometido (EUR);Fecha del compromiso")
-                .row("Convenios", "Agencia " + scene.mark, "Cooperación", 18_000, past)
+                .row("Convenios", "Agencia " + fixture.mark, "Cooperación", 18_000, past)
                 .sheet("Movimientos", "Fecha;Tipo;Valor;Aportante;Estado")
                 .row("Movimientos", past, "Ingreso", new Formatted(1_500, "[$USD] #,##0"), funder, "")
                 .row("Movimientos", past, "Ingreso", 400, funder, "Anulado");
 
-        JsonNode preview = scene.preview(stage, workbook);
+        JsonNode preview = fixture.preview(stage, workbook);
 
         assertThat(preview.at("/totals/funders"))
                 .extracting(it -> it.path("currency").asString() + " "
@@ -291,7 +297,7 @@ class WorkbookImportTest {
                 .containsExactlyInAnyOrder("USD 25000 1500", "COP 900 0", "EUR 18000 0");
         assertThat(preview.path("warnings").findValuesAsString("code")).contains("VOID_ROW", "NOT_AN_ENTRY");
 
-        workbook.row("Movimientos", past, "Ingreso", new Formatted(30, "[$USD] #,##0"), "Alcaldía " + scene.mark, "")
+        workbook.row("Movimientos", past, "Ingreso", new Formatted(30, "[$USD] #,##0"), "Alcaldía " + fixture.mark, "")
                 .sheet("Indicadores", INDICATOR_HEADINGS)
                 .row(
                         "Indicadores",
@@ -305,8 +311,8 @@ class WorkbookImportTest {
                         1_000,
                         past,
                         new Formatted(0.15, "0%"),
-                        scene.today);
-        assertThat(scene.preview(stage, workbook).path("faults"))
+                        fixture.today);
+        assertThat(fixture.preview(stage, workbook).path("faults"))
                 .extracting(
                         it -> it.path("sheet").asString() + " " + it.path("row").asInt())
                 .containsExactlyInAnyOrder("Movimientos 4", "Indicadores 2");
@@ -319,18 +325,18 @@ class WorkbookImportTest {
         "Valor,Cifras en miles de pesos,AS_WRITTEN,45"
     })
     void aScaleInAHeadingOrTitleIsAskedAbout(String heading, String title, String answer, long expected) {
-        Stage stage = scene.arrived();
+        Stage stage = fixture.importedInitiative();
         TestWorkbook workbook = new TestWorkbook()
                 .sheet("Aportes", title)
                 .row("Aportes", "Aportante", "Origen", heading, "Fecha del compromiso")
-                .row("Aportes", "Fondo " + scene.mark, "Cooperación", 45, past);
+                .row("Aportes", "Fondo " + fixture.mark, "Cooperación", 45, past);
 
-        assertThat(scene.preview(stage, workbook).path("warnings"))
+        assertThat(fixture.preview(stage, workbook).path("warnings"))
                 .filteredOn(it -> it.path("code").asString().equals("SCALE_ASSUMED"))
                 .extracting(it -> it.path("question").asString())
                 .containsExactly("scale.1.C");
         JsonNode answered = workbook.upload(
-                scene.api, scene.director, "?initiative=" + stage.initiative() + "&answer=scale.1.C:" + answer);
+                fixture.api, fixture.director, "?initiative=" + stage.initiative() + "&answer=scale.1.C:" + answer);
         assertThat(answered.at("/totals/funders/0/pledged").asLong()).isEqualTo(expected);
         assertThat(answered.path("warnings").findValuesAsString("code"))
                 .doesNotContain("SCALE_ASSUMED", "UNKNOWN_ANSWER");
@@ -339,21 +345,21 @@ class WorkbookImportTest {
     @Test
     void annulmentKeepsTheInitiativeAndAProjectThatWasWorkedOn() {
         JsonNode imported = TestWorkbook.confirm(
-                scene.api,
+                fixture.api,
                 201,
-                scene.director,
-                project(scene.operating(), past, "En ejecución").upload(scene.api, scene.director, ""));
-        Stage stage = scene.stage(imported);
+                fixture.director,
+                project(fixture.operating(), past, "En ejecución").upload(fixture.api, fixture.director, ""));
+        Stage stage = fixture.stage(imported);
         String batch = imported.path("import").asString();
-        scene.creation.workOn(stage, "report-progress");
-        assertThat(scene.money.page("/records/import/" + batch + "/annul"))
+        fixture.creation.workOn(stage, "report-progress");
+        assertThat(fixture.money.page("/records/import/" + batch + "/annul"))
                 .contains("también se anulará la iniciativa");
 
-        assertThat(scene.money.annul(200, "import", batch).path("kept").findValuesAsString("type"))
+        assertThat(fixture.money.annul(200, "import", batch).path("kept").findValuesAsString("type"))
                 .containsExactly("initiative", "project");
 
-        assertThat(scene.get(stage, "").path("status").asString()).isEqualTo("OPERATING");
-        assertThat(scene.creation.openRound(stage).item().text()).contains("Marca");
+        assertThat(fixture.get(stage, "").path("status").asString()).isEqualTo("OPERATING");
+        assertThat(fixture.creation.openRound(stage).item().text()).contains("Marca");
     }
 
     @Test
@@ -371,15 +377,15 @@ class WorkbookImportTest {
                         "",
                         past,
                         20,
-                        scene.today)
+                        fixture.today)
                 .sheet("Mediciones", "Indicador;Fecha;Valor;Unidad")
                 .row("Mediciones", "Sacos", past.plusDays(1), 8.4, "miles de sacos")
                 .row("Mediciones", "Sacos", past.plusDays(2), 12, "bultos")
                 .row("Mediciones", "Sacos", past.plusDays(3), 9_000, "Sacos")
                 .sheet("Aportes", "Aportante;Origen;Valor;Fecha del compromiso;Modalidad")
-                .row("Aportes", "Fondo " + scene.mark, "Cooperación", 900, past, "Especie");
+                .row("Aportes", "Fondo " + fixture.mark, "Cooperación", 900, past, "Especie");
 
-        JsonNode preview = scene.preview(scene.arrived(), workbook);
+        JsonNode preview = fixture.preview(fixture.importedInitiative(), workbook);
 
         assertThat(preview.path("faults"))
                 .extracting(
@@ -391,7 +397,7 @@ class WorkbookImportTest {
     }
 
     private void theGateIsBlocked(Stage stage) {
-        assertThatThrownBy(() -> scene.creation.workOn(stage, "decide-gate"))
+        assertThatThrownBy(() -> fixture.creation.workOn(stage, "decide-gate"))
                 .isInstanceOfSatisfying(InvalidData.class, it -> assertThat(it.errors())
                         .extracting(InvalidData.Error::message)
                         .singleElement()
@@ -401,8 +407,8 @@ class WorkbookImportTest {
 
     private TestWorkbook smallPast() {
         TestWorkbook workbook = measurement(indicator(project(new TestWorkbook(), past, "En ejecución"), past), 12);
-        String funder = "Fondo " + scene.mark;
-        return plan(workbook, scene.today.getYear(), past, "Terminada", "")
+        String funder = "Fondo " + fixture.mark;
+        return plan(workbook, fixture.today.getYear(), past, "Terminada", "")
                 .row("Planes", past.getYear(), past, "Junta", "Innovación", "Feria", "Ana", past, past, "Terminada", "")
                 .sheet("Aportes", "Aportante;Origen;Valor;Fecha del compromiso;Proyecto")
                 .row("Aportes", funder, "Cooperación", 300, past, "Marca")
@@ -422,7 +428,7 @@ class WorkbookImportTest {
                         "Red de empresas",
                         "Una a una",
                         past,
-                        scene.today.plusYears(1),
+                        fixture.today.plusYears(1),
                         1000,
                         400,
                         decided,
@@ -450,7 +456,7 @@ class WorkbookImportTest {
                         10,
                         baselineDay,
                         20,
-                        scene.today.plusYears(1));
+                        fixture.today.plusYears(1));
     }
 
     private TestWorkbook measurement(TestWorkbook workbook, int value) {
@@ -473,29 +479,29 @@ class WorkbookImportTest {
         return Stream.concat(
                         Stream.of(projects(stage)),
                         Stream.of("/status", "/indicators", "/years", "/movements", "/actors")
-                                .map(it -> scene.get(stage, it)))
+                                .map(it -> fixture.get(stage, it)))
                 .toList();
     }
 
     private JsonNode projects(Stage stage) {
-        return scene.money.get("/api/projects?initiative=" + stage.initiative());
+        return fixture.money.get("/api/projects?initiative=" + stage.initiative());
     }
 
     private void upload(int status, UUID user, UUID initiative) {
         Answer.of(
-                scene.api.mvc(),
+                fixture.api.mvc(),
                 status,
                 multipart("/api/workbook-imports?initiative=" + initiative)
                         .file(smallPast().file())
-                        .with(scene.api.as().person(user)));
+                        .with(fixture.api.as().person(user)));
     }
 
     private String submit(String path) throws Exception {
-        return redirect(post(path).with(csrf()).with(scene.api.as().visitor(scene.director)));
+        return redirect(post(path).with(csrf()).with(fixture.api.as().visitor(fixture.director)));
     }
 
     private String redirect(RequestBuilder request) throws Exception {
-        return scene.api
+        return fixture.api
                 .mvc()
                 .perform(request)
                 .andExpect(status().is3xxRedirection())

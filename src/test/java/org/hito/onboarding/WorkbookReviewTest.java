@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.apache.commons.compress.archivers.zip.ZipFile;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.identity.community.CommunitySettings;
 import org.hito.organisation.enrolment.RegionSetting;
 import org.hito.spreadsheet.file.SheetReader;
@@ -39,18 +39,18 @@ class WorkbookReviewTest {
     @Autowired
     ApplicationContext context;
 
-    private ArrivalScene scene;
+    private InitiativeImportFixture fixture;
     private LocalDate day;
 
     @BeforeEach
     void aDirectorWithACouncil() {
-        scene = new ArrivalScene(context);
-        day = LocalDate.of(scene.today.getYear() - 1, 2, 16);
+        fixture = new InitiativeImportFixture(context);
+        day = LocalDate.of(fixture.today.getYear() - 1, 2, 16);
     }
 
     @AfterEach
     void restoreTheCouncil() {
-        scene.close();
+        fixture.close();
     }
 
     @ParameterizedTest
@@ -103,7 +103,7 @@ class WorkbookReviewTest {
 
     @Test
     void asksAboutAnAbbreviatedFunder() {
-        TestWorkbook workbook = pledge(pledged(), "Corp. " + scene.mark, 3_000_000, 2);
+        TestWorkbook workbook = pledge(pledged(), "Corp. " + fixture.mark, 3_000_000, 2);
         JsonNode open = preview(workbook, "");
         JsonNode question = warnings(open, "ORGANISATION_ASSUMED").get(0);
 
@@ -116,20 +116,20 @@ class WorkbookReviewTest {
 
     @Test
     void aSecondInstalmentIsNewAndRaisesNoQuestion() {
-        Stage stage = scene.stage(TestWorkbook.confirm(scene.api, 201, scene.director, preview(pledged(), "")));
+        Stage stage = fixture.stage(TestWorkbook.confirm(fixture.api, 201, fixture.director, preview(pledged(), "")));
 
-        JsonNode preview = scene.preview(stage, pledge(pledges(new TestWorkbook()), funder(), 9_000_000, 2));
+        JsonNode preview = fixture.preview(stage, pledge(pledges(new TestWorkbook()), funder(), 9_000_000, 2));
 
         assertThat(total(preview)).isEqualTo(18_000_000);
         assertThat(preview.required("warnings")).noneMatch(it -> it.hasNonNull("question"));
-        assertThat(total(scene.preview(stage, pledge(pledges(new TestWorkbook()), funder(), 9_000_000, 1))))
+        assertThat(total(fixture.preview(stage, pledge(pledges(new TestWorkbook()), funder(), 9_000_000, 1))))
                 .isEqualTo(9_000_000);
     }
 
     @Test
     void anInstalmentBesideReceivedCashIsNotTakenForThatCash() {
         TestWorkbook workbook =
-                pledge(pledge(pledges(scene.operating()), funder(), 9_000_000, 0), funder(), 9_000_000, 1);
+                pledge(pledge(pledges(fixture.operating()), funder(), 9_000_000, 0), funder(), 9_000_000, 1);
 
         assertThat(total(preview(cash(workbook, 9_000_000, "RECEIVED", day), "")))
                 .isEqualTo(18_000_000);
@@ -137,17 +137,17 @@ class WorkbookReviewTest {
 
     @Test
     void namesFirmsThatAreNotAdmittedAndOrganisationsThatResembleKnownOnes() {
-        TestWorkbook.confirm(scene.api, 201, scene.director, preview(pledged(), ""));
+        TestWorkbook.confirm(fixture.api, 201, fixture.director, preview(pledged(), ""));
 
-        TestWorkbook workbook = scene.operating()
+        TestWorkbook workbook = fixture.operating()
                 .sheet("Actores", "name;kind;chainLink;size;constituted;municipality")
-                .row("Actores", "Hilos " + scene.mark, "FIRM", "FINAL_GOODS", "SMALL", "sí", "B/quilla")
+                .row("Actores", "Hilos " + fixture.mark, "FIRM", "FINAL_GOODS", "SMALL", "sí", "B/quilla")
                 .row("Actores", funder() + "s", "SUPPORT_PRIVATE", "", "", "", "Neira");
 
         JsonNode preview = previewInRegion(workbook, "Barranquilla");
 
         assertThat(warnings(preview, "FIRM_NOT_ADMITTED").toString())
-                .contains("Hilos " + scene.mark, "B/quilla", "región");
+                .contains("Hilos " + fixture.mark, "B/quilla", "región");
         assertThat(warnings(preview, "SIMILAR_ORGANISATION").toString()).contains("«" + funder() + "»");
     }
 
@@ -160,34 +160,34 @@ class WorkbookReviewTest {
         var before = counters.get();
 
         JsonNode preview = preview(
-                scene.operating()
+                fixture.operating()
                         .sheet("Proyectos", "Proyecto;Etapa;Tipo;Intervención;Inicio;Presupuesto")
                         .row("Proyectos", "Marca", "IDEA", "TRADE", "ONE_TO_ONE", day, 5_000_000),
                 "");
 
         assertThat(counters.get()).isEqualTo(before);
-        Stage stage = scene.stage(TestWorkbook.confirm(scene.api, 201, scene.director, preview));
-        assertThat(scene.get(stage, "").path("reference").asString()).matches("IC-\\d{4}-\\d+");
+        Stage stage = fixture.stage(TestWorkbook.confirm(fixture.api, 201, fixture.director, preview));
+        assertThat(fixture.get(stage, "").path("reference").asString()).matches("IC-\\d{4}-\\d+");
         assertThat(counters.get()).isNotEqualTo(before);
     }
 
     @Test
     void theTemplateHasListsAndExamplesThatAreNotImported() throws Exception {
-        byte[] template = scene.api
+        byte[] template = fixture.api
                 .mvc()
                 .perform(get("/api/initiatives/brought-in/template.xlsx")
-                        .with(scene.api.as().person(scene.director)))
+                        .with(fixture.api.as().person(fixture.director)))
                 .andReturn()
                 .getResponse()
                 .getContentAsByteArray();
 
         JsonNode preview = JsonMapper.shared()
                 .readTree(Answer.of(
-                        scene.api.mvc(),
+                        fixture.api.mvc(),
                         201,
                         multipart("/api/workbook-imports")
                                 .file(new MockMultipartFile("file", "hito.xlsx", null, template))
-                                .with(scene.api.as().person(scene.director))));
+                                .with(fixture.api.as().person(fixture.director))));
 
         assertThat(new SheetReader().open("hito.xlsx", template).grids())
                 .hasSize(12)
@@ -204,13 +204,13 @@ class WorkbookReviewTest {
     }
 
     private JsonNode previewInRegion(TestWorkbook workbook, String region) {
-        UUID administrator = scene.creation.person("admin", "ADMINISTRATOR");
+        UUID administrator = fixture.creation.person("admin", "ADMINISTRATOR");
         String before = context.getBean(CommunitySettings.class).value(context.getBean(RegionSetting.class));
-        scene.api.setting(administrator, RegionSetting.NAME, region);
+        fixture.api.setting(administrator, RegionSetting.NAME, region);
         try {
             return preview(workbook, "");
         } finally {
-            scene.api.setting(administrator, RegionSetting.NAME, before);
+            fixture.api.setting(administrator, RegionSetting.NAME, before);
         }
     }
 
@@ -219,7 +219,7 @@ class WorkbookReviewTest {
         assertThat(total(open)).isEqualTo(withRow);
         assertThat(warnings(open, code)).hasSize(1);
         JsonNode question = warnings(open, code).get(0);
-        assertThat(scene.money.page("/imports/columns/" + open.path("id").asString()))
+        assertThat(fixture.money.page("/imports/columns/" + open.path("id").asString()))
                 .contains(question.path("question").asString(), "¿Se importa?");
         assertThat(total(preview(workbook, firstOption(question)))).isEqualTo(withoutRow);
     }
@@ -230,11 +230,11 @@ class WorkbookReviewTest {
     }
 
     private String funder() {
-        return "Corporación " + scene.mark;
+        return "Corporación " + fixture.mark;
     }
 
     private TestWorkbook pledged() {
-        return pledge(pledges(scene.operating()), funder(), 9_000_000, 1);
+        return pledge(pledges(fixture.operating()), funder(), 9_000_000, 1);
     }
 
     private static TestWorkbook pledges(TestWorkbook workbook) {
@@ -258,7 +258,7 @@ class WorkbookReviewTest {
     }
 
     private JsonNode preview(TestWorkbook workbook, String query) {
-        JsonNode preview = workbook.upload(scene.api, scene.director, query);
+        JsonNode preview = workbook.upload(fixture.api, fixture.director, query);
         assertThat(preview.path("faults")).isEmpty();
         return preview;
     }

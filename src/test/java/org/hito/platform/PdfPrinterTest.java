@@ -115,7 +115,7 @@ class PdfPrinterTest {
 
         assertThat(PdfText.withinPages(paper).replaceAll("\\s", "")).contains("fin");
         assertThat(PdfText.withinPages(paper).chars().filter(it -> it == 'W')).hasSize((columns + 1) * length);
-        PdfUa.mustHold(paper);
+        PdfUa.assertConforms(paper);
     }
 
     @Test
@@ -151,10 +151,10 @@ class PdfPrinterTest {
 
     @Test
     void pdfConformsToPdfUa() throws IOException {
-        PdfUa.mustHold(print("Señoras y señores 👍 \u6F22 Ж"));
+        PdfUa.assertConforms(print("Señoras y señores 👍 \u6F22 Ж"));
         PdfSheet untold = new PdfSheet(
                 SHEET.replace("<title>Acta núm. 3</title>", ""), Map.of("words", "a"), Locale.ROOT, ID, AT);
-        assertThatThrownBy(() -> PdfUa.mustHold(printer.print(untold)))
+        assertThatThrownBy(() -> PdfUa.assertConforms(printer.print(untold)))
                 .as("a paper without a title")
                 .isInstanceOf(AssertionError.class);
     }

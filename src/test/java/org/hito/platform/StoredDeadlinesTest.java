@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
-import org.hito.council.round.CouncilScene;
+import org.hito.council.round.CouncilFixture;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
@@ -21,7 +21,7 @@ import org.springframework.test.web.servlet.MockMvc;
 class StoredDeadlinesTest {
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     MockMvc mvc;
@@ -34,9 +34,9 @@ class StoredDeadlinesTest {
 
     @Test
     void anOpenVoteKeepsItsDeadlineWhenAHolidayIsAddedBeforeIt() throws Exception {
-        CouncilScene.Before open = scene.council(3);
-        Instant deadline = scene.last(open).deadline();
-        List<Instant> tasksDue = scene.dueOfTasks(open);
+        CouncilFixture.SubmittedMilestone open = fixture.council(3);
+        Instant deadline = fixture.last(open).deadline();
+        List<Instant> tasksDue = fixture.taskDueDates(open);
         LocalDate holiday = calendar.dayOf(deadline);
 
         mvc.perform(post("/community")
@@ -45,8 +45,8 @@ class StoredDeadlinesTest {
                         .with(csrf()))
                 .andExpect(status().is3xxRedirection());
 
-        assertThat(scene.last(scene.council(3)).deadline()).isAfter(deadline);
-        assertThat(scene.last(open).deadline()).isEqualTo(deadline);
-        assertThat(scene.dueOfTasks(open)).isNotEmpty().isEqualTo(tasksDue);
+        assertThat(fixture.last(fixture.council(3)).deadline()).isAfter(deadline);
+        assertThat(fixture.last(open).deadline()).isEqualTo(deadline);
+        assertThat(fixture.taskDueDates(open)).isNotEmpty().isEqualTo(tasksDue);
     }
 }

@@ -13,8 +13,8 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
-import org.hito.creation.phase.CreationScene;
-import org.hito.finance.MoneyScene;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.finance.MoneyFixture;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,13 +39,13 @@ class RegisterTest {
     @Autowired
     RecordCheck check;
 
-    private MoneyScene scene;
+    private MoneyFixture fixture;
     private String firm;
 
     @BeforeEach
     void anInitiative() {
-        scene = new MoneyScene(context);
-        firm = scene.firm("Telares");
+        fixture = new MoneyFixture(context);
+        firm = fixture.firm("Telares");
     }
 
     @Test
@@ -55,12 +55,12 @@ class RegisterTest {
                 .param(need)
                 .update();
 
-        scene.correct(200, "need", need, "what", "Falsa también");
+        fixture.correct(200, "need", need, "what", "Falsa también");
         assertThat(differences())
                 .extracting(Difference::field, Difference::trail)
                 .containsExactly(tuple("what", "Vender en Panamá"));
 
-        scene.correct(200, "need", need, "what", "Vender en Panamá");
+        fixture.correct(200, "need", need, "what", "Vender en Panamá");
         assertThat(differences()).isEmpty();
     }
 
@@ -72,7 +72,7 @@ class RegisterTest {
                 .param(restored)
                 .query(String.class)
                 .single();
-        scene.annul(200, "need", restored);
+        fixture.annul(200, "need", restored);
 
         jdbc.sql("INSERT INTO business_need SELECT * FROM jsonb_populate_record(NULL::business_need, ?::jsonb)")
                 .param(row)
@@ -92,22 +92,23 @@ class RegisterTest {
         String need = need("Capital de trabajo");
         String referral = refer(need);
 
-        JsonNode refused = scene.annul(409, "need", need);
+        JsonNode refused = fixture.annul(409, "need", need);
         assertThat(refused.at("/records/0/title").asString()).isEqualTo("Remisión: Banco del Norte");
-        scene.annul(200, "referral", referral);
-        scene.annul(200, "need", need);
+        fixture.annul(200, "referral", referral);
+        fixture.annul(200, "need", need);
     }
 
     @Test
     void onlyTheFieldsOfTheRecordCanBeCorrected() {
         String need = need("Capital de trabajo");
 
-        assertThat(scene.correct(422, "need", need, "reached", "NO").toString()).contains("reached");
-        scene.correct(422, "need", need, "what", " ");
-        scene.correct(422, "need", need, "firm", UUID.randomUUID().toString());
-        scene.api.call(
+        assertThat(fixture.correct(422, "need", need, "reached", "NO").toString())
+                .contains("reached");
+        fixture.correct(422, "need", need, "what", " ");
+        fixture.correct(422, "need", need, "firm", UUID.randomUUID().toString());
+        fixture.api.call(
                 403,
-                scene.member("SECRETARY"),
+                fixture.member("SECRETARY"),
                 "POST /api/records/need/" + need + "/annul",
                 Map.of("grounds", "Error"));
     }
@@ -116,16 +117,16 @@ class RegisterTest {
     void thePagesShowTheEarlierValueAndListWhatWasAnnulled() {
         String need = need("Vender en Panamá");
         String path = "/records/need/" + need;
-        assertThat(scene.page("/needs/" + need)).contains(path + "/correct", path + "/annul", path + "#changes");
-        scene.correct(200, "need", need, "what", "Vender en Chile", "firm", scene.firm("Hilos"));
-        assertThat(scene.page(path)).contains("<del>Vender en Panamá</del>", "<del>Telares ", MoneyScene.GROUNDS);
+        assertThat(fixture.page("/needs/" + need)).contains(path + "/correct", path + "/annul", path + "#changes");
+        fixture.correct(200, "need", need, "what", "Vender en Chile", "firm", fixture.firm("Hilos"));
+        assertThat(fixture.page(path)).contains("<del>Vender en Panamá</del>", "<del>Telares ", MoneyFixture.GROUNDS);
 
-        scene.send(302, path + "/annul", "grounds", "Duplicada");
-        String list = "/initiatives/" + scene.stage.initiative() + "/annulled";
-        assertThat(scene.page(list + "?type=need")).contains(path, "Vender en Chile", "Duplicada");
-        assertThat(scene.page(list + "?type=letter")).doesNotContain(path);
-        UUID adviser = scene.bean(CreationScene.class).adviser(scene.stage);
-        scene.api.call(404, adviser, "GET /api" + path, null);
+        fixture.send(302, path + "/annul", "grounds", "Duplicada");
+        String list = "/initiatives/" + fixture.stage.initiative() + "/annulled";
+        assertThat(fixture.page(list + "?type=need")).contains(path, "Vender en Chile", "Duplicada");
+        assertThat(fixture.page(list + "?type=letter")).doesNotContain(path);
+        UUID adviser = fixture.bean(CreationFixture.class).adviser(fixture.stage);
+        fixture.api.call(404, adviser, "GET /api" + path, null);
     }
 
     @Test
@@ -134,20 +135,20 @@ class RegisterTest {
         String referred = need("Remitida");
         refer(referred);
 
-        scene.send(422, "/records/need/annul", "id", free, "grounds", "");
-        assertThat(scene.send(409, "/records/need/annul", "id", free, "id", referred, "grounds", "Prueba"))
+        fixture.send(422, "/records/need/annul", "id", free, "grounds", "");
+        assertThat(fixture.send(409, "/records/need/annul", "id", free, "id", referred, "grounds", "Prueba"))
                 .contains("Registros anulados: 1", "Banco del Norte");
-        assertThat(scene.get(scene.path() + "/needs").findValuesAsString("what"))
+        assertThat(fixture.get(fixture.path() + "/needs").findValuesAsString("what"))
                 .containsExactly("Remitida");
     }
 
     @Test
     void theDeclarationGivesAPageThatShowsTheFieldsAsText() {
         Map<String, Object> letter =
-                Map.of("direction", "OUTGOING", "day", scene.today, "party", "<b>Gobernación</b>", "subject", "Aval");
-        JsonNode filed = scene.submit(201, scene.path() + "/letters", letter);
+                Map.of("direction", "OUTGOING", "day", fixture.today, "party", "<b>Gobernación</b>", "subject", "Aval");
+        JsonNode filed = fixture.submit(201, fixture.path() + "/letters", letter);
 
-        assertThat(scene.page("/letters/" + filed.path("id").asString()))
+        assertThat(fixture.page("/letters/" + filed.path("id").asString()))
                 .contains(
                         "<h1>Aval</h1>",
                         filed.path("number").asString(),
@@ -155,10 +156,10 @@ class RegisterTest {
                         "&lt;b&gt;Gobernación",
                         "ningún archivo")
                 .doesNotContain("Anulada", "??");
-        assertThat(scene.page("/records/letter/" + filed.path("id").asString() + "/correct"))
+        assertThat(fixture.page("/records/letter/" + filed.path("id").asString() + "/correct"))
                 .contains("conserva su número");
-        assertThat(scene.page("/initiatives/" + scene.stage.initiative() + "/letters/new"))
-                .contains(scene.today.toString());
+        assertThat(fixture.page("/initiatives/" + fixture.stage.initiative() + "/letters/new"))
+                .contains(fixture.today.toString());
     }
 
     @Test
@@ -167,14 +168,14 @@ class RegisterTest {
         obtain(refer(credit, "Banco Norte"), "Banco Norte", 3_000_000);
         obtain(refer(credit, "Banco Sur"), "Banco Sur", 4_000_000);
         refer(need("Certificación"), "Icontec");
-        String list = "/initiatives/" + scene.stage.initiative() + "/referrals";
+        String list = "/initiatives/" + fixture.stage.initiative() + "/referrals";
 
-        assertThat(scene.page(list + "?q=capital&sort=institution"))
+        assertThat(fixture.page(list + "?q=capital&sort=institution"))
                 .containsSubsequence("Banco Norte", "Telares", "Banco Sur")
                 .contains("7.000.000", "/needs/" + credit)
                 .doesNotContain("Icontec");
-        assertThat(scene.page(list + "?outcome=PENDING")).contains("Icontec").doesNotContain("Banco Sur");
-        assertThat(scene.get("/api" + list + "?q=certificacion").findValuesAsString("institution"))
+        assertThat(fixture.page(list + "?outcome=PENDING")).contains("Icontec").doesNotContain("Banco Sur");
+        assertThat(fixture.get("/api" + list + "?q=certificacion").findValuesAsString("institution"))
                 .containsExactly("Icontec");
         assertThat(differences()).isEmpty();
     }
@@ -182,71 +183,79 @@ class RegisterTest {
     @Test
     void annulledRecordRedirectsOnlyUsersWhoMayReadTheAnnulment() throws Exception {
         String need = need("Duplicada");
-        scene.annul(200, "need", need);
-        UUID chair = scene.bean(CreationScene.class).chair(scene.stage);
+        fixture.annul(200, "need", need);
+        UUID chair = fixture.bean(CreationFixture.class).chair(fixture.stage);
 
-        scene.api
+        fixture.api
                 .mvc()
-                .perform(get("/needs/" + need).with(scene.api.as().visitor(scene.stage.director())))
+                .perform(get("/needs/" + need).with(fixture.api.as().visitor(fixture.stage.director())))
                 .andExpect(redirectedUrl("/records/need/" + need));
-        scene.api
+        fixture.api
                 .mvc()
-                .perform(get("/needs/" + need).with(scene.api.as().visitor(chair)))
+                .perform(get("/needs/" + need).with(fixture.api.as().visitor(chair)))
                 .andExpect(status().isNotFound());
-        scene.api.call(404, scene.stage.director(), "GET /api/needs/" + need, null);
+        fixture.api.call(404, fixture.stage.director(), "GET /api/needs/" + need, null);
     }
 
     @Test
     void theListOfGoalsShowsAnnulledOnesOnRequest() {
-        UUID chair = scene.bean(CreationScene.class).chair(scene.stage);
+        UUID chair = fixture.bean(CreationFixture.class).chair(fixture.stage);
         Map<String, Object> goal = Map.of("code", "P-1", "title", "De prueba", "source", "DEVELOPMENT_PLAN");
         String path = "/records/goal/"
-                + scene.api
+                + fixture.api
                         .call(201, chair, "POST /api/goals", Map.of("data", goal))
                         .path("id")
                         .asString();
-        scene.api.call(200, chair, "POST /api" + path + "/annul", Map.of("grounds", MoneyScene.GROUNDS));
+        fixture.api.call(200, chair, "POST /api" + path + "/annul", Map.of("grounds", MoneyFixture.GROUNDS));
 
-        assertThat(scene.page("/goals")).contains(path);
+        assertThat(fixture.page("/goals")).contains(path);
     }
 
     @Test
     void correctingOneFieldNeedsNoOtherField() {
-        String id = scene.organisation("ACADEMIA").path("id").asString();
+        String id = fixture.organisation("ACADEMIA").path("id").asString();
 
-        scene.correct(200, "organisation", id, "kind", "MEDIA");
+        fixture.correct(200, "organisation", id, "kind", "MEDIA");
 
-        assertThat(scene.get("/api/actors/" + id).path("kind").asString()).isEqualTo("MEDIA");
+        assertThat(fixture.get("/api/actors/" + id).path("kind").asString()).isEqualTo("MEDIA");
     }
 
     private String refer(String need, String institution) {
-        Map<String, Object> data = Map.of("institution", institution, "referredOn", scene.today);
-        return scene.submit(201, "/api/needs/" + need + "/referrals", data)
+        Map<String, Object> data = Map.of("institution", institution, "referredOn", fixture.today);
+        return fixture.submit(201, "/api/needs/" + need + "/referrals", data)
                 .path("id")
                 .asString();
     }
 
     private void obtain(String referral, String institution, long amount) {
-        scene.submit(
+        fixture.submit(
                 200,
                 "/api/referrals/" + referral + "/edit",
-                Map.of("outcome", "OBTAINED", "amount", amount, "institution", institution, "referredOn", scene.today));
+                Map.of(
+                        "outcome",
+                        "OBTAINED",
+                        "amount",
+                        amount,
+                        "institution",
+                        institution,
+                        "referredOn",
+                        fixture.today));
     }
 
     private String need(String what) {
         Map<String, Object> data =
-                Map.of("firm", firm, "what", what, "area", "MARKETS", "source", "VISIT", "saidOn", scene.today);
-        return scene.submit(201, scene.path() + "/needs", data).path("id").asString();
+                Map.of("firm", firm, "what", what, "area", "MARKETS", "source", "VISIT", "saidOn", fixture.today);
+        return fixture.submit(201, fixture.path() + "/needs", data).path("id").asString();
     }
 
     private String refer(String need) {
-        Map<String, Object> data = Map.of("institution", "Banco del Norte", "referredOn", scene.today);
-        return scene.submit(201, "/api/needs/" + need + "/referrals", data)
+        Map<String, Object> data = Map.of("institution", "Banco del Norte", "referredOn", fixture.today);
+        return fixture.submit(201, "/api/needs/" + need + "/referrals", data)
                 .path("id")
                 .asString();
     }
 
     private List<Difference> differences() {
-        return check.in(Set.of(AuditStream.initiative(scene.stage.initiative())), Set.of("need", "annulled-record"));
+        return check.in(Set.of(AuditStream.initiative(fixture.stage.initiative())), Set.of("need", "annulled-record"));
     }
 }

@@ -3,7 +3,7 @@ package org.hito.request;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.hito.testing.DrawnRequest.AMOUNT;
+import static org.hito.testing.RequestModelBuilder.AMOUNT;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.delete;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.patch;
@@ -25,7 +25,7 @@ import org.hito.council.item.FrozenText;
 import org.hito.council.round.Round;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.SessionClient;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.identity.People;
 import org.hito.modelling.editor.GuidedEditor;
 import org.hito.testing.Answer;
@@ -33,8 +33,8 @@ import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
-import org.hito.testing.DrawnRequest;
 import org.hito.testing.ReleaseTestBase;
+import org.hito.testing.RequestModelBuilder;
 import org.hito.testing.TestClock;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
@@ -89,8 +89,8 @@ class RequestApprovalsTest extends ReleaseTestBase {
     }
 
     /** The director's correction goes straight back to her, past the legal review. */
-    private static DrawnRequest shortcut() {
-        return new DrawnRequest("shortcut")
+    private static RequestModelBuilder shortcut() {
+        return new RequestModelBuilder("shortcut")
                 .review("Legal", "secretary")
                 .review("Boss", "director")
                 .correction("Correct")
@@ -102,8 +102,8 @@ class RequestApprovalsTest extends ReleaseTestBase {
                 .flows("Vote? > No", "Vote? > Yes : councilApproved");
     }
 
-    private static DrawnRequest editable() {
-        return new DrawnRequest("editable")
+    private static RequestModelBuilder editable() {
+        return new RequestModelBuilder("editable")
                 .review("Boss", "director", AMOUNT)
                 .correction("Correct")
                 .gateway("Limit")
@@ -116,9 +116,9 @@ class RequestApprovalsTest extends ReleaseTestBase {
     }
 
     /** The price is first entered in a review, and can be changed after the vote. */
-    private static DrawnRequest quoted() {
+    private static RequestModelBuilder quoted() {
         String price = "{'type':'number','key':'price','label':'Precio','decimalDigits':0}";
-        return new DrawnRequest("quoted")
+        return new RequestModelBuilder("quoted")
                 .review("Boss", "director", price)
                 .vote("Vote")
                 .task("Pay", "professional", price)
@@ -129,7 +129,7 @@ class RequestApprovalsTest extends ReleaseTestBase {
     }
 
     private static Map<String, String> sharedForm() {
-        DrawnRequest drawn = new DrawnRequest("shared")
+        RequestModelBuilder drawn = new RequestModelBuilder("shared")
                 .review("First", "director")
                 .review("Second", "secretary")
                 .end("Yes")
@@ -146,16 +146,16 @@ class RequestApprovalsTest extends ReleaseTestBase {
         return files;
     }
 
-    private static DrawnRequest eachSecretary() {
-        return new DrawnRequest("each")
+    private static RequestModelBuilder eachSecretary() {
+        return new RequestModelBuilder("each")
                 .task("Sign", "secretary", "{'type':'checkbox','key':'signed','label':'Firmo'}")
                 .forEachMember("Sign")
                 .end("Yes")
                 .flows("Start > Sign", "Sign > Yes");
     }
 
-    private static DrawnRequest fourEyes() {
-        return new DrawnRequest("four-eyes")
+    private static RequestModelBuilder fourEyes() {
+        return new RequestModelBuilder("four-eyes")
                 .review("First", "director,secretary")
                 .review("Second", "director,secretary")
                 .property("Second", "differentFrom", "First")
@@ -167,8 +167,8 @@ class RequestApprovalsTest extends ReleaseTestBase {
                 .flows("First? > Yes1 : first == 'APPROVE'", "Second? > Yes2 : second == 'APPROVE'");
     }
 
-    private static DrawnRequest parallel() {
-        return new DrawnRequest("parallel")
+    private static RequestModelBuilder parallel() {
+        return new RequestModelBuilder("parallel")
                 .parallel("Split")
                 .review("Legal", "secretary")
                 .vote("Vote")

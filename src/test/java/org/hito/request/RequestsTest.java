@@ -21,7 +21,7 @@ import org.hito.audit.RecordCheck;
 import org.hito.council.item.ItemSummaries;
 import org.hito.council.round.Round;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.Answer;
 import org.hito.testing.Api;
 import org.hito.testing.AtDepth;

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.hito.modelling.editor.GuidedEditor;
 import org.hito.testing.Archives;
-import org.hito.testing.DrawnRequest;
+import org.hito.testing.RequestModelBuilder;
 import org.hito.workflow.region.RandomChange;
 import org.springframework.mock.web.MockMultipartFile;
 
@@ -53,10 +53,10 @@ final class Releases {
     }
 
     /** Its correction leads straight back to the director, who may also change the amount, so earlier reviews become outdated. */
-    private static DrawnRequest purchase() {
-        return new DrawnRequest("own-purchase")
+    private static RequestModelBuilder purchase() {
+        return new RequestModelBuilder("own-purchase")
                 .review("Legal", "secretary,professional")
-                .review("Boss", "director,professional", DrawnRequest.AMOUNT)
+                .review("Boss", "director,professional", RequestModelBuilder.AMOUNT)
                 .property("Boss", "differentFrom", "Legal")
                 .correction("Correct")
                 .gateway("Limit")

@@ -30,12 +30,12 @@ public abstract class AuditedCommandsCheck {
 
     /** Another method of the same class may have tampered with a record on purpose. */
     @BeforeEach
-    void rememberWhatDiffers() {
+    void recordExistingDifferences() {
         differed = recordCheck.in(Set.of(), kinds);
     }
 
     @AfterEach
-    void nothingElseDiffers() {
+    void assertNoNewDifferences() {
         assertThat(recordCheck.in(Set.of(), kinds)).isSubsetOf(differed);
     }
 }

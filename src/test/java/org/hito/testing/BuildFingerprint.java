@@ -67,7 +67,7 @@ final class BuildFingerprint {
         return Path.of(URI.create(location.toString()));
     }
 
-    String word() {
+    String hex() {
         return HexFormat.of().formatHex(digest.digest());
     }
 }

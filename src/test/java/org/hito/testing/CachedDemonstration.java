@@ -37,7 +37,7 @@ public final class CachedDemonstration {
             all.and(System.getProperty(
                     "hito.test.build", ProcessHandle.current().toString()));
         }
-        return new CachedDemonstration(ALL.resolve("data"), all.word());
+        return new CachedDemonstration(ALL.resolve("data"), all.hex());
     }
 
     /**
@@ -46,13 +46,13 @@ public final class CachedDemonstration {
      */
     public static void begin(Path data) throws IOException, SQLException {
         CachedDemonstration kept = current();
-        try (FileChannel turn = kept.turn()) {
-            if (kept.isThere()) {
-                TestServer server = TestServer.startAsAtWork(data);
+        try (FileChannel turn = kept.lock()) {
+            if (kept.exists()) {
+                TestServer server = TestServer.startAsInProduction(data);
                 try {
                     TestPostgres.migrate(TestPostgres.database(server, TestServer.DATABASE));
                     try (Connection superuser = server.superuser(TestServer.DATABASE)) {
-                        kept.give(superuser, data);
+                        kept.restore(superuser, data);
                     }
                 } finally {
                     server.stop();
@@ -62,7 +62,7 @@ public final class CachedDemonstration {
     }
 
     /** Takes an exclusive lock until the channel is closed. The lock is released if the process dies. */
-    FileChannel turn() throws IOException {
+    FileChannel lock() throws IOException {
         Files.createDirectories(ALL);
         FileChannel turn =
                 FileChannel.open(Path.of(folder + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -70,20 +70,20 @@ public final class CachedDemonstration {
         return turn;
     }
 
-    boolean isThere() throws IOException {
+    boolean exists() throws IOException {
         Path word = folder.resolve("made-of");
         return Files.exists(word) && Files.readString(word).equals(madeOf);
     }
 
-    void take(Connection database, Path data) throws SQLException, IOException {
+    void save(Connection database, Path data) throws SQLException, IOException {
         FileSystemUtils.deleteRecursively(folder);
-        new DatabaseRowFiles(folder.resolve("rows")).take(database);
+        new DatabaseRowFiles(folder.resolve("rows")).save(database);
         FileSystemUtils.copyRecursively(data, folder.resolve("files"));
         Files.writeString(folder.resolve("made-of"), madeOf);
     }
 
-    void give(Connection superuser, Path data) throws SQLException, IOException {
-        new DatabaseRowFiles(folder.resolve("rows")).putInto(superuser);
+    void restore(Connection superuser, Path data) throws SQLException, IOException {
+        new DatabaseRowFiles(folder.resolve("rows")).loadInto(superuser);
         FileSystemUtils.copyRecursively(folder.resolve("files"), data);
     }
 }

@@ -70,7 +70,7 @@ public class Community {
     /** Creates an initiative's advisory council, in which each member manages a different firm. */
     public Council advisers(UUID initiative, int members) {
         for (int i = 0; i < members; i++) {
-            takesPart(initiative, "Empresa asesora " + (i + 1), ActorKind.FIRM);
+            addParticipant(initiative, "Empresa asesora " + (i + 1), ActorKind.FIRM);
         }
         return council(
                 BodyKind.ADVISORY_COUNCIL,
@@ -123,7 +123,7 @@ public class Community {
     }
 
     /** Adds an organisation of that kind to an initiative. */
-    public void takesPart(UUID initiative, String name, ActorKind kind) {
+    public void addParticipant(UUID initiative, String name, ActorKind kind) {
         run(
                 person("teller", null),
                 () -> inTransaction(() -> {
@@ -148,7 +148,7 @@ public class Community {
     }
 
     /** Returns a ballot with all the fields that its vote requires. */
-    public static BallotContent said(Vote vote) {
+    public static BallotContent ballot(Vote vote) {
         return new BallotContent(
                 vote,
                 vote == Vote.APPROVE ? null : "Por estas razones",

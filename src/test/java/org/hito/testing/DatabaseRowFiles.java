@@ -37,7 +37,7 @@ final class DatabaseRowFiles {
     }
 
     /** Reads one consistent snapshot, so that a concurrent change is in all tables or in none. */
-    void take(Connection from) throws SQLException, IOException {
+    void save(Connection from) throws SQLException, IOException {
         from.setAutoCommit(false);
         from.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
         Files.createDirectories(folder);
@@ -57,7 +57,7 @@ final class DatabaseRowFiles {
      * Replaces the rows that the migrations created. The rows are already consistent, so foreign key checks and triggers are
      * skipped.
      */
-    void putInto(Connection superuser) throws SQLException, IOException {
+    void loadInto(Connection superuser) throws SQLException, IOException {
         superuser.setAutoCommit(false);
         try (Statement statement = superuser.createStatement()) {
             List<String> tables = column(statement, TABLES);

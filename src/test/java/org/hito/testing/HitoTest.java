@@ -7,13 +7,13 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.hito.admin.JobRunner;
-import org.hito.council.minutes.HandMadeRecords;
-import org.hito.council.minutes.MinutesScene;
-import org.hito.council.round.CouncilScene;
-import org.hito.creation.phase.CreationScene;
+import org.hito.council.minutes.MinutesFixture;
+import org.hito.council.minutes.StubSessionReader;
+import org.hito.council.round.CouncilFixture;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.identity.TestPeople;
 import org.hito.identity.web.TestSessions;
-import org.hito.notification.NotificationScene;
+import org.hito.notification.NotificationFixture;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 import org.springframework.context.annotation.Import;
@@ -55,12 +55,12 @@ import org.springframework.test.context.bean.override.mockito.MockitoSpyBean;
     As.class,
     Community.class,
     CouncilCommands.class,
-    CouncilScene.class,
-    CreationScene.class,
+    CouncilFixture.class,
+    CreationFixture.class,
     JobRunner.class,
-    HandMadeRecords.class,
-    MinutesScene.class,
-    NotificationScene.class,
+    StubSessionReader.class,
+    MinutesFixture.class,
+    NotificationFixture.class,
     PausedJobs.class,
     SendsTwice.Hook.class,
     ResponseValidation.class,
@@ -71,7 +71,7 @@ import org.springframework.test.context.bean.override.mockito.MockitoSpyBean;
 @MockitoSpyBean(types = PasswordEncoder.class)
 @ContextConfiguration(initializers = {FreshDatabase.class, SharedDemonstration.class})
 @TestExecutionListeners(
-        listeners = {ClassIsolation.class, ClockRelease.class, ResponseValidation.Listener.class},
+        listeners = {ClassIsolation.class, ClockReset.class, ResponseValidation.Listener.class},
         mergeMode = TestExecutionListeners.MergeMode.MERGE_WITH_DEFAULTS)
 public @interface HitoTest {
 

@@ -22,13 +22,13 @@ public final class PdfUa {
 
     private PdfUa() {}
 
-    public static void mustHold(byte[] pdf) throws IOException {
+    public static void assertConforms(byte[] pdf) throws IOException {
         validate(pdf, PDFAFlavour.PDFUA_1);
     }
 
     /** Validates a file against PDF/A-2a as well. */
-    public static void mustBeArchival(byte[] pdf) throws IOException {
-        mustHold(pdf);
+    public static void assertArchival(byte[] pdf) throws IOException {
+        assertConforms(pdf);
         validate(pdf, PDFAFlavour.PDFA_2_A);
     }
 

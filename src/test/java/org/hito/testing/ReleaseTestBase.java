@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.TreeMap;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.modelling.release.ActivateRelease;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
@@ -46,7 +46,7 @@ public abstract class ReleaseTestBase {
     protected MovableClock clock;
 
     @Autowired
-    protected CreationScene creation;
+    protected CreationFixture creation;
 
     @Autowired
     protected ModelReleases releases;

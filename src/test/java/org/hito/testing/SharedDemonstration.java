@@ -47,11 +47,11 @@ class SharedDemonstration implements ApplicationContextInitializer<ConfigurableA
         String url = environment.getRequiredProperty("spring.datasource.url");
         Path data = Path.of(environment.getRequiredProperty("hito.data-dir"));
         CachedDemonstration kept = CachedDemonstration.current();
-        FileChannel turn = kept.turn();
-        if (kept.isThere()) {
+        FileChannel turn = kept.lock();
+        if (kept.exists()) {
             try (turn;
                     Connection superuser = TestPostgres.asSuperuser(url)) {
-                kept.give(superuser, data);
+                kept.restore(superuser, data);
             }
             return;
         }
@@ -60,7 +60,7 @@ class SharedDemonstration implements ApplicationContextInitializer<ConfigurableA
             try (turn;
                     Connection reader = TestPostgres.asSuperuser(url);
                     Connection superuser = TestPostgres.asSuperuser(url)) {
-                kept.take(reader, data);
+                kept.save(reader, data);
                 TestClock.reset();
                 TestClock.applyTo(superuser);
             } catch (IOException | SQLException e) {

@@ -110,7 +110,7 @@ public class Statements {
     }
 
     @Bean
-    static BeanPostProcessor heardDataSource() {
+    static BeanPostProcessor recordingDataSource() {
         return new BeanPostProcessor() {
             @Override
             public Object postProcessAfterInitialization(Object bean, String name) {

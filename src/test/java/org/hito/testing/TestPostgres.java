@@ -172,7 +172,7 @@ public final class TestPostgres {
                 .and(classes.resolve(EngineTables.class.getPackageName().replace('.', '/')))
                 .and(classes.resolve(MomentsInUtc.class.getPackageName().replace('.', '/')))
                 .andLibraries()
-                .word()
+                .hex()
                 .substring(0, 16);
     }
 }

@@ -50,7 +50,7 @@ class CommandsIT {
         assertThat(status).isOne();
         assertThat(typed("backup", "backups")).contains("holds everything as of");
 
-        TestServer running = TestServer.startAsAtWork(folder.resolve("data"));
+        TestServer running = TestServer.startAsInProduction(folder.resolve("data"));
         try {
             assertThat(typed("backup", "while-running")).contains("holds everything as of");
             assertThat(typed("restore", "moved.zip", "--replace")).contains("Another Hito is running");

@@ -16,8 +16,8 @@ import java.time.LocalTime;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.audit.Checkpoints;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.identity.People;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Sha256;
@@ -41,7 +41,7 @@ class NightlyBackupsIT {
     Path folder;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     DatabaseOwnerCredentials database;
@@ -64,8 +64,8 @@ class NightlyBackupsIT {
     @Test
     void thinningDeletesOnlyTheEvidenceThatNoKeptBackupNeeds() throws Exception {
         BackupFolder backupFolder = new BackupFolder(folder);
-        Stage stage = scene.registered();
-        scene.upload(stage);
+        Stage stage = fixture.registered();
+        fixture.upload(stage);
         Instant noon = calendar.at(calendar.today(), LocalTime.NOON).minus(Duration.ofDays(3));
         Path thinned = backupFolder.at(noon);
         Path kept = backupFolder.at(noon.plusSeconds(60));

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.identity.PeopleRegister;
 import org.hito.identity.PeopleRegister.NewPerson;
 import org.hito.organisation.register.ActorKind;
@@ -37,7 +37,7 @@ class ErasedFormsTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     Community community;
@@ -60,7 +60,7 @@ class ErasedFormsTest {
     void todosAndCommentsLoseTheNameAndSavedViewsAreDeleted(@Autowired JdbcTemplate jdbc) {
         String name = "Yolima " + barrientos;
         UUID person = person(name);
-        CreationScene.Stage stage = scene.registered();
+        CreationFixture.Stage stage = fixture.registered();
         RequestPostProcessor director = as.person(stage.director());
         String initiative = "/api/initiatives/" + stage.initiative();
         String form = "{\"data\":{\"title\":\"Llamar a %s\",\"assignee\":\"%s\",\"due\":\"2190-01-01\"}}"
@@ -109,7 +109,8 @@ class ErasedFormsTest {
     void ambiguousNameFormsAreKeptAndThePreviewExplainsWhy() {
         UUID person = person("Juan Carlos " + barrientos + " " + cuervo);
         UUID other = person("Juan " + barrientos + " Díaz");
-        community.takesPart(scene.registered().initiative(), "Telares Carlos " + cuervo + " SAS", ActorKind.FIRM);
+        community.addParticipant(
+                fixture.registered().initiative(), "Telares Carlos " + cuervo + " SAS", ActorKind.FIRM);
         String finding = finding("Vino Juan " + barrientos + ", con Juan Carlos y Carlos " + barrientos + ".");
 
         String outlook = send(200, "admin", get("/api/people/" + person + "/erasure"), null);

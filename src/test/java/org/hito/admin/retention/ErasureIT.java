@@ -22,9 +22,9 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditLogVerifier;
 import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
-import org.hito.council.round.CouncilScene;
+import org.hito.council.round.CouncilFixture;
 import org.hito.council.session.SessionClient;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.identity.PeopleRegister;
 import org.hito.identity.PeopleRegister.NewPerson;
 import org.hito.identity.erasure.ErasureHistory;
@@ -61,7 +61,7 @@ class ErasureIT {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     Community community;
@@ -85,7 +85,7 @@ class ErasureIT {
     JdbcClient jdbc;
 
     @Autowired
-    CouncilScene council;
+    CouncilFixture council;
 
     @Autowired
     SessionClient sessions;
@@ -102,12 +102,12 @@ class ErasureIT {
     private final String mark = UUID.randomUUID().toString().substring(0, 8);
     private final String name = "Rosa Peñuela " + mark;
     private final String mail = "rosa." + mark + "@example.org";
-    private CreationScene.Stage stage;
+    private CreationFixture.Stage stage;
     private UUID person;
 
     @BeforeEach
     void write() {
-        stage = scene.registered();
+        stage = fixture.registered();
         UUID admin = as.view("admin").id();
         person = community.as(admin, () -> register.add(new NewPerson("rosa-" + mark, name, mail, Set.of())));
         community.as(
@@ -227,7 +227,7 @@ class ErasureIT {
                 .getResponse()
                 .getContentAsByteArray();
         UnpackedProof proof = UnpackedProof.of(zip, folder);
-        assertThat(proof.verify().says()).contains("Everything fits");
+        assertThat(proof.verify().output()).contains("Everything fits");
         assertThat(proof.text("entries/initiative-" + stage.initiative() + ".jsonl"))
                 .contains("audit.value-erased", "stays as it is", "Lo dijo [borrado")
                 .doesNotContain(mark);
@@ -298,7 +298,7 @@ class ErasureIT {
     /** After the erasure its preview is gone, while reasons written by others still contain the name. */
     @Test
     void erasureEntryListsWhatWasErasedAndWhatIsRetainedUntilWhen() {
-        CouncilScene.Before body = council.council(5);
+        CouncilFixture.SubmittedMilestone body = council.council(5);
         Answer.of(
                 mvc,
                 200,
@@ -332,7 +332,7 @@ class ErasureIT {
 
     @Test
     void erasureEntryStatesThatTheNameOfACouncilSecretaryIsRetained() {
-        CouncilScene.Before body = council.council(5);
+        CouncilFixture.SubmittedMilestone body = council.council(5);
         UUID secretary = council.secretary(body);
         sessions.convened(secretary, body.body());
 

@@ -15,8 +15,8 @@ import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
-import org.hito.creation.phase.CreationScene;
-import org.hito.finance.MoneyScene;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.finance.MoneyFixture;
 import org.hito.platform.Savepoints;
 import org.hito.platform.StateConflict;
 import org.hito.results.indicator.Indicators;
@@ -43,27 +43,27 @@ class ImportAnnulmentTest {
     @Autowired
     ApplicationContext context;
 
-    private MoneyScene scene;
+    private MoneyFixture fixture;
 
     @BeforeEach
     void anInitiative() {
-        scene = new MoneyScene(context);
+        fixture = new MoneyFixture(context);
     }
 
     @Test
     void replacedMeasurementsReturnAndCorrectedOnesStay() {
-        String indicator = IndicatorSample.define(scene, "Sacos");
-        ImportSample.paste(scene, line(30, 11));
-        String batch = ImportSample.paste(scene, line(30, 12) + line(20, 13) + line(10, 14));
+        String indicator = IndicatorSample.define(fixture, "Sacos");
+        ImportSample.paste(fixture, line(30, 11));
+        String batch = ImportSample.paste(fixture, line(30, 12) + line(20, 13) + line(10, 14));
         String corrected = measurements(indicator).stream()
                 .filter(it -> it.value().intValue() == 13)
                 .findFirst()
                 .orElseThrow()
                 .id()
                 .toString();
-        scene.correct(200, "measurement", corrected, "value", 15);
+        fixture.correct(200, "measurement", corrected, "value", 15);
 
-        JsonNode kept = scene.annul(200, "import", batch).path("kept");
+        JsonNode kept = fixture.annul(200, "import", batch).path("kept");
 
         assertThat(kept)
                 .extracting(
@@ -72,66 +72,70 @@ class ImportAnnulmentTest {
         assertThat(measurements(indicator))
                 .extracting(it -> it.value().intValue())
                 .containsExactly(11, 15);
-        assertThat(scene.page("/confirmed-imports/" + batch))
-                .contains("Alguien lo cambió", MoneyScene.GROUNDS)
+        assertThat(fixture.page("/confirmed-imports/" + batch))
+                .contains("Alguien lo cambió", MoneyFixture.GROUNDS)
                 .doesNotContain("??");
-        assertThat(scene.page("/initiatives/" + scene.stage.initiative() + "/results/lines"))
+        assertThat(fixture.page("/initiatives/" + fixture.stage.initiative() + "/results/lines"))
                 .contains("/confirmed-imports/" + batch);
-        assertThat(scene.bean(RecordCheck.class).findAll()).isEmpty();
+        assertThat(fixture.bean(RecordCheck.class).findAll()).isEmpty();
     }
 
     @Test
     void valuesFromBeforeTheBaselineAreHistory() {
-        String indicator = IndicatorSample.define(scene, "Sacos");
-        JsonNode before = scene.get(scene.path() + "/status");
+        String indicator = IndicatorSample.define(fixture, "Sacos");
+        JsonNode before = fixture.get(fixture.path() + "/status");
         Supplier<List<Object>> reading = () -> {
-            RatedIndicator read = scene.bean(RateIndicators.class)
-                    .read(scene.bean(Indicators.class).ofTask(UUID.fromString(indicator)));
+            RatedIndicator read = fixture.bean(RateIndicators.class)
+                    .read(fixture.bean(Indicators.class).ofTask(UUID.fromString(indicator)));
             return List.of(read.reading(), read.reason(), read.due());
         };
         List<Object> unmeasured = reading.get();
 
-        ImportSample.paste(scene, line(800, 1) + line(500, 2));
+        ImportSample.paste(fixture, line(800, 1) + line(500, 2));
 
-        scene.correct(
-                200, "measurement", measurements(indicator).get(0).id().toString(), "day", scene.today.minusDays(700));
+        fixture.correct(
+                200,
+                "measurement",
+                measurements(indicator).get(0).id().toString(),
+                "day",
+                fixture.today.minusDays(700));
         assertThat(measurements(indicator)).hasSize(2);
         assertThat(reading.get()).isEqualTo(unmeasured);
-        assertThat(scene.get(scene.path() + "/status")).isEqualTo(before);
-        assertThat(scene.bean(JdbcClient.class)
+        assertThat(fixture.get(fixture.path() + "/status")).isEqualTo(before);
+        assertThat(fixture.bean(JdbcClient.class)
                         .sql("SELECT due FROM results_next_measurement WHERE indicator = ?::uuid")
                         .param(indicator)
                         .query(LocalDate.class)
                         .single())
                 .isEqualTo(unmeasured.get(2));
-        assertThat(scene.page("/indicators/" + indicator)).doesNotContain("??");
+        assertThat(fixture.page("/indicators/" + indicator)).doesNotContain("??");
     }
 
     @Test
     void aReceiptStaysIfALaterExpenseNeedsItAndAnAnnulledRowCanBeImportedAgain() {
-        String pledge = scene.pledge(1000);
+        String pledge = fixture.pledge(1000);
         String file = "Fecha;Tipo;Valor;Concepto;Pagado a\n%1$s;Ingreso;700;Giro;\n%1$s;Gasto;300;Taller;Imprenta\n"
-                .formatted(scene.today);
+                .formatted(fixture.today);
         String batch = account(pledge, file).path("import").asString();
-        scene.spend(pledge, 50);
+        fixture.spend(pledge, 50);
 
-        assertThat(scene.annul(200, "import", batch).path("kept").findValuesAsString("reason"))
+        assertThat(fixture.annul(200, "import", batch).path("kept").findValuesAsString("reason"))
                 .containsExactly("USED");
 
-        assertThat(scene.contribution(pledge).path("received").asInt()).isEqualTo(700);
-        assertThat(scene.contribution(pledge).path("spent").asInt()).isEqualTo(50);
+        assertThat(fixture.contribution(pledge).path("received").asInt()).isEqualTo(700);
+        assertThat(fixture.contribution(pledge).path("spent").asInt()).isEqualTo(50);
         assertThat(account(pledge, file).path("added").asInt()).isEqualTo(1);
-        assertThat(scene.differences()).isEmpty();
+        assertThat(fixture.differences()).isEmpty();
     }
 
     @Test
     void theInvitationsOfAListAreWithdrawn() {
-        UUID administrator = scene.bean(CreationScene.class).person("admin", "ADMINISTRATOR");
+        UUID administrator = fixture.bean(CreationFixture.class).person("admin", "ADMINISTRATOR");
         JsonNode list = upload(
                 administrator,
                 "/api/invitation-lists",
                 "Nombre;Correo\nInés Roa;" + UUID.randomUUID() + "@example.org");
-        JsonNode invited = scene.api
+        JsonNode invited = fixture.api
                 .call(
                         201,
                         administrator,
@@ -140,10 +144,10 @@ class ImportAnnulmentTest {
                 .get(0);
         String route = "POST /api/records/import/" + invited.path("import").asString() + "/annul";
 
-        scene.api.call(404, scene.stage.director(), route, Map.of("grounds", MoneyScene.GROUNDS));
-        scene.api.call(200, administrator, route, Map.of("grounds", MoneyScene.GROUNDS));
+        fixture.api.call(404, fixture.stage.director(), route, Map.of("grounds", MoneyFixture.GROUNDS));
+        fixture.api.call(200, administrator, route, Map.of("grounds", MoneyFixture.GROUNDS));
 
-        assertThat(scene.api.get(administrator, "/api/invitations").path("items"))
+        assertThat(fixture.api.get(administrator, "/api/invitations").path("items"))
                 .filteredOn(it -> it.path("person").equals(invited.at("/sent/person")))
                 .extracting(it -> it.path("state").asString())
                 .containsExactly("WITHDRAWN");
@@ -151,38 +155,38 @@ class ImportAnnulmentTest {
 
     @Test
     void aStepThatIsRolledBackLeavesNoAuditEntry() {
-        CreationScene creation = scene.bean(CreationScene.class);
-        AuditLog auditLog = scene.bean(AuditLog.class);
+        CreationFixture creation = fixture.bean(CreationFixture.class);
+        AuditLog auditLog = fixture.bean(AuditLog.class);
         Function<String, AuditEntry> entry =
-                event -> AuditEntry.of(AuditStream.initiative(scene.stage.initiative()), event);
+                event -> AuditEntry.of(AuditStream.initiative(fixture.stage.initiative()), event);
 
         creation.inTransaction(() -> {
             auditLog.record(entry.apply("initiative.past-confirmed"));
-            return assertThatThrownBy(() -> scene.bean(Savepoints.class).run(() -> {
+            return assertThatThrownBy(() -> fixture.bean(Savepoints.class).run(() -> {
                         auditLog.record(entry.apply("initiative.past-refused"));
-                        scene.bean(AuditLog.EngineHistory.class).write();
+                        fixture.bean(AuditLog.EngineHistory.class).write();
                         throw new StateConflict("problem.not-found");
                     }))
                     .isInstanceOf(StateConflict.class);
         });
 
-        assertThat(creation.trail(scene.stage))
+        assertThat(creation.auditEvents(fixture.stage))
                 .containsOnlyOnce("initiative.past-confirmed")
                 .doesNotContain("initiative.past-refused");
     }
 
     private String line(int daysAgo, int value) {
-        return "Sacos;" + scene.today.minusDays(daysAgo) + ";" + value + ";Censo\n";
+        return "Sacos;" + fixture.today.minusDays(daysAgo) + ";" + value + ";Censo\n";
     }
 
     private List<Measurement> measurements(String indicator) {
-        return scene.bean(Measurements.class).of(UUID.fromString(indicator));
+        return fixture.bean(Measurements.class).of(UUID.fromString(indicator));
     }
 
     private JsonNode account(String pledge, String file) {
-        String imports = scene.path() + "/movements/imports";
-        JsonNode preview = upload(scene.stage.director(), imports + "?answer=contribution:" + pledge, file);
-        return scene.post(200, imports + "/" + preview.path("id").asString() + "/confirm", Map.of());
+        String imports = fixture.path() + "/movements/imports";
+        JsonNode preview = upload(fixture.stage.director(), imports + "?answer=contribution:" + pledge, file);
+        return fixture.post(200, imports + "/" + preview.path("id").asString() + "/confirm", Map.of());
     }
 
     private JsonNode upload(UUID user, String path, String text) {
@@ -190,8 +194,8 @@ class ImportAnnulmentTest {
                 new MockMultipartFile("file", "datos.csv", null, text.getBytes(StandardCharsets.UTF_8));
         return JsonMapper.shared()
                 .readTree(Answer.of(
-                        scene.api.mvc(),
+                        fixture.api.mvc(),
                         201,
-                        multipart(path).file(file).with(scene.api.as().person(user))));
+                        multipart(path).file(file).with(fixture.api.as().person(user))));
     }
 }

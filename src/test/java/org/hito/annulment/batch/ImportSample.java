@@ -3,7 +3,7 @@ package org.hito.annulment.batch;
 import java.util.List;
 import java.util.Map;
 import org.hito.annulment.RecordSample;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 import org.hito.results.measurement.IndicatorSample;
 
 /** A test fixture that imports an indicator's measurement by mistake, so that the import can be annulled. */
@@ -15,10 +15,10 @@ class ImportSample implements RecordSample {
     }
 
     @Override
-    public Mistake prepare(MoneyScene scene) {
-        IndicatorSample.define(scene, "Empresas certificadas");
+    public Mistake prepare(MoneyFixture fixture) {
+        IndicatorSample.define(fixture, "Empresas certificadas");
         return new Mistake(
-                () -> paste(scene, "Empresas certificadas;" + scene.today + ";12;Sondeo rápido"),
+                () -> paste(fixture, "Empresas certificadas;" + fixture.today + ";12;Sondeo rápido"),
                 Map.of(),
                 null,
                 "Sondeo rápido",
@@ -26,13 +26,13 @@ class ImportSample implements RecordSample {
     }
 
     @Override
-    public List<String> unchanged(MoneyScene scene) {
-        return List.of(scene.path() + "/indicators");
+    public List<String> unchanged(MoneyFixture fixture) {
+        return List.of(fixture.path() + "/indicators");
     }
 
     /** Returns the id of the import. */
-    static String paste(MoneyScene scene, String text) {
-        return scene.post(200, scene.path() + "/measurements", Map.of("text", text))
+    static String paste(MoneyFixture fixture, String text) {
+        return fixture.post(200, fixture.path() + "/measurements", Map.of("text", text))
                 .path("import")
                 .asString();
     }

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.UUID;
 import org.camunda.bpm.engine.RepositoryService;
 import org.hito.assurance.analysis.VersionChange.Kind;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
@@ -36,7 +36,7 @@ class PastVersionsTest {
     PastVersions versions;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     MockMvc mvc;
@@ -91,7 +91,7 @@ class PastVersionsTest {
         assertThat(versions.show("tested-choice:2", null).changes())
                 .extracting(VersionChange::kind, VersionChange::element, VersionChange::before, VersionChange::after)
                 .containsExactly(tuple(Kind.CHANGED, "vote", "Rechazar, Abstenerse", "Negar, No opinar"));
-        UUID anybody = scene.person("anybody", null);
+        UUID anybody = fixture.person("anybody", null);
         assertThat(page(anybody, "/versions?of=tested-choice:2"))
                 .contains("cambiaron sus opciones", "Opciones: Aprobar · Aprobar con condiciones", "Negar · No opinar");
         assertThat(page(anybody, "/versions?of=vote-on-milestone:1")).contains("Rechazar · Abstenerse");
@@ -107,7 +107,7 @@ class PastVersionsTest {
                         tuple("conditions", List.of(List.of("Aprobar con condiciones"))),
                         tuple("conditions.text", List.of(List.of("Aprobar con condiciones"))),
                         tuple("conditions.due", List.of(List.of("Aprobar con condiciones"))));
-        UUID anybody = scene.person("anybody", null);
+        UUID anybody = fixture.person("anybody", null);
         assertThat(page(anybody, "/versions?of=vote-on-milestone:1"))
                 .contains("Solo con «Aprobar con condiciones»", "Obligatorias, salvo si aprueba sin condiciones");
         assertThat(page(anybody, "/versions?of=link-beneficiaries:1")).contains("Solo en algunos casos");
@@ -127,7 +127,7 @@ class PastVersionsTest {
                 .containsExactly(
                         tuple(Kind.RENAMED, "Cumplir el compromiso", "Cumplir lo acordado"),
                         tuple(Kind.GIVEN, "responsable", "dirección"));
-        UUID anybody = scene.person("anybody", null);
+        UUID anybody = fixture.person("anybody", null);
         assertThat(page(anybody, "/models/tested-model?version=1")).contains("Cumplir el compromiso");
         assertThat(page(anybody, "/versions?of=tested-model:2"))
                 .contains("data-note=\"UserTask_ReportAgreedTask\"", "Cumplir lo acordado");
@@ -147,7 +147,7 @@ class PastVersionsTest {
                         "Rule_CommitmentMet",
                         "Empresas comprometidas: >= 3",
                         "Empresas comprometidas: >= 5"));
-        UUID anybody = scene.person("anybody", null);
+        UUID anybody = fixture.person("anybody", null);
         for (String asked : List.of("tested-table:2", "tested-table:1&with=2")) {
             assertThat(page(anybody, "/versions?of=" + asked))
                     .contains(
@@ -160,9 +160,9 @@ class PastVersionsTest {
 
     @Test
     void auditEntryOfACompletedTaskLinksToItsFormAndModelVersions() {
-        Stage stage = scene.registered();
-        scene.workOn(stage, "formulate-hypothesis");
-        int submitted = scene.trail(stage).lastIndexOf("task.submitted") + 1;
+        Stage stage = fixture.registered();
+        fixture.workOn(stage, "formulate-hypothesis");
+        int submitted = fixture.auditEvents(stage).lastIndexOf("task.submitted") + 1;
 
         String entry = page(stage.director(), "/initiatives/" + stage.initiative() + "/history/" + submitted);
         assertThat(entry).contains("/versions?of=formulate-hypothesis:", "/versions?of=phase-mobilisation:");

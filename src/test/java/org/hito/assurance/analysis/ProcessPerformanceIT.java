@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.modelling.migration.OutdatedProcessFinder;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.testing.Answer;

@@ -18,8 +18,8 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
 import org.hito.audit.History.EntryRef;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
@@ -39,7 +39,7 @@ class RedFlagsTest {
     private static final String CONTRIBUTIONS = "/api/contributions";
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     AuditLog auditLog;
@@ -70,8 +70,8 @@ class RedFlagsTest {
 
     @BeforeEach
     void register() {
-        stage = scene.registered();
-        auditor = scene.person("auditor", "AUDITOR");
+        stage = fixture.registered();
+        auditor = fixture.person("auditor", "AUDITOR");
     }
 
     @Test
@@ -86,7 +86,7 @@ class RedFlagsTest {
 
     @Test
     void proposingAndDecidingTheSameProjectIsFlaggedWithBothEntries() {
-        UUID other = scene.person("professional", "PROFESSIONAL");
+        UUID other = fixture.person("professional", "PROFESSIONAL");
         String own = UUID.randomUUID().toString();
         String foreign = UUID.randomUUID().toString();
         wrote(stage.director(), entry("project.proposed").with("project", own).with("name", "Propio"));
@@ -127,8 +127,8 @@ class RedFlagsTest {
 
     @Test
     void partyVoteIsFlaggedOnlyOnItsOwnMatterEvenIfTitlesAreEqual() {
-        scene.workUntilNothingWaits(stage);
-        scene.council(stage, Vote.APPROVE);
+        fixture.completeAllSteps(stage);
+        fixture.council(stage, Vote.APPROVE);
         Map<String, Object> round = jdbc.sql(
                         "SELECT r.id::text AS id, r.item::text AS item FROM council_round r JOIN council_item i ON i.id = r.item WHERE i.initiative = ?")
                 .param(stage.initiative())
@@ -165,7 +165,7 @@ class RedFlagsTest {
                         .with("title", "Otro asunto")
                         .with("institution", "Gobernación del Norte")
                         .with("vote", "APPROVE"));
-        String receipt = ",\"evidence\":[\"" + scene.upload(stage) + "\"]";
+        String receipt = ",\"evidence\":[\"" + fixture.upload(stage) + "\"]";
         send(contribution + "/spendings", movement("Papel", ",\"payee\":\"Papelería Tres\""));
         send(contribution + "/spendings", movement("Papel", ",\"payee\":\"Hilos del Sur\"" + receipt));
         send(contribution + "/spendings", movement("Papel", ",\"payee\":\"gobernacion del norte\"" + receipt));
@@ -227,7 +227,7 @@ class RedFlagsTest {
     void paymentToItsContributorWithoutAReceiptRaisesBothRedFlags() {
         String contribution = contribution();
         send(contribution + "/spendings", movement("Hilos", ",\"payee\":\"hilos del sur\""));
-        String receipt = ",\"evidence\":[\"" + scene.upload(stage) + "\"]";
+        String receipt = ",\"evidence\":[\"" + fixture.upload(stage) + "\"]";
         send(contribution + "/spendings", movement("Con factura", ",\"payee\":\"Otra firma\"" + receipt));
 
         assertThat(read(found(RedFlag.NO_RECEIPT), ".entry.data.concept")).containsExactly("Hilos");
@@ -268,8 +268,8 @@ class RedFlagsTest {
     @Test
     void milestoneReturnedAfterItsPlannedDateIsFlaggedAsLateAndReopened() {
         clock.advance(Duration.ofDays(3000));
-        scene.workUntilNothingWaits(stage);
-        scene.council(stage, Vote.RETURN);
+        fixture.completeAllSteps(stage);
+        fixture.council(stage, Vote.RETURN);
 
         assertThat(read(found(RedFlag.LATE), ".entry.event")).contains("initiative.milestone-decided");
         assertThat(read(found(RedFlag.REOPENED), ".entry.event")).containsExactly("initiative.milestone-decided");
@@ -358,9 +358,9 @@ class RedFlagsTest {
     }
 
     private void wrote(UUID person, AuditEntry entry) {
-        scene.as(
+        fixture.as(
                 person,
-                () -> scene.inTransaction(() -> {
+                () -> fixture.inTransaction(() -> {
                     auditLog.record(entry);
                     return entry;
                 }));

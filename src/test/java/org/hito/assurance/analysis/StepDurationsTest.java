@@ -8,8 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.platform.MovableClock;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
@@ -25,7 +25,7 @@ class StepDurationsTest {
     private static final String FIRST = "$.steps[?(@.element == 'UserTask_FormulateHypothesis')]";
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     MovableClock clock;
@@ -38,7 +38,7 @@ class StepDurationsTest {
 
     @Test
     void completedStepReportsItsDurationAndAnOpenStepCountsAsWaiting() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String times = "/api/initiatives/" + stage.initiative() + "/times?model=phase-mobilisation";
         String before = read(200, stage.director(), times);
         assertThat(JsonPath.<List<Integer>>read(before, FIRST + ".waiting")).containsExactly(1);
@@ -46,7 +46,7 @@ class StepDurationsTest {
                 .containsExactly((Object) null);
 
         clock.advance(Duration.ofDays(5));
-        scene.workOn(stage, "formulate-hypothesis");
+        fixture.workOn(stage, "formulate-hypothesis");
 
         String after = read(200, stage.director(), times);
         assertThat(JsonPath.<List<Integer>>read(after, FIRST + ".cases")).containsExactly(1);
@@ -69,8 +69,8 @@ class StepDurationsTest {
 
     @Test
     void auditorsSeeAllDurationsAndDirectorsOnlyThoseOfTheirInitiatives() {
-        Stage stage = scene.registered();
-        UUID auditor = scene.person("auditor", "AUDITOR");
+        Stage stage = fixture.registered();
+        UUID auditor = fixture.person("auditor", "AUDITOR");
         String all = read(200, auditor, "/api/audit/times");
         assertThat(JsonPath.<List<Integer>>read(all, "$.steps[?(@.element == 'CallActivity_Mobilisation')].waiting"))
                 .isNotEmpty()
@@ -80,7 +80,7 @@ class StepDurationsTest {
         for (String path : List.of("/api/audit/times", "/audit/times", "/audit/times/cases", "/audit/times.csv")) {
             read(403, stage.director(), path);
         }
-        UUID other = scene.registered().director();
+        UUID other = fixture.registered().director();
         for (String path : List.of("/times", "/diagram/times", "/diagram/times/cases", "/diagram/times.csv")) {
             String address = "/initiatives/" + stage.initiative() + path;
             read(404, other, path.equals("/times") ? "/api" + address : address);

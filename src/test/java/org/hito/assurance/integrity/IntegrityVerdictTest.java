@@ -11,8 +11,8 @@ import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.hito.audit.RecordCheck;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
@@ -40,7 +40,7 @@ class IntegrityVerdictTest {
     private static final String PAGE_WARNING = "se modificó fuera de Hito";
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     RecordCheck records;
@@ -63,18 +63,18 @@ class IntegrityVerdictTest {
 
     @BeforeEach
     void register() {
-        auditor = scene.person("auditor", "AUDITOR");
-        stage = scene.registered();
+        auditor = fixture.person("auditor", "AUDITOR");
+        stage = fixture.registered();
         initiative = "/initiatives/" + stage.initiative();
-        scene.work(stage);
+        fixture.work(stage);
     }
 
     @Test
     void aFalseBallotFailsTheVerdictsAndMarksTheDecisionEverywhere() throws IOException {
-        scene.workUntilNothingWaits(stage);
-        UUID round = scene.openRound(stage).id();
-        scene.council(stage, Vote.APPROVE);
-        UUID chair = scene.chair(stage);
+        fixture.completeAllSteps(stage);
+        UUID round = fixture.openRound(stage).id();
+        fixture.council(stage, Vote.APPROVE);
+        UUID chair = fixture.chair(stage);
         String ofInitiative = "initiative=" + stage.initiative();
         String csv = "/api/decisions/export?format=csv&" + ofInitiative;
         String pdf = "/api/decisions/export?format=pdf&" + ofInitiative;
@@ -152,7 +152,7 @@ class IntegrityVerdictTest {
                     .contains(WARNING);
             assertThat(JsonPath.<List<String>>read(verdict(), "$.differences[*].field"))
                     .contains(field);
-            assertThat(page(auditor, "/initiatives/" + scene.registered().initiative() + "/diagram"))
+            assertThat(page(auditor, "/initiatives/" + fixture.registered().initiative() + "/diagram"))
                     .doesNotContain(PAGE_WARNING);
         } finally {
             jdbc.update("DELETE FROM act_hi_actinst WHERE id_ IN (?, 'forged')", id);
@@ -168,10 +168,10 @@ class IntegrityVerdictTest {
     @Test
     void aTransactionThatOnlyMovesAProcessGetsAnEntryOfItsOwn() {
         int before = entriesOfSteps();
-        scene.work(stage);
+        fixture.work(stage);
         assertThat(entriesOfSteps()).as("a completed task needs none").isEqualTo(before);
 
-        scene.inTransaction(() -> {
+        fixture.inTransaction(() -> {
             processes.end("initiative-lifecycle", List.of(stage.initiative().toString()));
             return true;
         });
@@ -204,7 +204,7 @@ class IntegrityVerdictTest {
 
     private String printed(UUID reader, String path) throws IOException {
         byte[] pdf = Answer.bytes(mvc, 200, get(path).with(as.person(reader)));
-        PdfUa.mustHold(pdf);
+        PdfUa.assertConforms(pdf);
         try (var document = Loader.loadPDF(pdf)) {
             return new PDFTextStripper().getText(document);
         }

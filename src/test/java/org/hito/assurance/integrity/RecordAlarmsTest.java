@@ -14,7 +14,7 @@ import org.hito.audit.RecordAlarms;
 import org.hito.audit.RecordCheck;
 import org.hito.audit.record.Baseline;
 import org.hito.audit.record.RecordTypes;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.identity.community.CommunitySettingEditor;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
@@ -35,7 +35,7 @@ class RecordAlarmsTest {
     private static final String SETTING = "community-setting";
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     RecordCheck records;
@@ -69,13 +69,13 @@ class RecordAlarmsTest {
 
     @BeforeEach
     void people() {
-        auditor = scene.person("auditor", "AUDITOR");
-        admin = scene.person("admin", "ADMINISTRATOR");
+        auditor = fixture.person("auditor", "AUDITOR");
+        admin = fixture.person("admin", "ADMINISTRATOR");
     }
 
     @Test
     void aRecordThatIsPutBackKeepsItsAlarmWithBothValues() {
-        UUID initiative = scene.registered().initiative();
+        UUID initiative = fixture.registered().initiative();
         String page = "/initiatives/" + initiative;
         String name = jdbc.queryForObject("SELECT name FROM initiative WHERE id = ?", String.class, initiative);
 
@@ -115,9 +115,9 @@ class RecordAlarmsTest {
         assertThat(forgedSettings()).isEmpty();
         assertThat(alarms.all()).anyMatch(it -> it.kind().equals(SETTING) && !it.isOpen());
 
-        scene.as(
+        fixture.as(
                 admin,
-                () -> scene.inTransaction(() -> {
+                () -> fixture.inTransaction(() -> {
                     settings.pin(name);
                     return name;
                 }));
@@ -137,7 +137,7 @@ class RecordAlarmsTest {
                 "INSERT INTO community_setting (name, value, changed_at) VALUES ('REGION', 'Bello', past_change())");
         assertThat(forgedSettings()).as("the baseline has run at the start").containsExactly("REGION");
 
-        scene.inTransaction(() -> {
+        fixture.inTransaction(() -> {
             types.all(Baseline.class).forEach(it -> it.entries().get().forEach(auditLog::record));
             return true;
         });

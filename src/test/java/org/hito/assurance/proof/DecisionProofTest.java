@@ -8,11 +8,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import org.hito.assurance.proof.UnpackedProof.Verdict;
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.platform.Sha256;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
@@ -36,10 +36,10 @@ import org.springframework.web.util.HtmlUtils;
 class DecisionProofTest {
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
-    CouncilScene councils;
+    CouncilFixture councils;
 
     @Autowired
     CouncilCommands councilCommands;
@@ -61,18 +61,18 @@ class DecisionProofTest {
 
     @BeforeEach
     void decide() {
-        stage = scene.registered();
-        scene.workUntilNothingWaits(stage);
-        round = scene.openRound(stage).id();
+        stage = fixture.registered();
+        fixture.completeAllSteps(stage);
+        round = fixture.openRound(stage).id();
     }
 
     @Test
     void verifierReportsChangedMissingAndAddedFiles() throws Exception {
-        scene.council(stage, Vote.APPROVE);
-        UnpackedProof proof = UnpackedProof.of(zip(scene.chair(stage)), folder.resolve("proof"));
+        fixture.council(stage, Vote.APPROVE);
+        UnpackedProof proof = UnpackedProof.of(zip(fixture.chair(stage)), folder.resolve("proof"));
         Verdict whole = proof.verify();
-        assertThat(whole.says()).contains("Todo coincide / Everything fits");
-        assertThat(whole.exit()).isZero();
+        assertThat(whole.output()).contains("Todo coincide / Everything fits");
+        assertThat(whole.exitCode()).isZero();
         List<String> files = proof.files();
         assertThat(files)
                 .contains("Verify.java", "README.txt", "index.html", "index.en.html", "records.jsonl")
@@ -99,8 +99,8 @@ class DecisionProofTest {
                 flipped[file.hashCode() % content.length < 0 ? 0 : file.hashCode() % content.length] ^= 1;
                 Files.write(path, flipped);
                 Verdict changed = proof.verify();
-                assertThat(changed.exit()).as(file).isOne();
-                assertThat(changed.says()).contains("MAL / WRONG").contains(file);
+                assertThat(changed.exitCode()).as(file).isOne();
+                assertThat(changed.output()).contains("MAL / WRONG").contains(file);
                 Files.write(path, content);
             }
         }
@@ -109,32 +109,32 @@ class DecisionProofTest {
         String forged = records.replace("APPROVE", "REJECTS");
         Files.writeString(proof.folder().resolve("records.jsonl"), forged);
         Files.writeString(proof.folder().resolve("files.txt"), list.replace(Sha256.hex(records), Sha256.hex(forged)));
-        assertThat(proof.verify().says()).as("with its right hash").contains("signature is not of this list");
+        assertThat(proof.verify().output()).as("with its right hash").contains("signature is not of this list");
         Files.writeString(proof.folder().resolve("records.jsonl"), records);
         Files.writeString(proof.folder().resolve("files.txt"), list);
 
         Files.writeString(proof.folder().resolve("files/more.txt"), "more");
-        assertThat(proof.verify().says()).contains("Not in files.txt: files/more.txt");
+        assertThat(proof.verify().output()).contains("Not in files.txt: files/more.txt");
         Files.delete(proof.folder().resolve("files/more.txt"));
         Files.delete(proof.folder().resolve("records.jsonl"));
-        assertThat(proof.verify().says()).contains("not here: records.jsonl");
+        assertThat(proof.verify().output()).contains("not here: records.jsonl");
     }
 
     @Test
     void proofIsReproducibleAndReportsATamperedBallot() throws Exception {
-        UUID chair = scene.chair(stage);
+        UUID chair = fixture.chair(stage);
         assertThat(answer(chair).getStatus()).as("while it is voted on").isEqualTo(409);
-        scene.council(stage, Vote.APPROVE);
-        assertThat(answer(scene.registered().director()).getStatus()).isEqualTo(404);
+        fixture.council(stage, Vote.APPROVE);
+        assertThat(answer(fixture.registered().director()).getStatus()).isEqualTo(404);
         byte[] first = zip(chair);
-        scene.registered();
+        fixture.registered();
         assertThat(zip(chair)).isEqualTo(first);
 
         jdbc.update("UPDATE council_ballot SET vote = 'REJECT' WHERE round = ? AND person = ?", round, chair);
         UnpackedProof proof = UnpackedProof.of(zip(chair), folder);
         Verdict changed = proof.verify();
-        assertThat(changed.exit()).isOne();
-        assertThat(changed.says()).contains("The record differs from the trail", "ballot", "REJECT", "APPROVE");
+        assertThat(changed.exitCode()).isOne();
+        assertThat(changed.output()).contains("The record differs from the trail", "ballot", "REJECT", "APPROVE");
         assertThat(proof.text("index.html"))
                 .as("whoever only reads it is told as well")
                 .contains(
@@ -153,7 +153,7 @@ class DecisionProofTest {
     /** The index shows the same as the round's page. */
     @Test
     void the_index_says_who_asked_for_a_recusal_and_who_ruled_on_it_and_why() throws Exception {
-        Before council = councils.council(4);
+        SubmittedMilestone council = councils.council(4);
         UUID asked = councils.last(council).id();
         UUID claim = councils.as(
                 council.members().get(1),

@@ -69,7 +69,7 @@ class ExpenseSampleIT {
     void theZipHoldsTheReceiptsAndVerifies() throws Exception {
         UnpackedProof proof = download(100);
 
-        assertThat(proof.verify().says()).contains("Everything fits", "does not prove that the list");
+        assertThat(proof.verify().output()).contains("Everything fits", "does not prove that the list");
         String receipt = proof.files().stream()
                 .filter(it -> it.startsWith("files/"))
                 .findFirst()
@@ -86,10 +86,10 @@ class ExpenseSampleIT {
                 .asString();
 
         sign(proof, "candidates.csv", proof.text("candidates.csv").replaceFirst(first + ",[^,]+,", "$0\\9"));
-        assertThat(proof.verify().says()).contains("The expense differs from its entry", first);
+        assertThat(proof.verify().output()).contains("The expense differs from its entry", first);
 
         sign(proof, "candidates.csv", proof.text("candidates.csv").replaceFirst(first + ".*\n", ""));
-        assertThat(proof.verify().says()).contains("The draw gives other expenses");
+        assertThat(proof.verify().output()).contains("The draw gives other expenses");
     }
 
     @Test

@@ -14,8 +14,8 @@ import org.hito.assurance.proof.UnpackedProof.Verdict;
 import org.hito.audit.Checkpoints;
 import org.hito.audit.SecondInstance;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
 import org.hito.testing.AtDepth;
@@ -35,7 +35,7 @@ import org.springframework.beans.factory.annotation.Value;
 class ProofAmongCheckpointsTest {
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     Checkpoints checkpoints;
@@ -58,39 +58,39 @@ class ProofAmongCheckpointsTest {
     @Test
     void decisionProofVerifiesAfterManyCheckpointsOfTwoInstances() throws Exception {
         SecondInstance another = new SecondInstance(folder.resolve("another"), database);
-        Stage stage = scene.registered();
-        scene.workUntilNothingWaits(stage);
+        Stage stage = fixture.registered();
+        fixture.completeAllSteps(stage);
         checkpoints.make();
-        UUID round = scene.openRound(stage).id();
+        UUID round = fixture.openRound(stage).id();
         checkpoints.make();
-        scene.council(stage, Vote.APPROVE);
+        fixture.council(stage, Vote.APPROVE);
         for (int i = 0; i < 10; i++) {
-            scene.registered();
+            fixture.registered();
             checkpoints.make();
             another.checkpoint();
         }
         // When a full checkpoint is due depends on the streams that other tests left. The next one is partial again.
         if (!Files.readString(lastCheckpoint()).contains("whole")) {
-            scene.registered();
+            fixture.registered();
             checkpoints.make();
             another.checkpoint();
         }
 
-        UnpackedProof decision = fits(scene.chair(stage), round);
+        UnpackedProof decision = fits(fixture.chair(stage), round);
         assertThat(decision.files().stream().filter(it -> it.startsWith("checkpoints/")))
                 .as("the first that saw it, the one that saw its forms, and the last of each other copy")
                 .hasSizeBetween(2, 5);
         Path kept = keep(checkpoints());
         Verdict all = decision.verify(kept.toString());
-        assertThat(all.says()).contains("Coincide / Fits: " + kept);
-        assertThat(all.exit()).isZero();
+        assertThat(all.output()).contains("Coincide / Fits: " + kept);
+        assertThat(all.exitCode()).isZero();
 
         Path last = lastCheckpoint();
         Verdict one = decision.verify(last.toString());
         assertThat(Files.readString(last)).doesNotContain(stage.initiative().toString());
-        assertThat(one.says())
+        assertThat(one.output())
                 .contains("it names none of these entries. Give the folder with all that you keep: " + last);
-        assertThat(one.exit()).isEqualTo(2);
+        assertThat(one.exitCode()).isEqualTo(2);
     }
 
     private UnpackedProof fits(UUID person, UUID round) throws Exception {
@@ -100,8 +100,8 @@ class ProofAmongCheckpointsTest {
                 .writeTo(zip, percent -> {});
         UnpackedProof unpacked = UnpackedProof.of(zip.toByteArray(), folder.resolve("decision"));
         Verdict verdict = unpacked.verify();
-        assertThat(verdict.says()).contains("Everything fits");
-        assertThat(verdict.exit()).isZero();
+        assertThat(verdict.output()).contains("Everything fits");
+        assertThat(verdict.exitCode()).isZero();
         return unpacked;
     }
 

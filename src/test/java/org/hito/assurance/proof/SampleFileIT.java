@@ -62,23 +62,23 @@ class SampleFileIT {
                 .contains("Muestra «dos mil»", "3 de las", "001/index.html", "003/index.html")
                 .doesNotContain("??", "004/");
         assertThat(sample.text("index.en.html")).contains("Sample “dos mil”", "002/index.en.html");
-        assertThat(new UnpackedProof(sample.folder().resolve("002")).verify().says())
+        assertThat(new UnpackedProof(sample.folder().resolve("002")).verify().output())
                 .contains("Todo coincide");
 
         assertThat(sample.text("files.txt")).contains("  001/records.jsonl", "  003/files.sig", "  index.html");
         Verdict whole = sample.verifyFromSource();
-        assertThat(whole.says()).contains("Todo coincide").doesNotContain(" 0 asientos");
-        assertThat(whole.exit()).isZero();
+        assertThat(whole.output()).contains("Todo coincide").doesNotContain(" 0 asientos");
+        assertThat(whole.exitCode()).isZero();
         Path records = sample.folder().resolve("002/records.jsonl");
         Files.writeString(records, Files.readString(records) + "{}\n");
-        assertThat(sample.verify().says()).contains("Does not fit files.txt").contains("002/records.jsonl");
+        assertThat(sample.verify().output()).contains("Does not fit files.txt").contains("002/records.jsonl");
         String right = Sha256.hex(later.text("002/records.jsonl"));
         String forged = Sha256.hex(sample.text("002/records.jsonl"));
         for (String list : List.of("002/files.txt", "files.txt")) {
             Path path = sample.folder().resolve(list);
             Files.writeString(path, Files.readString(path).replace(right, forged));
         }
-        assertThat(sample.verify().exit()).as("with its right hash").isOne();
+        assertThat(sample.verify().exitCode()).as("with its right hash").isOne();
     }
 
     @Test

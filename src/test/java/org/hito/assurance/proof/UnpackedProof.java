@@ -26,7 +26,7 @@ public record UnpackedProof(Path folder) {
     private static final Map<String, Path> COMPILED = new HashMap<>();
 
     /** @param says the program's complete output */
-    public record Verdict(int exit, String says) {}
+    public record Verdict(int exitCode, String output) {}
 
     public static UnpackedProof of(byte[] zip, Path folder) throws IOException {
         try (ZipInputStream entries = new ZipInputStream(new ByteArrayInputStream(zip), StandardCharsets.UTF_8)) {

@@ -150,15 +150,15 @@ class WholeProofIT {
         }
 
         Verdict unknown = proof.verify("0".repeat(64));
-        assertThat(unknown.exit()).isEqualTo(2);
-        assertThat(unknown.says()).contains("Everything fits", "CANNOT TELL").doesNotContain("WRONG");
+        assertThat(unknown.exitCode()).isEqualTo(2);
+        assertThat(unknown.output()).contains("Everything fits", "CANNOT TELL").doesNotContain("WRONG");
 
         ExportedCheckpoint kept =
                 checkpoints.numbered(checkpoints.covering(Map.of("system", 1L)).get(0));
         Path file = Files.writeString(folder.resolve("kept.json"), kept.content());
         Verdict compared = proof.verify(printed.replaceFirst(".* ", ""), file.toString());
-        assertThat(compared.says()).contains("Coincide / Fits: " + file);
-        assertThat(compared.exit()).isZero();
+        assertThat(compared.output()).contains("Coincide / Fits: " + file);
+        assertThat(compared.exitCode()).isZero();
     }
 
     /** Returns the links on the proof's pages whose targets are missing from the proof. */
@@ -328,8 +328,8 @@ class WholeProofIT {
         proof.writeTo(zip, percent -> {});
         UnpackedProof unpacked = UnpackedProof.of(zip.toByteArray(), folder.resolve(proof.file()));
         Verdict verdict = unpacked.verify();
-        assertThat(verdict.says()).contains("Everything fits");
-        assertThat(verdict.exit()).isZero();
+        assertThat(verdict.output()).contains("Everything fits");
+        assertThat(verdict.exitCode()).isZero();
         assertThat(unpacked.text("index.html")).doesNotContain("id=\"spoiled\"");
         assertThat(unpacked.text("README.txt")).startsWith("PRUEBA DE HITO");
         return unpacked;

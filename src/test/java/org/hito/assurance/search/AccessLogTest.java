@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
@@ -29,7 +29,7 @@ import org.springframework.test.web.servlet.MockMvc;
 class AccessLogTest {
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     MovableClock clock;
@@ -47,12 +47,12 @@ class AccessLogTest {
 
     @BeforeEach
     void auditor() {
-        auditor = scene.person("auditor", "AUDITOR");
+        auditor = fixture.person("auditor", "AUDITOR");
     }
 
     @Test
     void everyPageAndApiReadOfAnAuditorIsLoggedOnce() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String initiative = "/initiatives/" + stage.initiative();
         List<String> pages = List.of("/", "/actors?q=textil", "/minutes", initiative + "/needs", "/audit/search");
         List<String> endpoints = List.of("/api/actors", "/api/tables", "/api" + initiative);
@@ -87,7 +87,7 @@ class AccessLogTest {
 
     @Test
     void everyDownloadIsLoggedWithItsNameAndFoundByTheOrdinarySearch() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         List<String> downloads = List.of(
                 "/api/portfolio/report",
                 "/api/goals/progress.xlsx",

@@ -17,8 +17,8 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
@@ -37,7 +37,7 @@ class AuditSearchTest {
     private static final String SEARCH = "/api/audit/search?words=";
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     JdbcClient jdbc;
@@ -50,10 +50,10 @@ class AuditSearchTest {
 
     @Test
     void entriesAreFoundBySummaryTextAndByNamesStoredAsIds() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         // other tests have registered hundreds of initiatives and strangers
-        String name = scene.initiative(stage).name().replaceFirst(".* ", "");
-        UUID stranger = scene.person("stranger", null);
+        String name = fixture.initiative(stage).name().replaceFirst(".* ", "");
+        UUID stranger = fixture.person("stranger", null);
         read(404, stranger, "/api/initiatives/" + stage.initiative());
         UUID auditor = auditor();
 
@@ -78,9 +78,9 @@ class AuditSearchTest {
      */
     @Test
     void a_copied_sentence_finds_its_entry() {
-        Stage stage = scene.registered();
-        scene.workUntilNothingWaits(stage);
-        scene.council(stage, Vote.APPROVE);
+        Stage stage = fixture.registered();
+        fixture.completeAllSteps(stage);
+        fixture.council(stage, Vote.APPROVE);
         UUID auditor = auditor();
         String entries = read(200, auditor, "/api/initiatives/" + stage.initiative() + "/history?limit=200");
         Map<String, String> sentences = new TreeMap<>();
@@ -97,10 +97,10 @@ class AuditSearchTest {
     /** A rejected request is logged only by its URL, which may identify a round by id or have further path segments. */
     @Test
     void copiedSummaryOfAnAccessDenialFindsItsEntry() {
-        Stage stage = scene.registered();
-        scene.workUntilNothingWaits(stage);
-        UUID stranger = scene.person("stranger", null);
-        read(404, stranger, "/api/rounds/" + scene.openRound(stage).id());
+        Stage stage = fixture.registered();
+        fixture.completeAllSteps(stage);
+        UUID stranger = fixture.person("stranger", null);
+        read(404, stranger, "/api/rounds/" + fixture.openRound(stage).id());
         read(404, stranger, "/initiatives/" + stage.initiative() + "/years/2024");
         UUID auditor = auditor();
 
@@ -119,8 +119,8 @@ class AuditSearchTest {
 
     @Test
     void a_shown_fingerprint_finds_the_entries_that_show_it() {
-        Stage stage = scene.registered();
-        scene.workUntilNothingWaits(stage);
+        Stage stage = fixture.registered();
+        fixture.completeAllSteps(stage);
         UUID auditor = auditor();
         String history = read(200, auditor, "/api/initiatives/" + stage.initiative() + "/history?limit=200");
         List<String> submitted =
@@ -139,8 +139,8 @@ class AuditSearchTest {
 
     @Test
     void fileHashOrItsPrefixFindsTheUploadEntry() {
-        Stage stage = scene.registered();
-        String file = scene.upload(stage);
+        Stage stage = fixture.registered();
+        String file = fixture.upload(stage);
         UUID auditor = auditor();
         String about = "&about=" + stage.initiative();
         String whole = jdbc.sql("SELECT sha256 FROM document WHERE id = ?::uuid")
@@ -251,10 +251,10 @@ class AuditSearchTest {
     }
 
     private UUID named(String name) {
-        UUID person = scene.person("named", null);
+        UUID person = fixture.person("named", null);
         try {
             mvc.perform(patch("/api/people/" + person)
-                            .with(as.person(scene.person("admin", "ADMINISTRATOR")))
+                            .with(as.person(fixture.person("admin", "ADMINISTRATOR")))
                             .contentType(MediaType.APPLICATION_JSON)
                             .content("{\"displayName\":\"" + name + "\"}"))
                     .andExpect(status().is2xxSuccessful());
@@ -287,7 +287,7 @@ class AuditSearchTest {
         UUID auditor = auditor();
         for (int times = 0; times < 5; times++) {
             read(200, auditor, "/audit/search.csv?words=nada-de-esto");
-            read(200, auditor, "/api/initiatives/" + scene.registered().initiative() + "/history/verification");
+            read(200, auditor, "/api/initiatives/" + fixture.registered().initiative() + "/history/verification");
         }
 
         String start = read(200, auditor, "/");
@@ -297,7 +297,7 @@ class AuditSearchTest {
 
     @Test
     void pages_say_names_instead_of_keys() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         UUID auditor = auditor();
         String streams = read(200, auditor, "/audit?limit=200");
         assertThat(streams.replaceAll("(href|action)=\"[^\"]*\"", ""))
@@ -321,9 +321,9 @@ class AuditSearchTest {
 
     @Test
     void roleFilterFindsSeatEntriesAndExportsTheirHolders() {
-        Stage stage = scene.registered();
-        scene.workUntilNothingWaits(stage);
-        UUID body = scene.initiative(stage).body();
+        Stage stage = fixture.registered();
+        fixture.completeAllSteps(stage);
+        UUID body = fixture.initiative(stage).body();
         String found = read(200, auditor(), "/api/audit/search?kind=role&limit=200&words=" + body);
 
         assertThat(events(found)).contains("council.seat-given").allMatch(it -> it.startsWith("council.seat-"));
@@ -340,7 +340,7 @@ class AuditSearchTest {
 
     @Test
     void entryPageLinksOnlyToExistingPreviousAndNextEntries() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String history = "/initiatives/" + stage.initiative() + "/history/";
         List<Integer> all = JsonPath.read(
                 read(200, stage.director(), "/api/initiatives/" + stage.initiative() + "/history?limit=200"),
@@ -368,11 +368,11 @@ class AuditSearchTest {
 
     @Test
     void resultsAreExportedAsJsonAndAsCsvWithOneColumnPerField() {
-        Stage stage = scene.registered();
-        scene.workUntilNothingWaits(stage);
-        scene.council(stage, Vote.APPROVE);
+        Stage stage = fixture.registered();
+        fixture.completeAllSteps(stage);
+        fixture.council(stage, Vote.APPROVE);
         UUID auditor = auditor();
-        String query = "?kind=council&words=" + typed(scene.initiative(stage).name());
+        String query = "?kind=council&words=" + typed(fixture.initiative(stage).name());
 
         List<String> lines =
                 read(200, auditor, "/audit/search.csv" + query).lines().toList();
@@ -388,7 +388,7 @@ class AuditSearchTest {
 
     @Test
     void historyExportsApplyTheFilterOfThePage() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String history = "/initiatives/" + stage.initiative() + "/history";
 
         assertThat(read(200, stage.director(), history + "?kind=initiative"))
@@ -404,9 +404,9 @@ class AuditSearchTest {
 
     @Test
     void the_same_seed_draws_the_same_decisions() {
-        Stage stage = scene.registered();
-        scene.workUntilNothingWaits(stage);
-        scene.council(stage, Vote.APPROVE);
+        Stage stage = fixture.registered();
+        fixture.completeAllSteps(stage);
+        fixture.council(stage, Vote.APPROVE);
         UUID auditor = auditor();
         String sample = "/api/audit/sample?size=3&to=2199-01-01&from=2000-01-01&seed=";
 
@@ -419,7 +419,7 @@ class AuditSearchTest {
 
     @Test
     void nobody_but_the_auditor_searches() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         for (String path : List.of(
                 "/api/audit/search", "/audit/search", "/audit/search.csv", "/audit/search.json", "/audit/sample")) {
             read(403, stage.director(), path);
@@ -435,7 +435,7 @@ class AuditSearchTest {
     }
 
     private UUID auditor() {
-        return scene.person("auditor", "AUDITOR");
+        return fixture.person("auditor", "AUDITOR");
     }
 
     private String read(int status, UUID person, String path) {

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
@@ -32,7 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
 class OcelExportIT {
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     MockMvc mvc;
@@ -42,9 +42,9 @@ class OcelExportIT {
 
     @Test
     void exportContainsTheLifecycleAndNameOfAnInitiative() {
-        Stage stage = scene.registered();
-        scene.workUntilNothingWaits(stage);
-        scene.council(stage, Vote.APPROVE);
+        Stage stage = fixture.registered();
+        fixture.completeAllSteps(stage);
+        fixture.council(stage, Vote.APPROVE);
 
         JsonNode log = log(stage.director(), "?initiative=" + stage.initiative());
 
@@ -67,17 +67,17 @@ class OcelExportIT {
                         .valueStream()
                         .filter(it -> it.path("id").asString().equals("initiative:" + stage.initiative()))
                         .map(it -> it.at("/attributes/0/value").asString()))
-                .containsExactly(scene.initiative(stage).name());
+                .containsExactly(fixture.initiative(stage).name());
     }
 
     @Test
     void onlyAuditorsCanExportAllHistories() throws Exception {
-        Stage stage = scene.registered();
-        mustKeepTheRules(log(scene.person("auditor", "AUDITOR"), ""));
+        Stage stage = fixture.registered();
+        mustKeepTheRules(log(fixture.person("auditor", "AUDITOR"), ""));
         mvc.perform(get("/api/audit/events.ocel.json").with(as.person(stage.director())))
                 .andExpect(it -> assertThat(it.getResponse().getStatus()).isEqualTo(403));
         mvc.perform(get("/api/audit/events.ocel.json?initiative=" + stage.initiative())
-                        .with(as.person(scene.person("stranger", null))))
+                        .with(as.person(fixture.person("stranger", null))))
                 .andExpect(it -> assertThat(it.getResponse().getStatus()).isEqualTo(404));
     }
 

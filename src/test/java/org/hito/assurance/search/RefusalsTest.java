@@ -9,7 +9,7 @@ import com.jayway.jsonpath.JsonPath;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.identity.Role;
 import org.hito.identity.TestPeople;
 import org.hito.testing.Answer;
@@ -25,7 +25,7 @@ import org.springframework.test.web.servlet.MockMvc;
 class RefusalsTest {
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     TestPeople people;
@@ -52,8 +52,8 @@ class RefusalsTest {
 
     @Test
     void missingResourceIsLoggedAsAnAccessDenialExceptForAuditors() {
-        UUID auditor = scene.person("auditor", "AUDITOR");
-        UUID stranger = scene.person("stranger", "DIRECTOR");
+        UUID auditor = fixture.person("auditor", "AUDITOR");
+        UUID stranger = fixture.person("stranger", "DIRECTOR");
         String nothing = "/api/initiatives/" + UUID.randomUUID();
         for (UUID person : List.of(auditor, stranger)) {
             Answer.of(mvc, 404, get(nothing).with(as.person(person)));
@@ -67,9 +67,9 @@ class RefusalsTest {
 
     @Test
     void accessDenialShowsOneReasonAndTheIpAddress() {
-        UUID stranger = scene.person("curious", "DIRECTOR");
+        UUID stranger = fixture.person("curious", "DIRECTOR");
         Answer.of(mvc, 403, get("/audit").with(as.visitor(stranger)));
-        UUID reader = scene.person("reader", "AUDITOR");
+        UUID reader = fixture.person("reader", "AUDITOR");
         String found = Answer.of(
                 mvc,
                 200,
@@ -87,7 +87,7 @@ class RefusalsTest {
 
     @Test
     void deniedTaskIsDescribedWithTheNameOfItsInitiative() {
-        CreationScene.Stage stage = scene.registered();
+        CreationFixture.Stage stage = fixture.registered();
         Map<String, Object> task = jdbc.sql(
                         """
                         SELECT t.id, n.name FROM inbox_task t JOIN initiative n ON n.id = t.initiative
@@ -96,14 +96,14 @@ class RefusalsTest {
                 .param(stage.initiative())
                 .query()
                 .singleRow();
-        UUID stranger = scene.person("hasty", "DIRECTOR");
+        UUID stranger = fixture.person("hasty", "DIRECTOR");
         Answer.of(mvc, 404, get("/api/tasks/" + task.get("id")).with(as.person(stranger)));
 
         String found = Answer.of(
                 mvc,
                 200,
                 get("/api/audit/search?kind=access&person=hasty-" + stranger)
-                        .with(as.person(scene.person("reader", "AUDITOR"))));
+                        .with(as.person(fixture.person("reader", "AUDITOR"))));
         assertThat(JsonPath.<List<String>>read(found, "$.items[*].summary"))
                 .singleElement()
                 .asString()
@@ -117,7 +117,7 @@ class RefusalsTest {
                         mvc,
                         200,
                         get("/api/audit/search?kind=access&person=" + username)
-                                .with(as.person(scene.person("reader", "AUDITOR")))),
+                                .with(as.person(fixture.person("reader", "AUDITOR")))),
                 "$.items[*].event");
     }
 }

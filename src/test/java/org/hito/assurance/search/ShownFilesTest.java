@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.Difference;
 import org.hito.audit.record.DisplayedRecordsCheck;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -62,7 +62,7 @@ class ShownFilesTest {
     DisplayedRecordsCheck displayedRecordsCheck;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     JdbcClient jdbc;
@@ -72,8 +72,8 @@ class ShownFilesTest {
 
     @Test
     void pageWarnsOnlyAboutTamperedFilesThatItLists() {
-        Stage stage = scene.registered();
-        String file = scene.upload(stage);
+        Stage stage = fixture.registered();
+        String file = fixture.upload(stage);
         String initiative = "/initiatives/" + stage.initiative();
         long uploaded = jdbc.sql("SELECT max(seq) FROM audit_entry WHERE stream = ? AND event = 'document.uploaded'")
                 .param("initiative:" + stage.initiative())

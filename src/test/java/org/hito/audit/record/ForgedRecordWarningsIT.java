@@ -16,7 +16,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
 import org.hito.audit.HoldsAndFindings;
 import org.hito.audit.RecordCheck;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
@@ -97,7 +97,7 @@ class ForgedRecordWarningsIT {
         HoldsAndFindings.create(mvc, as);
         for (RecordSample sample : RecordSample.all()) {
             if (Set.of("closed-year", "statement").contains(sample.type())) {
-                assertThat(sample.prepare(new MoneyScene(context)).enter().get())
+                assertThat(sample.prepare(new MoneyFixture(context)).enter().get())
                         .isNotBlank();
             }
         }

@@ -10,8 +10,8 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -47,7 +47,7 @@ class SimpleRecordTest {
     ApplicationContext application;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     AuditLog auditLog;
@@ -66,12 +66,12 @@ class SimpleRecordTest {
 
     @Test
     void aRowIsComparedWithItsLatestEntry() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         Notice stored = notice(UUID.randomUUID(), stage, 12);
         Notice missing = notice(UUID.randomUUID(), stage, 3);
         RecordCheck check = checkOf(NOTICE);
 
-        scene.as(
+        fixture.as(
                 stage.director(),
                 () -> transaction.execute(status -> {
                     status.setRollbackOnly();

@@ -39,7 +39,7 @@ public final class EnlargeFolder {
         if (!Files.exists(data.resolve("postgres"))) {
             throw new IllegalArgumentException(data + " is no data folder with a database: start Hito on it once");
         }
-        TestServer server = TestServer.startToLoad(data);
+        TestServer server = TestServer.startForBulkLoad(data);
         try (Connection superuser = server.superuser(TestServer.DATABASE)) {
             LargeData.grow(superuser, times, data);
         } finally {

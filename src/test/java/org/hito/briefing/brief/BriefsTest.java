@@ -9,7 +9,7 @@ import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
 import org.hito.council.round.PutToVote;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;
@@ -25,7 +25,7 @@ class BriefsTest {
     private static final String SUBMIT = "submit-milestone";
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     Briefs briefs;
@@ -38,10 +38,10 @@ class BriefsTest {
 
     @Test
     void theVoteOnAResubmissionShowsWhatChanged() {
-        CreationScene.Stage stage = scene.registered();
+        CreationFixture.Stage stage = fixture.registered();
         submit(stage, "Aprobar el hito con diez empresas.");
         assertThat(brief(stage).resubmitted()).isFalse();
-        scene.council(stage, Vote.RETURN);
+        fixture.council(stage, Vote.RETURN);
         submit(stage, "Aprobar el hito con <b>doce</b> empresas.");
 
         assertThat(brief(stage).changes())
@@ -49,7 +49,9 @@ class BriefsTest {
                 .extracting(Brief.Change::before)
                 .containsExactly("Aprobar el hito con diez empresas.");
         assertThat(Answer.of(
-                        mvc, 200, get("/rounds/" + scene.openRound(stage).id()).with(as.visitor(scene.chair(stage)))))
+                        mvc,
+                        200,
+                        get("/rounds/" + fixture.openRound(stage).id()).with(as.visitor(fixture.chair(stage)))))
                 .containsSubsequence(
                         "con <del>diez</del> empresas",
                         "<ins>&lt;b&gt;doce",
@@ -61,8 +63,8 @@ class BriefsTest {
 
     @Test
     void theBriefNamesTheGapsThatTheChecksFound() {
-        CreationScene.Stage stage = scene.registered();
-        scene.workUntilNothingWaits(stage);
+        CreationFixture.Stage stage = fixture.registered();
+        fixture.completeAllSteps(stage);
 
         assertThat(brief(stage).summary())
                 .flatExtracting(Brief.Section::lines)
@@ -74,14 +76,14 @@ class BriefsTest {
 
     @Test
     void aSubmittedDossierIsFoldedExceptForPrinting() {
-        CreationScene.Stage stage = scene.registered();
-        scene.workUntilNothingWaits(stage);
+        CreationFixture.Stage stage = fixture.registered();
+        fixture.completeAllSteps(stage);
         String dossier = "/initiatives/" + stage.initiative() + "/dossier";
 
-        assertThat(Answer.of(mvc, 200, get(dossier).with(as.visitor(scene.chair(stage)))))
+        assertThat(Answer.of(mvc, 200, get(dossier).with(as.visitor(fixture.chair(stage)))))
                 .containsSubsequence(
                         "<p class=\"small\">", "<details class=\"act\">", "Respuestas completas", "hf-values");
-        assertThat(Answer.of(mvc, 200, get(dossier + "/print").with(as.visitor(scene.chair(stage)))))
+        assertThat(Answer.of(mvc, 200, get(dossier + "/print").with(as.visitor(fixture.chair(stage)))))
                 .contains("hf-values")
                 .doesNotContain("<details class=\"act\">");
     }
@@ -89,11 +91,11 @@ class BriefsTest {
     @Test
     void aReturnedMotionIsComparedWithItsNextVersionButAnApprovedOneIsNot(
             @Autowired PutToVote putToVote, @Autowired Community community) {
-        CreationScene.Stage stage = scene.registered();
-        Consumer<String> propose = text -> scene.as(
+        CreationFixture.Stage stage = fixture.registered();
+        Consumer<String> propose = text -> fixture.as(
                 stage.director(),
                 () -> community.inTransaction(() -> putToVote.execute(new Question(
-                        scene.initiative(stage).body(),
+                        fixture.initiative(stage).body(),
                         ItemKind.STRATEGIC,
                         stage.initiative(),
                         null,
@@ -104,7 +106,7 @@ class BriefsTest {
                         List.of(),
                         stage.director()))));
         propose.accept("Cuesta 92.000.000 COP.");
-        scene.council(stage, Vote.RETURN);
+        fixture.council(stage, Vote.RETURN);
         propose.accept("Cuesta 46.000.000 COP.");
 
         assertThat(brief(stage).summary())
@@ -113,45 +115,45 @@ class BriefsTest {
                 .extracting(Brief.Line::text)
                 .containsExactly("antes 92.000.000 COP; ahora 46.000.000 COP");
 
-        scene.council(stage, Vote.APPROVE);
+        fixture.council(stage, Vote.APPROVE);
         propose.accept("Cuesta 1.000 COP.");
         assertThat(brief(stage).resubmitted()).isFalse();
     }
 
     @Test
     void aHalvedPledgeIsFlagged() {
-        CreationScene.Stage stage = scene.registered();
+        CreationFixture.Stage stage = fixture.registered();
         for (int phase = 1; phase < 3; phase++) {
-            scene.workUntilNothingWaits(stage);
-            scene.council(stage, Vote.APPROVE);
+            fixture.completeAllSteps(stage);
+            fixture.council(stage, Vote.APPROVE);
         }
-        scene.workUntil(stage, "secure-resources");
+        fixture.workUntil(stage, "secure-resources");
         pledge(stage, "secure-resources", 92_000_000);
-        scene.council(stage, Vote.RETURN);
-        scene.workOn(stage, "answer-remarks", data -> data.putArray("reopen").add("secure-resources"));
-        pledge(stage, scene.waiting(stage).get(0), 46_000_000);
+        fixture.council(stage, Vote.RETURN);
+        fixture.workOn(stage, "answer-remarks", data -> data.putArray("reopen").add("secure-resources"));
+        pledge(stage, fixture.openSteps(stage).get(0), 46_000_000);
 
         String page = Answer.of(
-                mvc, 200, get("/rounds/" + scene.openRound(stage).id()).with(as.visitor(scene.chair(stage))));
+                mvc, 200, get("/rounds/" + fixture.openRound(stage).id()).with(as.visitor(fixture.chair(stage))));
 
         assertThat(page)
                 .containsSubsequence(
                         "<del>92.000.000</del>", "brief is-warning", "antes 92.000.000", "ahora 46.000.000");
     }
 
-    private void pledge(CreationScene.Stage stage, String step, int amount) {
-        scene.workOn(stage, step, data -> ((ObjectNode) data.path("cash").get(0)).put("amount", amount));
-        scene.workUntilNothingWaits(stage);
+    private void pledge(CreationFixture.Stage stage, String step, int amount) {
+        fixture.workOn(stage, step, data -> ((ObjectNode) data.path("cash").get(0)).put("amount", amount));
+        fixture.completeAllSteps(stage);
     }
 
-    private void submit(CreationScene.Stage stage, String request) {
-        scene.workUntil(stage, SUBMIT);
-        scene.workOn(stage, SUBMIT, data -> data.put("request", request));
+    private void submit(CreationFixture.Stage stage, String request) {
+        fixture.workUntil(stage, SUBMIT);
+        fixture.workOn(stage, SUBMIT, data -> data.put("request", request));
     }
 
-    private Brief brief(CreationScene.Stage stage) {
-        return scene.as(
-                scene.chair(stage),
-                () -> briefs.of(scene.openRound(stage).item().id()));
+    private Brief brief(CreationFixture.Stage stage) {
+        return fixture.as(
+                fixture.chair(stage),
+                () -> briefs.of(fixture.openRound(stage).item().id()));
     }
 }

@@ -13,7 +13,7 @@ import org.apache.pdfbox.text.PDFTextStripper;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.minutes.MinutesPdfText;
-import org.hito.council.round.CouncilScene;
+import org.hito.council.round.CouncilFixture;
 import org.hito.council.round.RoundList;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.AgendaStatus;
@@ -46,7 +46,7 @@ class PackContentTest {
     RoundList rounds;
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     JdbcClient jdbc;
@@ -111,13 +111,14 @@ class PackContentTest {
                 0,
                 null,
                 List.of());
-        return scene.as(id("SELECT id FROM person WHERE username = 'chair'"), () -> {
+        return fixture.as(id("SELECT id FROM person WHERE username = 'chair'"), () -> {
             try (PackFiles files = new PackFiles()) {
                 List<Printed> printed = new ArrayList<>();
                 for (PdfPart part : chapters.print(session, point, files)) {
                     try (PDDocument document = PackFiles.open(part.file())) {
                         printed.add(new Printed(
-                                part.pages(), MinutesPdfText.flat(new PDFTextStripper().getText(document))));
+                                part.pages(),
+                                MinutesPdfText.normaliseWhitespace(new PDFTextStripper().getText(document))));
                     }
                 }
                 return printed;

@@ -10,8 +10,8 @@ import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.AuditedCommandsCheck;
@@ -37,7 +37,7 @@ class CouncilChangesTest extends AuditedCommandsCheck {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     Community community;
@@ -57,7 +57,7 @@ class CouncilChangesTest extends AuditedCommandsCheck {
     @BeforeEach
     void connect() {
         api = new Api(mvc, as);
-        admin = scene.person("admin", "ADMINISTRATOR");
+        admin = fixture.person("admin", "ADMINISTRATOR");
     }
 
     CouncilChangesTest() {
@@ -66,7 +66,7 @@ class CouncilChangesTest extends AuditedCommandsCheck {
 
     @Test
     void theCommunityCouncilIsTheFirstCreatedUntilAnAdministratorChoosesAnother() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         UUID first = bodies.communityCouncil().orElseThrow();
         Community.Council trial = council("A " + UUID.randomUUID());
         assertThat(bodies.communityCouncil()).contains(first);
@@ -78,7 +78,7 @@ class CouncilChangesTest extends AuditedCommandsCheck {
         api.call(200, admin, route, choice);
 
         assertThat(bodies.communityCouncil()).contains(trial.body());
-        assertThat(scene.initiative(stage).body()).isNotEqualTo(trial.body());
+        assertThat(fixture.initiative(stage).body()).isNotEqualTo(trial.body());
         assertThat(api.page(trial.members().get(1), "/inbox")).contains("Nuevo convenio");
         assertThat(api.page(holder(first), "/inbox")).contains("Nuevo convenio");
         api.call(409, admin, "POST /api/bodies/" + trial.body() + "/retire", GROUNDS);
@@ -91,29 +91,29 @@ class CouncilChangesTest extends AuditedCommandsCheck {
 
     @Test
     void anInitiativeMovesWithReasonsButNotWhileAMatterIsPendingOrReturned() {
-        Stage stage = scene.registered();
-        UUID before = scene.initiative(stage).body();
+        Stage stage = fixture.registered();
+        UUID before = fixture.initiative(stage).body();
         Community.Council other = council("Otro " + UUID.randomUUID());
         String route = "POST /api/initiatives/" + stage.initiative() + "/council";
         Map<String, Object> move = Map.of("council", other.body(), "grounds", "Cambió de subregión");
         api.call(403, stage.director(), route, move);
-        api.call(404, scene.person("stranger", "DIRECTOR"), route, move);
+        api.call(404, fixture.person("stranger", "DIRECTOR"), route, move);
         api.call(422, admin, route, Map.of("council", other.body()));
 
-        scene.workUntilNothingWaits(stage);
+        fixture.completeAllSteps(stage);
         api.call(409, admin, route, move);
-        scene.council(stage, Vote.RETURN);
+        fixture.council(stage, Vote.RETURN);
         api.call(409, admin, route, move);
         api.call(
                 409,
                 admin,
                 "POST /api/bodies",
                 Map.of("kind", "PROMOTER_COUNCIL", "name", "Propio", "initiative", stage.initiative()));
-        scene.workUntilNothingWaits(stage);
-        scene.council(stage, Vote.APPROVE);
+        fixture.completeAllSteps(stage);
+        fixture.council(stage, Vote.APPROVE);
         api.call(204, admin, route, move);
 
-        assertThat(scene.initiative(stage).body()).isEqualTo(other.body());
+        assertThat(fixture.initiative(stage).body()).isEqualTo(other.body());
         for (UUID notified : List.of(holder(before), other.members().get(0), stage.director())) {
             assertThat(api.page(notified, "/inbox")).contains("Cambió de subregión");
         }
@@ -127,10 +127,10 @@ class CouncilChangesTest extends AuditedCommandsCheck {
         String seat = path + "/seats/" + council.seats().get(2);
         String name = bodies.get(council.body()).name();
         String institution = bodies.seats(council.body()).get(2).institution();
-        scene.workUntilNothingWaits(stage);
-        UUID round = scene.openRound(stage).id();
+        fixture.completeAllSteps(stage);
+        UUID round = fixture.openRound(stage).id();
         api.call(409, admin, "POST " + seat + "/retire", GROUNDS);
-        scene.council(stage, Vote.APPROVE);
+        fixture.council(stage, Vote.APPROVE);
 
         api.call(403, council.members().get(0), "POST " + path + "/rename", Map.of("name", "Nuevo"));
         api.call(200, admin, "POST " + path + "/rename", Map.of("name", "Nuevo nombre"));
@@ -186,8 +186,8 @@ class CouncilChangesTest extends AuditedCommandsCheck {
     void theSubmissionWarnsIfTheCouncilCannotReachItsQuorum() {
         Community.Council council = council("Incompleto " + UUID.randomUUID());
         Stage stage = movedTo(council);
-        scene.workUntil(stage, "submit-milestone");
-        String task = "/tasks/" + scene.open(stage).get(0).id();
+        fixture.workUntil(stage, "submit-milestone");
+        String task = "/tasks/" + fixture.open(stage).get(0).id();
         assertThat(api.page(stage.director(), task)).doesNotContain("no puede alcanzar el quórum");
 
         council.members()
@@ -221,12 +221,12 @@ class CouncilChangesTest extends AuditedCommandsCheck {
 
     private Community.Council council(String name) {
         // The scene's own council is created first, so it is the community's.
-        scene.registered();
+        fixture.registered();
         return community.council(BodyKind.PROMOTER_COUNCIL, name, 3, CouncilRule.SIMPLE);
     }
 
     private Stage movedTo(Community.Council council) {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         api.call(
                 204,
                 admin,

@@ -8,8 +8,8 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.item.SupersededDecisions;
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.HeadCount;
 import org.hito.council.rule.Outcome;
@@ -35,7 +35,7 @@ class RuleVersionTest {
     private static final ZoneId BOGOTA = ZoneId.of("America/Bogota");
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     Community community;
@@ -60,10 +60,10 @@ class RuleVersionTest {
 
     @Test
     void newRuleVersionTakesEffectOnItsStartDate() {
-        Before council = scene.council(3);
+        SubmittedMilestone council = fixture.council(3);
         LocalDate today = LocalDate.now(clock.withZone(BOGOTA));
         CouncilRule board = RulePack.COMMERCIAL_CODE_BOARDS.rule();
-        scene.run(council.admin(), () -> councils.changeRule(council.body(), board, today.plusDays(10)));
+        fixture.run(council.admin(), () -> councils.changeRule(council.body(), board, today.plusDays(10)));
         assertThat(bodies.get(council.body()).rule()).isEqualTo(CouncilRule.SIMPLE);
         assertThat(bodies.get(council.body()).ruleVersion()).isEqualTo(1);
         clock.moveTo(today.plusDays(10).atTime(0, 1).atZone(BOGOTA).toInstant());
@@ -75,10 +75,10 @@ class RuleVersionTest {
 
     @Test
     void newerRuleVersionOverridesAScheduledOne() {
-        Before council = scene.council(3);
+        SubmittedMilestone council = fixture.council(3);
         LocalDate today = LocalDate.now(clock.withZone(BOGOTA));
         CouncilRule strict = new CouncilRule("simple", Share.of("3/4"), Share.HALF, false, 2);
-        scene.run(council.admin(), () -> {
+        fixture.run(council.admin(), () -> {
             councils.changeRule(council.body(), RulePack.COMMERCIAL_CODE_BOARDS.rule(), today.plusDays(10));
             councils.changeRule(council.body(), strict, today.plusDays(2));
         });
@@ -88,88 +88,90 @@ class RuleVersionTest {
 
     @Test
     void unchangedRuleAddsNoVersionAndAPastStartDateIsRejected() {
-        Before council = scene.council(3);
+        SubmittedMilestone council = fixture.council(3);
         LocalDate today = LocalDate.now(clock.withZone(BOGOTA));
-        scene.run(council.admin(), () -> councils.changeRule(council.body(), CouncilRule.SIMPLE));
+        fixture.run(council.admin(), () -> councils.changeRule(council.body(), CouncilRule.SIMPLE));
         assertThat(versions.of(council.body())).hasSize(1);
-        assertThatThrownBy(() -> scene.run(
+        assertThatThrownBy(() -> fixture.run(
                         council.admin(),
                         () -> councils.changeRule(council.body(), Rules.withSubstitutes(), today.minusDays(3))))
                 .isInstanceOf(BadInput.class);
-        for (UUID other : List.of(council.chair(), council.director(), scene.person("auditor", "AUDITOR"))) {
-            assertThatThrownBy(() -> scene.run(other, () -> councils.changeRule(council.body(), CouncilRule.SIMPLE)))
+        for (UUID other : List.of(council.chair(), council.director(), fixture.person("auditor", "AUDITOR"))) {
+            assertThatThrownBy(() -> fixture.run(other, () -> councils.changeRule(council.body(), CouncilRule.SIMPLE)))
                     .isInstanceOf(NotAllowed.class);
         }
     }
 
     @Test
     void roundKeepsTheRuleVersionInForceWhenItOpened() {
-        Before council = scene.council(3);
-        scene.run(council.admin(), () -> councils.changeRule(council.body(), Rules.withSubstitutes()));
-        assertThat(scene.last(council).ruleVersion()).isEqualTo(1);
+        SubmittedMilestone council = fixture.council(3);
+        fixture.run(council.admin(), () -> councils.changeRule(council.body(), Rules.withSubstitutes()));
+        assertThat(fixture.last(council).ruleVersion()).isEqualTo(1);
         again(council);
-        assertThat(scene.last(council).ruleVersion()).isEqualTo(2);
-        assertThat(scene.last(council).rule()).isEqualTo(Rules.withSubstitutes());
+        assertThat(fixture.last(council).ruleVersion()).isEqualTo(2);
+        assertThat(fixture.last(council).rule()).isEqualTo(Rules.withSubstitutes());
     }
 
     @Test
     void a_call_that_lapsed_is_followed_by_a_second_call_with_its_own_quorum() {
-        Before council = scene.council(5, Rules.secondCall(new HeadCount(1)), List.of());
-        assertThat(scene.last(council).call().second()).isFalse();
-        scene.vote(council, 1, Vote.APPROVE);
+        SubmittedMilestone council = fixture.council(5, Rules.secondCall(new HeadCount(1)), List.of());
+        assertThat(fixture.last(council).call().second()).isFalse();
+        fixture.vote(council, 1, Vote.APPROVE);
         again(council);
-        assertThat(scene.last(council).call().second()).isTrue();
-        scene.run(council.chair(), () -> councils.adjourn(scene.last(council).id(), "Falta un estudio", null));
-        scene.run(council.chair(), () -> councils.resume(scene.last(council).id()));
-        assertThat(scene.last(council).call().second()).isTrue();
-        scene.vote(council, 1, Vote.APPROVE);
+        assertThat(fixture.last(council).call().second()).isTrue();
+        fixture.run(
+                council.chair(), () -> councils.adjourn(fixture.last(council).id(), "Falta un estudio", null));
+        fixture.run(council.chair(), () -> councils.resume(fixture.last(council).id()));
+        assertThat(fixture.last(council).call().second()).isTrue();
+        fixture.vote(council, 1, Vote.APPROVE);
         again(council);
-        assertThat(scene.last(council).end().outcome()).isEqualTo(Outcome.APPROVED);
+        assertThat(fixture.last(council).end().outcome()).isEqualTo(Outcome.APPROVED);
     }
 
     @Test
     void an_adjourned_first_call_stays_a_first_call() {
-        Before council = scene.council(3);
-        scene.run(council.chair(), () -> councils.adjourn(scene.last(council).id(), "Falta un estudio", null));
-        scene.run(council.chair(), () -> councils.resume(scene.last(council).id()));
-        assertThat(scene.last(council).call().second()).isFalse();
+        SubmittedMilestone council = fixture.council(3);
+        fixture.run(
+                council.chair(), () -> councils.adjourn(fixture.last(council).id(), "Falta un estudio", null));
+        fixture.run(council.chair(), () -> councils.resume(fixture.last(council).id()));
+        assertThat(fixture.last(council).call().second()).isFalse();
     }
 
     @Test
     void reopeningADecisionCreatesAMatterThatSupersedesIt() {
-        Before council = scene.council(3);
-        UUID item = scene.strategic(council, "Sede de la feria " + UUID.randomUUID());
-        UUID first = scene.last(item).id();
-        assertThatThrownBy(() -> scene.run(council.chair(), () -> councils.reopen(first, "Cambió el costo")))
+        SubmittedMilestone council = fixture.council(3);
+        UUID item = fixture.strategic(council, "Sede de la feria " + UUID.randomUUID());
+        UUID first = fixture.last(item).id();
+        assertThatThrownBy(() -> fixture.run(council.chair(), () -> councils.reopen(first, "Cambió el costo")))
                 .isInstanceOf(StateConflict.class);
         decide(council, item);
-        assertThatThrownBy(() -> scene.run(council.members().get(1), () -> councils.reopen(first, "Cambió el costo")))
+        assertThatThrownBy(() -> fixture.run(council.members().get(1), () -> councils.reopen(first, "Cambió el costo")))
                 .isInstanceOf(NotAllowed.class);
-        UUID again = scene.as(council.chair(), () -> councils.reopen(first, "Cambió el costo"));
-        assertThat(scene.last(again).open()).isTrue();
-        assertThat(scene.last(item).end().outcome()).isEqualTo(Outcome.APPROVED);
+        UUID again = fixture.as(council.chair(), () -> councils.reopen(first, "Cambió el costo"));
+        assertThat(fixture.last(again).open()).isTrue();
+        assertThat(fixture.last(item).end().outcome()).isEqualTo(Outcome.APPROVED);
         SupersededDecisions.Links links = supersededDecisions.of(List.of(item, again));
         assertThat(links.later().get(item).item()).isEqualTo(again);
         assertThat(links.earlier().get(again).round()).isEqualTo(first);
-        assertThatThrownBy(() -> scene.run(council.chair(), () -> councils.reopen(first, "Otra vez")))
+        assertThatThrownBy(() -> fixture.run(council.chair(), () -> councils.reopen(first, "Otra vez")))
                 .isInstanceOf(StateConflict.class);
     }
 
     @Test
     void a_milestone_is_not_reopened_by_hand() {
-        Before council = scene.council(1);
-        scene.vote(council, 0, Vote.APPROVE);
-        assertThatThrownBy(() -> scene.run(
+        SubmittedMilestone council = fixture.council(1);
+        fixture.vote(council, 0, Vote.APPROVE);
+        assertThatThrownBy(() -> fixture.run(
                         council.chair(),
-                        () -> councils.reopen(scene.last(council).id(), "Otra vez")))
+                        () -> councils.reopen(fixture.last(council).id(), "Otra vez")))
                 .isInstanceOf(StateConflict.class);
     }
 
     @Test
     void initiativeGetsItsOwnCouncilOnlyBetweenRoundsAndOnlyOneAdvisoryCouncil() {
-        Before council = scene.council(1);
+        SubmittedMilestone council = fixture.council(1);
         assertThatThrownBy(() -> body(council, BodyKind.PROMOTER_COUNCIL)).isInstanceOf(StateConflict.class);
-        scene.vote(council, 0, Vote.APPROVE);
+        fixture.vote(council, 0, Vote.APPROVE);
         UUID own = body(council, BodyKind.PROMOTER_COUNCIL);
         assertThat(initiatives.get(council.initiative()).body()).isEqualTo(own);
         UUID advisers = body(council, BodyKind.ADVISORY_COUNCIL);
@@ -178,35 +180,35 @@ class RuleVersionTest {
         UUID committee = body(council, BodyKind.COMMITTEE);
         assertThat(bodies.get(committee).initiative()).isEqualTo(council.initiative());
         assertThat(initiatives.get(council.initiative()).body()).isEqualTo(own);
-        assertThat(scene.trail(council)).contains("council.body-named");
+        assertThat(fixture.auditEvents(council)).contains("council.body-named");
         for (int seat = 1; seat <= 9; seat++) {
             String firm = "Empresa " + seat;
-            community.takesPart(council.initiative(), firm, ActorKind.FIRM);
-            scene.as(council.admin(), () -> councils.addSeat(advisers, Position.MEMBER, firm, Sector.PRIVATE));
+            community.addParticipant(council.initiative(), firm, ActorKind.FIRM);
+            fixture.as(council.admin(), () -> councils.addSeat(advisers, Position.MEMBER, firm, Sector.PRIVATE));
         }
-        community.takesPart(council.initiative(), "Empresa 10", ActorKind.FIRM);
-        assertThatThrownBy(() -> scene.as(
+        community.addParticipant(council.initiative(), "Empresa 10", ActorKind.FIRM);
+        assertThatThrownBy(() -> fixture.as(
                         council.admin(),
                         () -> councils.addSeat(advisers, Position.MEMBER, "Empresa 10", Sector.PRIVATE)))
                 .isInstanceOf(StateConflict.class)
                 .hasMessageContaining("problem.nine-advisers");
     }
 
-    private UUID body(Before council, BodyKind kind) {
-        return scene.as(
+    private UUID body(SubmittedMilestone council, BodyKind kind) {
+        return fixture.as(
                 council.admin(),
                 () -> councils.addBody(kind, kind + " " + UUID.randomUUID(), CouncilRule.SIMPLE, council.initiative()));
     }
 
-    private void decide(Before council, UUID item) {
-        for (int member = 0; scene.last(item).open(); member++) {
-            scene.run(
+    private void decide(SubmittedMilestone council, UUID item) {
+        for (int member = 0; fixture.last(item).open(); member++) {
+            fixture.run(
                     council.members().get(member),
-                    () -> scene.cast(scene.last(item).id(), Vote.APPROVE));
+                    () -> fixture.cast(fixture.last(item).id(), Vote.APPROVE));
         }
     }
 
-    private void again(Before council) {
-        scene.run(council.chair(), () -> councils.close(scene.last(council).id(), null));
+    private void again(SubmittedMilestone council) {
+        fixture.run(council.chair(), () -> councils.close(fixture.last(council).id(), null));
     }
 }

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.identity.People;
 import org.hito.testing.Api;
 import org.hito.testing.As;
@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 class SeatTermTest {
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     MockMvc mvc;
@@ -46,7 +46,7 @@ class SeatTermTest {
 
     @Test
     void aHolderWhoseTermHasEndedStaysInTheSeat() {
-        Before council = scene.council(3);
+        SubmittedMilestone council = fixture.council(3);
         Seat before = bodies.seats(council.body()).get(1);
         LocalDate ends = before.since().plusDays(1);
         String person = people.find(before.holder()).orElseThrow().username();

@@ -2,15 +2,15 @@ package org.hito.council.body;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.hito.council.round.CouncilScene.said;
+import static org.hito.council.round.CouncilFixture.ballot;
 
 import java.time.Clock;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.round.CastBallot;
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.rule.CouncilRule;
@@ -39,7 +39,7 @@ class SubstituteTest {
     private static final LocalDate SINCE = LocalDate.of(2024, 1, 1);
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     Community community;
@@ -64,129 +64,129 @@ class SubstituteTest {
 
     @Test
     void a_substitute_finds_the_task_votes_for_the_holder_and_it_is_recorded() {
-        Before council = scene.council(3, Rules.withSubstitutes(), List.of());
+        SubmittedMilestone council = fixture.council(3, Rules.withSubstitutes(), List.of());
         UUID substitute = substitute(council, 1);
         again(council);
-        assertThat(scene.as(substitute, () -> myTasks.page(council.initiative(), MyTasks.Scope.BOTH, null, 5)
+        assertThat(fixture.as(substitute, () -> myTasks.page(council.initiative(), MyTasks.Scope.BOTH, null, 5)
                         .items()))
                 .hasSize(1);
-        scene.run(substitute, () -> castBallot.execute(scene.last(council).id(), said(Vote.REJECT)));
-        RollSeat seat = scene.last(council).roll().get(1);
+        fixture.run(substitute, () -> castBallot.execute(fixture.last(council).id(), ballot(Vote.REJECT)));
+        RollSeat seat = fixture.last(council).roll().get(1);
         assertThat(seat.ballot().person()).isEqualTo(substitute);
         assertThat(seat.votedBySubstitute()).isTrue();
-        assertThat(scene.openTasks(council)).isEqualTo(2);
-        assertThat(scene.trail(council)).contains("council.ballot-cast-for");
-        scene.run(substitute, () -> castBallot.execute(scene.last(council).id(), said(Vote.RETURN)));
-        assertThat(scene.trail(council)).contains("council.ballot-changed-for");
-        assertThat(scene.last(council).tally().cast()).isEqualTo(1);
+        assertThat(fixture.openTasks(council)).isEqualTo(2);
+        assertThat(fixture.auditEvents(council)).contains("council.ballot-cast-for");
+        fixture.run(substitute, () -> castBallot.execute(fixture.last(council).id(), ballot(Vote.RETURN)));
+        assertThat(fixture.auditEvents(council)).contains("council.ballot-changed-for");
+        assertThat(fixture.last(council).tally().cast()).isEqualTo(1);
     }
 
     @Test
     void tenureCannotStartBeforeThatOfTheCurrentHolder() {
-        Before council = scene.council(3);
+        SubmittedMilestone council = fixture.council(3);
         UUID seat = council.seats().get(1);
-        UUID next = scene.person("siguiente", null);
-        scene.run(council.admin(), () -> councils.giveSeat(seat, next, LocalDate.of(2024, 1, 1)));
-        UUID later = scene.person("tercera", null);
+        UUID next = fixture.person("siguiente", null);
+        fixture.run(council.admin(), () -> councils.giveSeat(seat, next, LocalDate.of(2024, 1, 1)));
+        UUID later = fixture.person("tercera", null);
 
         assertThatThrownBy(() ->
-                        scene.run(council.admin(), () -> councils.giveSeat(seat, later, LocalDate.of(2023, 12, 31))))
+                        fixture.run(council.admin(), () -> councils.giveSeat(seat, later, LocalDate.of(2023, 12, 31))))
                 .isInstanceOf(StateConflict.class);
 
         assertThat(bodies.seats(council.body()).get(1).holder()).isEqualTo(next);
-        scene.run(council.admin(), () -> councils.giveSeat(seat, later, LocalDate.of(2024, 1, 1)));
+        fixture.run(council.admin(), () -> councils.giveSeat(seat, later, LocalDate.of(2024, 1, 1)));
         assertThat(bodies.seats(council.body()).get(1).holder()).isEqualTo(later);
     }
 
     @Test
     void a_recused_member_does_not_come_back_as_the_substitute_of_another() {
-        Before council = scene.council(4, Rules.withSubstitutes(), List.of());
+        SubmittedMilestone council = fixture.council(4, Rules.withSubstitutes(), List.of());
         UUID recused = council.members().get(3);
-        scene.run(recused, () -> councils.recuse(scene.last(council).id(), "Mi empresa se beneficia"));
-        scene.run(council.admin(), () -> {
+        fixture.run(recused, () -> councils.recuse(fixture.last(council).id(), "Mi empresa se beneficia"));
+        fixture.run(council.admin(), () -> {
             councils.vacate(council.seats().get(3));
             councils.giveSubstitute(
                     council.seats().get(1), recused, LocalDate.now(clock.withZone(TestClock.ZONE)), null);
         });
         again(council);
 
-        assertThat(scene.last(council).number()).isEqualTo(2);
-        assertThat(scene.last(council).roll().get(1).substitute()).isNull();
-        assertThatThrownBy(() -> scene.run(
-                        recused, () -> castBallot.execute(scene.last(council).id(), said(Vote.APPROVE))))
+        assertThat(fixture.last(council).number()).isEqualTo(2);
+        assertThat(fixture.last(council).roll().get(1).substitute()).isNull();
+        assertThatThrownBy(() -> fixture.run(
+                        recused, () -> castBallot.execute(fixture.last(council).id(), ballot(Vote.APPROVE))))
                 .isInstanceOf(NotAllowed.class);
     }
 
     @Test
     void onlyTheFirstOfHolderAndSubstituteToVoteMayVote() {
-        Before council = scene.council(5, Rules.withSubstitutes(), List.of());
+        SubmittedMilestone council = fixture.council(5, Rules.withSubstitutes(), List.of());
         UUID first = substitute(council, 1);
         UUID second = substitute(council, 2);
         again(council);
-        UUID round = scene.last(council).id();
-        scene.run(first, () -> castBallot.execute(round, said(Vote.APPROVE)));
-        assertThatThrownBy(() -> scene.vote(council, 1, Vote.REJECT)).isInstanceOf(StateConflict.class);
-        scene.vote(council, 2, Vote.APPROVE);
-        assertThatThrownBy(() -> scene.run(second, () -> castBallot.execute(round, said(Vote.REJECT))))
+        UUID round = fixture.last(council).id();
+        fixture.run(first, () -> castBallot.execute(round, ballot(Vote.APPROVE)));
+        assertThatThrownBy(() -> fixture.vote(council, 1, Vote.REJECT)).isInstanceOf(StateConflict.class);
+        fixture.vote(council, 2, Vote.APPROVE);
+        assertThatThrownBy(() -> fixture.run(second, () -> castBallot.execute(round, ballot(Vote.REJECT))))
                 .isInstanceOf(StateConflict.class);
-        assertThat(scene.last(council).tally().cast()).isEqualTo(2);
+        assertThat(fixture.last(council).tally().cast()).isEqualTo(2);
     }
 
     @Test
     void substituteCannotRecuseOrChairAndLosesAccessWhenTheHolderIsRecused() {
-        Before council = scene.council(4, Rules.withSubstitutes(), List.of());
+        SubmittedMilestone council = fixture.council(4, Rules.withSubstitutes(), List.of());
         UUID ofChair = substitute(council, 0);
         UUID ofMember = substitute(council, 1);
         again(council);
-        UUID round = scene.last(council).id();
-        assertThatThrownBy(() -> scene.run(ofMember, () -> councils.recuse(round, "Impedimento")))
+        UUID round = fixture.last(council).id();
+        assertThatThrownBy(() -> fixture.run(ofMember, () -> councils.recuse(round, "Impedimento")))
                 .isInstanceOf(NotAllowed.class);
-        assertThatThrownBy(() -> scene.run(ofChair, () -> councils.close(round, null)))
+        assertThatThrownBy(() -> fixture.run(ofChair, () -> councils.close(round, null)))
                 .isInstanceOf(NotAllowed.class);
-        scene.run(ofMember, () -> access.requireDocumentAccess(council.item()));
-        scene.run(council.members().get(1), () -> councils.recuse(round, "Mi empresa se beneficia"));
-        assertThatThrownBy(() -> scene.run(ofMember, () -> access.requireDocumentAccess(council.item())))
+        fixture.run(ofMember, () -> access.requireDocumentAccess(council.item()));
+        fixture.run(council.members().get(1), () -> councils.recuse(round, "Mi empresa se beneficia"));
+        assertThatThrownBy(() -> fixture.run(ofMember, () -> access.requireDocumentAccess(council.item())))
                 .isInstanceOf(NotAllowed.class);
-        assertThatThrownBy(() -> scene.run(ofMember, () -> castBallot.execute(round, said(Vote.APPROVE))))
+        assertThatThrownBy(() -> fixture.run(ofMember, () -> castBallot.execute(round, ballot(Vote.APPROVE))))
                 .isInstanceOf(NotAllowed.class);
     }
 
     @Test
     void a_substitute_who_is_named_during_a_vote_casts_it() {
-        Before council = scene.council(3, Rules.withSubstitutes(), List.of());
+        SubmittedMilestone council = fixture.council(3, Rules.withSubstitutes(), List.of());
         UUID late = substitute(council, 1);
-        UUID round = scene.last(council).id();
-        scene.run(late, () -> castBallot.execute(round, said(Vote.APPROVE)));
+        UUID round = fixture.last(council).id();
+        fixture.run(late, () -> castBallot.execute(round, ballot(Vote.APPROVE)));
 
-        assertThat(scene.last(council).roll().get(1).votedBySubstitute()).isTrue();
+        assertThat(fixture.last(council).roll().get(1).votedBySubstitute()).isTrue();
     }
 
     @Test
     void substitutionEndsOnItsEndDateOrManually() {
-        Before council = scene.council(3, Rules.withSubstitutes(), List.of());
+        SubmittedMilestone council = fixture.council(3, Rules.withSubstitutes(), List.of());
         UUID seat = council.seats().get(1);
-        UUID past = scene.person("past", null);
-        scene.run(council.admin(), () -> councils.giveSubstitute(seat, past, SINCE, SINCE.plusDays(30)));
+        UUID past = fixture.person("past", null);
+        fixture.run(council.admin(), () -> councils.giveSubstitute(seat, past, SINCE, SINCE.plusDays(30)));
         assertThat(bodies.seats(council.body()).get(1).substitute()).isNull();
         assertThat(bodies.seatsOf(past)).isEmpty();
         UUID now = substitute(council, 1);
         assertThat(bodies.seatsOf(now)).singleElement().satisfies(held -> assertThat(held.position())
                 .isEqualTo("SUBSTITUTE"));
-        scene.run(council.admin(), () -> councils.endSubstitute(seat));
+        fixture.run(council.admin(), () -> councils.endSubstitute(seat));
         assertThat(bodies.seatsOf(now)).isEmpty();
-        assertThatThrownBy(() -> scene.run(council.admin(), () -> councils.endSubstitute(seat)))
+        assertThatThrownBy(() -> fixture.run(council.admin(), () -> councils.endSubstitute(seat)))
                 .isInstanceOf(StateConflict.class);
     }
 
     @Test
     void simpleRuleAndAdvisoryCouncilAllowNoSubstitutes() {
-        Before council = scene.council(3);
-        UUID person = scene.person("suplente", null);
-        assertThatThrownBy(() -> scene.run(
+        SubmittedMilestone council = fixture.council(3);
+        UUID person = fixture.person("suplente", null);
+        assertThatThrownBy(() -> fixture.run(
                         council.admin(),
                         () -> councils.giveSubstitute(council.seats().get(1), person, SINCE, null)))
                 .isInstanceOf(StateConflict.class);
-        assertThatThrownBy(() -> scene.run(
+        assertThatThrownBy(() -> fixture.run(
                         council.admin(),
                         () -> councils.addBody(
                                 BodyKind.ADVISORY_COUNCIL,
@@ -195,87 +195,89 @@ class SubstituteTest {
                                 council.initiative())))
                 .isInstanceOf(BadInput.class)
                 .hasMessageContaining("problem.advisers-in-person");
-        UUID advisers = scene.as(
+        UUID advisers = fixture.as(
                 council.admin(),
                 () -> councils.addBody(
                         BodyKind.ADVISORY_COUNCIL,
                         "Asesores " + UUID.randomUUID(),
                         CouncilRule.SIMPLE,
                         council.initiative()));
-        community.takesPart(council.initiative(), "Empresa", ActorKind.FIRM);
-        UUID seat =
-                scene.as(council.admin(), () -> councils.addSeat(advisers, Position.CHAIR, "Empresa", Sector.PRIVATE));
-        assertThatThrownBy(() -> scene.run(council.admin(), () -> councils.giveSubstitute(seat, person, SINCE, null)))
+        community.addParticipant(council.initiative(), "Empresa", ActorKind.FIRM);
+        UUID seat = fixture.as(
+                council.admin(), () -> councils.addSeat(advisers, Position.CHAIR, "Empresa", Sector.PRIVATE));
+        assertThatThrownBy(() -> fixture.run(council.admin(), () -> councils.giveSubstitute(seat, person, SINCE, null)))
                 .isInstanceOf(StateConflict.class);
     }
 
     @Test
     void nobodyOccupiesTwoSeatsAndOnlyHolderOrAdministratorAppointsASubstitute() {
-        Before council = scene.council(3, Rules.withSubstitutes(), List.of());
+        SubmittedMilestone council = fixture.council(3, Rules.withSubstitutes(), List.of());
         UUID seat = council.seats().get(1);
         UUID holder = council.members().get(2);
-        assertThatThrownBy(() -> scene.run(council.admin(), () -> councils.giveSubstitute(seat, holder, SINCE, null)))
+        assertThatThrownBy(() -> fixture.run(council.admin(), () -> councils.giveSubstitute(seat, holder, SINCE, null)))
                 .isInstanceOf(StateConflict.class);
         UUID substitute = substitute(council, 1);
-        assertThatThrownBy(() -> scene.run(
+        assertThatThrownBy(() -> fixture.run(
                         council.admin(),
                         () -> councils.giveSubstitute(council.seats().get(2), substitute, SINCE, null)))
                 .isInstanceOf(StateConflict.class);
-        assertThatThrownBy(() -> scene.run(
+        assertThatThrownBy(() -> fixture.run(
                         council.admin(), () -> councils.giveSeat(council.seats().get(2), substitute, SINCE)))
                 .isInstanceOf(StateConflict.class);
-        UUID auditor = scene.person("auditor", "AUDITOR");
-        assertThatThrownBy(() -> scene.run(council.admin(), () -> councils.giveSubstitute(seat, auditor, SINCE, null)))
+        UUID auditor = fixture.person("auditor", "AUDITOR");
+        assertThatThrownBy(
+                        () -> fixture.run(council.admin(), () -> councils.giveSubstitute(seat, auditor, SINCE, null)))
                 .isInstanceOf(StateConflict.class);
-        assertThatThrownBy(() -> scene.run(
+        assertThatThrownBy(() -> fixture.run(
                         council.admin(),
-                        () -> councils.giveSubstitute(seat, scene.person("x", null), SINCE, SINCE.minusDays(1))))
+                        () -> councils.giveSubstitute(seat, fixture.person("x", null), SINCE, SINCE.minusDays(1))))
                 .isInstanceOf(BadInput.class);
-        UUID own = scene.person("z", null);
-        scene.run(council.members().get(1), () -> councils.giveSubstitute(seat, own, SINCE, null));
+        UUID own = fixture.person("z", null);
+        fixture.run(council.members().get(1), () -> councils.giveSubstitute(seat, own, SINCE, null));
         assertThat(bodies.seats(council.body()).get(1).hasSubstitute(own)).isTrue();
         for (UUID other : List.of(council.chair(), council.director(), auditor)) {
-            assertThatThrownBy(() ->
-                            scene.run(other, () -> councils.giveSubstitute(seat, scene.person("y", null), SINCE, null)))
+            assertThatThrownBy(() -> fixture.run(
+                            other, () -> councils.giveSubstitute(seat, fixture.person("y", null), SINCE, null)))
                     .isInstanceOf(NotAllowed.class);
-            assertThatThrownBy(() -> scene.run(other, () -> councils.endSubstitute(seat)))
+            assertThatThrownBy(() -> fixture.run(other, () -> councils.endSubstitute(seat)))
                     .isInstanceOf(NotAllowed.class);
         }
     }
 
     @Test
     void submitterCannotVoteAsASubstitute() {
-        Before council = scene.council(3, Rules.withSubstitutes(), List.of());
-        scene.run(
+        SubmittedMilestone council = fixture.council(3, Rules.withSubstitutes(), List.of());
+        fixture.run(
                 council.admin(),
                 () -> councils.giveSubstitute(council.seats().get(1), council.director(), SINCE, null));
         again(council);
-        assertThat(scene.last(council).roll().get(1).substitute()).isNull();
-        assertThat(scene.last(council).roll().get(1).mayVote()).isTrue();
-        assertThatThrownBy(() -> scene.run(
+        assertThat(fixture.last(council).roll().get(1).substitute()).isNull();
+        assertThat(fixture.last(council).roll().get(1).mayVote()).isTrue();
+        assertThatThrownBy(() -> fixture.run(
                         council.director(),
-                        () -> castBallot.execute(scene.last(council).id(), said(Vote.APPROVE))))
+                        () -> castBallot.execute(fixture.last(council).id(), ballot(Vote.APPROVE))))
                 .isInstanceOf(NotAllowed.class);
     }
 
     @Test
     void roundIsNotFoundForASubstituteOfAnotherBody() {
-        Before council = scene.council(3, Rules.withSubstitutes(), List.of());
-        Before other = scene.council(3, Rules.withSubstitutes(), List.of());
+        SubmittedMilestone council = fixture.council(3, Rules.withSubstitutes(), List.of());
+        SubmittedMilestone other = fixture.council(3, Rules.withSubstitutes(), List.of());
         UUID substitute = substitute(other, 1);
-        assertThatThrownBy(() -> scene.run(
-                        substitute, () -> access.visible(scene.last(council).id())))
+        assertThatThrownBy(() -> fixture.run(
+                        substitute, () -> access.visible(fixture.last(council).id())))
                 .isInstanceOf(NotFound.class);
     }
 
-    private UUID substitute(Before council, int seat) {
-        UUID person = scene.person("suplente" + seat, null);
-        scene.run(council.admin(), () -> councils.giveSubstitute(council.seats().get(seat), person, SINCE, null));
+    private UUID substitute(SubmittedMilestone council, int seat) {
+        UUID person = fixture.person("suplente" + seat, null);
+        fixture.run(
+                council.admin(), () -> councils.giveSubstitute(council.seats().get(seat), person, SINCE, null));
         return person;
     }
 
     /** Lets the round lapse, so that the next one freezes the seats as they are now. */
-    private void again(Before council) {
-        scene.run(council.chair(), () -> councils.close(scene.last(council).id(), null));
+    private void again(SubmittedMilestone council) {
+        fixture.run(council.chair(), () -> councils.close(fixture.last(council).id(), null));
     }
 }

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.UUID;
 import org.camunda.bpm.engine.ManagementService;
 import org.camunda.bpm.engine.RuntimeService;
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Rules;
@@ -56,7 +56,7 @@ class ConditionLifeTest {
     private static final LocalDate DUE = LocalDate.of(2031, 5, 1);
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     CouncilCommands councils;
@@ -102,7 +102,7 @@ class ConditionLifeTest {
 
     @Test
     void ownerSubmitsEvidenceAndAnotherPersonVerifiesIt() {
-        Before council = approved();
+        SubmittedMilestone council = approved();
         TrackedCondition set = only(council);
         assertThat(set.status()).isEqualTo(ConditionStatus.OPEN);
         assertThat(set.owner()).isEqualTo(council.director());
@@ -124,7 +124,7 @@ class ConditionLifeTest {
         assertThat(met.status()).isEqualTo(ConditionStatus.MET);
         assertThat(met.settled().by()).isEqualTo(council.chair());
         assertThat(running(met)).isZero();
-        assertThat(scene.trail(council))
+        assertThat(fixture.auditEvents(council))
                 .contains(
                         "council.condition-set",
                         "council.condition-shown",
@@ -134,7 +134,7 @@ class ConditionLifeTest {
 
     @Test
     void submitterOfTheEvidenceCannotVerifyIt() {
-        Before council = approved();
+        SubmittedMilestone council = approved();
         meet(council);
         sql(
                 "UPDATE council_condition SET shown_by = ? WHERE id = ?",
@@ -147,7 +147,7 @@ class ConditionLifeTest {
 
     @Test
     void timersRemindTheOwnerAndThenLapseTheCondition() {
-        Before council = approved();
+        SubmittedMilestone council = approved();
         TrackedCondition set = only(council);
         assertThat(timer(set, "BoundaryEvent_DueDatePassed")).isEqualTo(Instant.parse("2031-05-02T05:00:00Z"));
         assertThat(timer(set, "BoundaryEvent_DueDateNear")).isEqualTo(Instant.parse("2031-04-24T05:00:00Z"));
@@ -164,15 +164,15 @@ class ConditionLifeTest {
                 .singleElement()
                 .satisfies(it -> assertThat(it.initiative()).isEqualTo(council.initiative()));
         assertThat(running(set)).isZero();
-        scene.run(council.director(), () -> assertThat(inAppNotifications.mine(10))
+        fixture.run(council.director(), () -> assertThat(inAppNotifications.mine(10))
                 .extracting(InAppNotifications.InAppNotification::event)
                 .contains("council.condition-due", "council.condition-lapsed"));
-        assertThat(scene.trail(council)).contains("council.condition-reminded", "council.condition-lapsed");
+        assertThat(fixture.auditEvents(council)).contains("council.condition-reminded", "council.condition-lapsed");
     }
 
     @Test
     void onlyTheChairExtendsAndWaivesWithAReasonIfTheRuleAllowsIt() {
-        Before council = approved(Rules.conditionsBy(WaivedBy.CHAIR));
+        SubmittedMilestone council = approved(Rules.conditionsBy(WaivedBy.CHAIR));
         String path = "/api/conditions/" + only(council).id();
         String extended = "{\"until\":\"2031-06-02\",\"grounds\":\"La notaría tarda\"}";
         for (UUID other : List.of(council.director(), council.members().get(1), council.admin())) {
@@ -180,9 +180,10 @@ class ConditionLifeTest {
             assertThat(status(other, post(path + "/waive"), "{\"grounds\":\"Porque sí, en serio\"}"))
                     .isIn(403, 404);
         }
-        UUID stranger = scene.person("stranger", null);
+        UUID stranger = fixture.person("stranger", null);
         assertThat(status(stranger, get(path), null)).isEqualTo(404);
-        assertThat(status(scene.person("auditor", "AUDITOR"), get(path), null)).isEqualTo(200);
+        assertThat(status(fixture.person("auditor", "AUDITOR"), get(path), null))
+                .isEqualTo(200);
         assertThat(status(council.chair(), post(path + "/extend"), "{\"until\":\"2031-06-02\"}"))
                 .isEqualTo(422);
         assertThat(status(council.chair(), post(path + "/extend"), "{\"until\":\"2031-04-30\",\"grounds\":\"Antes\"}"))
@@ -201,12 +202,12 @@ class ConditionLifeTest {
         assertThat(running(only(council))).isZero();
         assertThat(status(council.chair(), post(path + "/waive"), "{\"grounds\":\"Otra vez\"}"))
                 .isEqualTo(409);
-        assertThat(scene.trail(council)).contains("council.condition-extended", "council.condition-waived");
+        assertThat(fixture.auditEvents(council)).contains("council.condition-extended", "council.condition-waived");
     }
 
     @Test
     void byDefaultAWaiverNeedsAVoteAndTheChairMayExtendOnce() {
-        Before council = approved();
+        SubmittedMilestone council = approved();
         String path = "/api/conditions/" + only(council).id();
         String waiver = "{\"grounds\":\"La ley ya no lo pide\"}";
         assertThat(body(council.chair(), get(path), null)).contains("\"may\":[\"extend\",\"ask\"]");
@@ -231,16 +232,17 @@ class ConditionLifeTest {
         assertThat(only(council).status()).isEqualTo(ConditionStatus.WAIVED);
         assertThat(running(only(council))).isZero();
         assertThat(open(council.director(), "meet-condition")).isEmpty();
-        assertThat(scene.trail(council)).contains("council.condition-waiver-asked", "council.condition-waived-by-body");
+        assertThat(fixture.auditEvents(council))
+                .contains("council.condition-waiver-asked", "council.condition-waived-by-body");
     }
 
     @Test
     void noActionIsOfferedOrAcceptedWhileTheInitiativeIsOnHold() {
-        Before council = approved();
+        SubmittedMilestone council = approved();
         String path = "/api/conditions/" + only(council).id();
         assertThat(body(council.chair(), get(path), null)).contains("\"may\":[\"extend\",\"ask\"]");
 
-        scene.status(council.initiative(), InitiativeStatus.ON_HOLD);
+        fixture.status(council.initiative(), InitiativeStatus.ON_HOLD);
 
         for (UUID person : List.of(council.chair(), council.director())) {
             assertThat(body(person, get(path), null)).contains("\"may\":[]");
@@ -253,24 +255,24 @@ class ConditionLifeTest {
 
     @Test
     void whoever_was_recused_from_the_item_does_not_vote_on_its_conditions() {
-        Before council = scene.council(4);
+        SubmittedMilestone council = fixture.council(4);
         UUID recused = council.members().get(3);
-        scene.run(recused, () -> councils.recuse(scene.last(council).id(), "Mi empresa se beneficia"));
+        fixture.run(recused, () -> councils.recuse(fixture.last(council).id(), "Mi empresa se beneficia"));
         for (int member : List.of(0, 1)) {
-            scene.vote(council, member, Vote.APPROVE_WITH_CONDITIONS);
+            fixture.vote(council, member, Vote.APPROVE_WITH_CONDITIONS);
         }
-        UUID item = scene.as(
+        UUID item = fixture.as(
                 council.director(), () -> councils.askBody(only(council).id(), null, "La ley ya no lo pide"));
 
-        assertThat(scene.last(item).seatOf(recused).orElseThrow().recused()).isTrue();
-        assertThat(scene.last(item).item().text()).contains("La ley ya no lo pide");
+        assertThat(fixture.last(item).seatOf(recused).orElseThrow().recused()).isTrue();
+        assertThat(fixture.last(item).item().text()).contains("La ley ya no lo pide");
     }
 
     @Test
     void aFormerMemberIsNotOfferedALaterVoteOnTheCondition() {
-        Before council = approved();
+        SubmittedMilestone council = approved();
         String path = "/conditions/" + only(council).id();
-        scene.run(council.admin(), () -> councils.vacate(council.seats().get(1)));
+        fixture.run(council.admin(), () -> councils.vacate(council.seats().get(1)));
 
         String motion = JsonPath.read(
                 body(council.director(), post("/api" + path + "/ask"), "{\"grounds\":\"Ya no aplica\"}"), "$.motion");
@@ -280,21 +282,21 @@ class ConditionLifeTest {
     }
 
     /** The director submits a motion, and two of the three members vote. */
-    private void asked(Before council, String sent, Vote vote) {
+    private void asked(SubmittedMilestone council, String sent, Vote vote) {
         String path = "/api/conditions/" + only(council).id();
         String voted = JsonPath.read(body(council.director(), post(path + "/ask"), sent), "$.motion");
         assertThat(status(council.director(), post(path + "/ask"), sent)).isEqualTo(409);
         for (int member : List.of(0, 1)) {
-            scene.run(council.members().get(member), () -> scene.cast(UUID.fromString(voted), vote));
+            fixture.run(council.members().get(member), () -> fixture.cast(UUID.fromString(voted), vote));
         }
     }
 
     @Test
     void a_recused_chair_neither_changes_nor_verifies_a_condition() {
-        Before council = scene.council(4);
-        scene.run(council.chair(), () -> councils.recuse(scene.last(council).id(), "Mi empresa se beneficia"));
+        SubmittedMilestone council = fixture.council(4);
+        fixture.run(council.chair(), () -> councils.recuse(fixture.last(council).id(), "Mi empresa se beneficia"));
         for (int member : List.of(1, 2)) {
-            scene.vote(council, member, Vote.APPROVE_WITH_CONDITIONS);
+            fixture.vote(council, member, Vote.APPROVE_WITH_CONDITIONS);
         }
         String path = "/api/conditions/" + only(council).id();
         assertThat(JsonPath.<List<String>>read(body(council.chair(), get(path), null), "$.may"))
@@ -309,14 +311,14 @@ class ConditionLifeTest {
         meet(council);
         assertThat(open(council.chair(), "verify-condition")).isEmpty();
         UUID condition = only(council).id();
-        assertThatThrownBy(() -> scene.run(council.chair(), () -> verify.toVerify(condition)))
+        assertThatThrownBy(() -> fixture.run(council.chair(), () -> verify.toVerify(condition)))
                 .isInstanceOf(NotAllowed.class);
         assertThat(only(council).status()).isEqualTo(ConditionStatus.SHOWN);
     }
 
     @Test
     void chairCannotWaiveTheirOwnCondition() {
-        Before council = approved();
+        SubmittedMilestone council = approved();
         sql(
                 "UPDATE council_condition SET owner = ? WHERE id = ?",
                 council.chair(),
@@ -330,7 +332,7 @@ class ConditionLifeTest {
 
     @Test
     void listFiltersByInitiativeOrBodyAndShowsOnlyVisibleConditions() {
-        Before council = approved();
+        SubmittedMilestone council = approved();
         approved();
         String ofInitiative = "/api/conditions?initiative=" + council.initiative();
         for (UUID reader : List.of(council.director(), council.members().get(1))) {
@@ -344,7 +346,7 @@ class ConditionLifeTest {
         assertThat(JsonPath.<List<String>>read(body(council.chair(), get("/api/conditions"), null), "$.items[*].id"))
                 .containsExactly(only(council).id().toString());
         assertThat(JsonPath.<List<String>>read(
-                        body(scene.person("stranger", null), get(ofInitiative), null), "$.items"))
+                        body(fixture.person("stranger", null), get(ofInitiative), null), "$.items"))
                 .isEmpty();
         assertThat(JsonPath.<List<String>>read(
                         body(council.chair(), get("/api/conditions?initiative=nothing"), null), "$.items"))
@@ -355,12 +357,12 @@ class ConditionLifeTest {
 
     @Test
     void reminderIsSentAgainAfterTheDueDateIsExtended() {
-        Before council = approved();
+        SubmittedMilestone council = approved();
         TrackedCondition set = only(council);
         clock.moveTo(Instant.parse("2031-04-24T05:00:01Z"));
         fire(set, "BoundaryEvent_DueDateNear");
 
-        scene.run(council.chair(), () -> councils.extend(set.id(), LocalDate.of(2031, 6, 4), "Falta la notaría"));
+        fixture.run(council.chair(), () -> councils.extend(set.id(), LocalDate.of(2031, 6, 4), "Falta la notaría"));
 
         assertThat(timer(set, "BoundaryEvent_DueDateNear")).isEqualTo(Instant.parse("2031-05-28T05:00:00Z"));
         clock.moveTo(Instant.parse("2031-05-28T05:00:01Z"));
@@ -376,63 +378,63 @@ class ConditionLifeTest {
 
     @Test
     void conditionIsPausedExtendedAndDroppedAsItsInitiativeChangesStatus() {
-        Before council = approved();
+        SubmittedMilestone council = approved();
         TrackedCondition set = only(council);
 
-        scene.tell(new InitiativeHeld(council.initiative()));
+        fixture.publishEvent(new InitiativeHeld(council.initiative()));
         assertThat(timer(set, "BoundaryEvent_DueDatePassed")
                         .atZone(ZoneOffset.UTC)
                         .getYear())
                 .isEqualTo(2999);
 
-        scene.tell(new InitiativeResumed(council.initiative(), Duration.ofHours(30)));
+        fixture.publishEvent(new InitiativeResumed(council.initiative(), Duration.ofHours(30)));
         assertThat(only(council).due()).isEqualTo(DUE.plusDays(2));
         assertThat(timer(set, "BoundaryEvent_DueDatePassed")).isEqualTo(Instant.parse("2031-05-04T05:00:00Z"));
 
-        scene.tell(new InitiativeWithdrawn(council.initiative()));
+        fixture.publishEvent(new InitiativeWithdrawn(council.initiative()));
         assertThat(only(council).status()).isEqualTo(ConditionStatus.DROPPED);
         assertThat(running(set)).isZero();
-        assertThat(scene.trail(council)).contains("council.condition-moved", "council.condition-dropped");
+        assertThat(fixture.auditEvents(council)).contains("council.condition-moved", "council.condition-dropped");
     }
 
-    private Before approved() {
+    private SubmittedMilestone approved() {
         return approved(CouncilRule.SIMPLE);
     }
 
-    private Before approved(CouncilRule rule) {
-        Before council = scene.council(3, rule, List.of());
-        scene.vote(council, 0, Vote.APPROVE_WITH_CONDITIONS);
-        scene.vote(council, 1, Vote.APPROVE_WITH_CONDITIONS);
-        assertThat(scene.rounds(council).get(0).end().outcome()).isEqualTo(Outcome.APPROVED_WITH_CONDITIONS);
+    private SubmittedMilestone approved(CouncilRule rule) {
+        SubmittedMilestone council = fixture.council(3, rule, List.of());
+        fixture.vote(council, 0, Vote.APPROVE_WITH_CONDITIONS);
+        fixture.vote(council, 1, Vote.APPROVE_WITH_CONDITIONS);
+        assertThat(fixture.rounds(council).get(0).end().outcome()).isEqualTo(Outcome.APPROVED_WITH_CONDITIONS);
         return council;
     }
 
-    private TrackedCondition only(Before council) {
-        return scene.as(council.chair(), () -> conditions
+    private TrackedCondition only(SubmittedMilestone council) {
+        return fixture.as(council.chair(), () -> conditions
                 .page(new ConditionList.Filter(council.initiative(), null, false), null, 10)
                 .items()
                 .get(0));
     }
 
     private List<MyTasks.TaskView> open(UUID person, String definition) {
-        return scene.as(person, () -> tasks.page(null, MyTasks.Scope.BOTH, null, 50).items().stream()
+        return fixture.as(person, () -> tasks.page(null, MyTasks.Scope.BOTH, null, 50).items().stream()
                 .filter(it -> it.definition().equals(definition))
                 .toList());
     }
 
-    private void meet(Before council) {
+    private void meet(SubmittedMilestone council) {
         String task = open(council.director(), "meet-condition").get(0).id();
         ObjectNode data = json.createObjectNode().put("shown", "El convenio se firmó ayer");
-        scene.run(council.director(), () -> complete.execute(task, data));
+        fixture.run(council.director(), () -> complete.execute(task, data));
     }
 
-    private void verify(Before council, String decision, @Nullable String grounds) {
+    private void verify(SubmittedMilestone council, String decision, @Nullable String grounds) {
         String task = open(council.chair(), "verify-condition").get(0).id();
         ObjectNode data = json.createObjectNode().put("decision", decision);
         if (grounds != null) {
             data.put("grounds", grounds);
         }
-        scene.run(council.chair(), () -> complete.execute(task, data));
+        fixture.run(council.chair(), () -> complete.execute(task, data));
     }
 
     private long running(TrackedCondition condition) {

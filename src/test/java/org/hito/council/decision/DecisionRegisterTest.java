@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.UUID;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.text.PDFTextStripper;
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.round.EndedBy;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundStatus;
@@ -45,7 +45,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 class DecisionRegisterTest {
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     DecisionRegister register;
@@ -85,10 +85,10 @@ class DecisionRegisterTest {
 
     @Test
     void listsOnlyDecisionsWhoseRoundTheUserMayOpen() {
-        Before one = decided(3, Vote.APPROVE);
-        Before other = decided(3, Vote.REJECT);
+        SubmittedMilestone one = decided(3, Vote.APPROVE);
+        SubmittedMilestone other = decided(3, Vote.REJECT);
         strategic(one, "Sede de la feria");
-        scene.council(3);
+        fixture.council(3);
         UUID moved = decided(3, Vote.RETURN).initiative();
         jdbc.sql("UPDATE initiative SET body = ? WHERE id = ?")
                 .params(one.body(), moved)
@@ -100,8 +100,8 @@ class DecisionRegisterTest {
                 other.chair(),
                 one.director(),
                 one.admin(),
-                scene.person("auditor", "AUDITOR"),
-                scene.person("stranger", "DIRECTOR"))) {
+                fixture.person("auditor", "AUDITOR"),
+                fixture.person("stranger", "DIRECTOR"))) {
             assertThat(listed(reader)).isEqualTo(opened(reader));
         }
         assertThat(listed(one.chair())).hasSize(3);
@@ -111,7 +111,7 @@ class DecisionRegisterTest {
 
     @Test
     void filtersByBodyInitiativeOutcomeDateAndSearchTerms() {
-        Before council = decided(3, Vote.APPROVE);
+        SubmittedMilestone council = decided(3, Vote.APPROVE);
         UUID strategic = strategic(council, "Ámbito de la Feria_100%");
         UUID milestone = decision(council);
         UUID chair = council.chair();
@@ -152,7 +152,7 @@ class DecisionRegisterTest {
 
     @Test
     void paginatesByCursor() {
-        Before council = decided(3, Vote.APPROVE);
+        SubmittedMilestone council = decided(3, Vote.APPROVE);
         List<UUID> all = new ArrayList<>(List.of(decision(council)));
         for (int i = 0; i < 4; i++) {
             all.add(0, strategic(council, "Asunto " + i));
@@ -171,10 +171,10 @@ class DecisionRegisterTest {
 
     @Test
     void supersededDecisionAndItsReplacementAreListedAndLinked() {
-        Before council = decided(3, Vote.APPROVE);
+        SubmittedMilestone council = decided(3, Vote.APPROVE);
         UUID older = strategic(council, "Sede de la feria");
 
-        UUID item = scene.as(council.chair(), () -> councils.reopen(older, "Cambió el recinto"));
+        UUID item = fixture.as(council.chair(), () -> councils.reopen(older, "Cambió el recinto"));
         String open = body(200, council.chair(), get("/api/decisions/" + older), null);
         assertThat(JsonPath.<Object>read(open, "$.supersededBy.outcome")).isNull();
         assertThat(JsonPath.<Boolean>read(open, "$.superseded")).isFalse();
@@ -196,8 +196,8 @@ class DecisionRegisterTest {
 
     @Test
     void chairAndDirectorAreNotifiedOncePerReviewDate() {
-        Before council = decided(3, Vote.APPROVE);
-        UUID decision = scene.last(council).id();
+        SubmittedMilestone council = decided(3, Vote.APPROVE);
+        UUID decision = fixture.last(council).id();
         LocalDate day = today().plusDays(30);
         review(200, council.chair(), decision, day.toString(), "Al mes de operar");
         clock.advance(Duration.ofDays(29));
@@ -211,7 +211,7 @@ class DecisionRegisterTest {
             assertThat(told(reader, decision)).singleElement().matches(it -> it.contains("Al mes de operar"));
         }
         assertThat(told(council.members().get(1), decision)).isEmpty();
-        assertThat(scene.trail(council)).containsSubsequence("council.review-planned", "council.review-due");
+        assertThat(fixture.auditEvents(council)).containsSubsequence("council.review-planned", "council.review-due");
 
         review(200, council.chair(), decision, day.plusDays(5).toString(), "Una semana más");
         reviews.sendReminders();
@@ -223,8 +223,8 @@ class DecisionRegisterTest {
 
     @Test
     void reviewPlannedForTodayNotifiesImmediately() {
-        Before council = decided(3, Vote.APPROVE);
-        UUID decision = scene.last(council).id();
+        SubmittedMilestone council = decided(3, Vote.APPROVE);
+        UUID decision = fixture.last(council).id();
 
         review(200, council.chair(), decision, today().toString(), "Hoy vence el convenio");
 
@@ -241,11 +241,11 @@ class DecisionRegisterTest {
 
     @Test
     void supersededDecisionSendsNoReviewReminder() {
-        Before council = scene.council(1);
+        SubmittedMilestone council = fixture.council(1);
         UUID decision = strategic(council, "Sede de la feria");
         review(200, council.chair(), decision, today().plusDays(1).toString(), "Al mes");
-        UUID again = scene.as(council.chair(), () -> councils.reopen(decision, "Cambió el costo"));
-        scene.run(council.chair(), () -> scene.cast(scene.last(again).id(), Vote.APPROVE));
+        UUID again = fixture.as(council.chair(), () -> councils.reopen(decision, "Cambió el costo"));
+        fixture.run(council.chair(), () -> fixture.cast(fixture.last(again).id(), Vote.APPROVE));
 
         clock.advance(Duration.ofDays(1));
         reviews.sendReminders();
@@ -255,7 +255,7 @@ class DecisionRegisterTest {
 
     /** Returns the texts of the notifications that link to the decision. */
     private List<String> told(UUID person, UUID decision) {
-        return scene.as(person, () -> inAppNotifications.mine(50)).stream()
+        return fixture.as(person, () -> inAppNotifications.mine(50)).stream()
                 .filter(it -> ("/decisions/" + decision).equals(it.path()))
                 .map(it -> messageFormatter.format("notice." + it.event(), it.args()))
                 .toList();
@@ -263,12 +263,12 @@ class DecisionRegisterTest {
 
     @Test
     void reviewIsPlannedWithAReasonListedWhenDueAndClosed() {
-        Before council = decided(3, Vote.APPROVE);
+        SubmittedMilestone council = decided(3, Vote.APPROVE);
         UUID decision = decision(council);
         LocalDate day = today().plusDays(30);
 
         review(403, council.members().get(1), decision, day.toString(), "Al mes");
-        review(404, scene.person("stranger", "DIRECTOR"), decision, day.toString(), "Al mes");
+        review(404, fixture.person("stranger", "DIRECTOR"), decision, day.toString(), "Al mes");
         assertThat(review(422, council.chair(), decision, day.toString(), "")).contains("grounds");
         assertThat(review(422, council.chair(), decision, today().minusDays(3).toString(), "Al mes"))
                 .contains("date");
@@ -294,18 +294,18 @@ class DecisionRegisterTest {
         assertThat(JsonPath.<Object>read(read, "$.review.date")).isNull();
         assertThat(JsonPath.<String>read(read, "$.review.grounds")).isEqualTo("Sigue siendo válida");
         assertThat(JsonPath.<String>read(read, "$.outcome")).isEqualTo("APPROVED");
-        assertThat(scene.trail(council)).containsSubsequence("council.review-planned", "council.review-done");
+        assertThat(fixture.auditEvents(council)).containsSubsequence("council.review-planned", "council.review-done");
     }
 
     @Test
     void recusedMemberFindsTheDecisionButCannotSearchItsDocuments() {
-        Before council = scene.council(4);
+        SubmittedMilestone council = fixture.council(4);
         UUID recused = council.members().get(3);
-        scene.run(recused, () -> councils.recuse(scene.last(council).id(), "Mi empresa se beneficia"));
+        fixture.run(recused, () -> councils.recuse(fixture.last(council).id(), "Mi empresa se beneficia"));
         for (int member = 0; member < 2; member++) {
-            scene.vote(council, member, Vote.APPROVE);
+            fixture.vote(council, member, Vote.APPROVE);
         }
-        UUID decision = scene.last(council).id();
+        UUID decision = fixture.last(council).id();
 
         assertThat(ids(council.members().get(1), "?q=resumen para el consejo")).containsExactly(decision);
         assertThat(ids(recused, "?q=resumen para el consejo")).isEmpty();
@@ -317,7 +317,7 @@ class DecisionRegisterTest {
 
     @Test
     void exportHasOnlyVisibleDecisionsEscapesFormulasAndIsAudited() throws Exception {
-        Before council = decided(3, Vote.APPROVE);
+        SubmittedMilestone council = decided(3, Vote.APPROVE);
         UUID strategic = strategic(council, "=1+1 \"Feria\", sede");
         UUID foreign = decision(decided(3, Vote.REJECT));
 
@@ -329,7 +329,7 @@ class DecisionRegisterTest {
         assertThat(lines).doesNotContain(foreign.toString());
         byte[] pdf = answer(council.chair(), get("/api/decisions/export?format=pdf&outcome=APPROVED"), null)
                 .getContentAsByteArray();
-        PdfUa.mustHold(pdf);
+        PdfUa.assertConforms(pdf);
         try (var document = Loader.loadPDF(pdf)) {
             assertThat(document.getDocumentCatalog().getMarkInfo().isMarked()).isTrue();
             assertThat(new PDFTextStripper().getText(document))
@@ -349,25 +349,25 @@ class DecisionRegisterTest {
 
     @Test
     void votingRecordsAddUpAndAreVisibleOnlyToChairAndAuditor() {
-        Before council = scene.council(5, Rules.withSubstitutes(), List.of());
+        SubmittedMilestone council = fixture.council(5, Rules.withSubstitutes(), List.of());
         List<UUID> members = council.members();
-        UUID substitute = scene.person("substitute", null);
-        scene.run(
+        UUID substitute = fixture.person("substitute", null);
+        fixture.run(
                 council.admin(),
                 () -> councils.giveSubstitute(council.seats().get(1), substitute, LocalDate.of(2024, 1, 1), null));
-        UUID item = scene.strategic(council, "Con suplente");
-        UUID round = scene.last(item).id();
-        scene.run(members.get(4), () -> councils.recuse(round, "Mi empresa se beneficia"));
-        scene.run(substitute, () -> scene.cast(round, Vote.APPROVE));
-        scene.run(members.get(2), () -> scene.cast(round, Vote.ABSTAIN));
-        scene.run(council.chair(), () -> scene.cast(round, Vote.APPROVE));
-        assertThat(scene.last(item).end().by()).isEqualTo(EndedBy.SETTLED);
-        scene.vote(council, 0, Vote.APPROVE);
-        scene.vote(council, 1, Vote.APPROVE);
-        scene.vote(council, 2, Vote.RETURN);
-        scene.run(council.chair(), () -> councils.close(scene.last(council).id(), "Es urgente"));
+        UUID item = fixture.strategic(council, "Con suplente");
+        UUID round = fixture.last(item).id();
+        fixture.run(members.get(4), () -> councils.recuse(round, "Mi empresa se beneficia"));
+        fixture.run(substitute, () -> fixture.cast(round, Vote.APPROVE));
+        fixture.run(members.get(2), () -> fixture.cast(round, Vote.ABSTAIN));
+        fixture.run(council.chair(), () -> fixture.cast(round, Vote.APPROVE));
+        assertThat(fixture.last(item).end().by()).isEqualTo(EndedBy.SETTLED);
+        fixture.vote(council, 0, Vote.APPROVE);
+        fixture.vote(council, 1, Vote.APPROVE);
+        fixture.vote(council, 2, Vote.RETURN);
+        fixture.run(council.chair(), () -> councils.close(fixture.last(council).id(), "Es urgente"));
 
-        List<VotingRecord> read = scene.as(council.chair(), () -> records.of(council.body()));
+        List<VotingRecord> read = fixture.as(council.chair(), () -> records.of(council.body()));
 
         assertThat(read).extracting(VotingRecord::person).containsExactlyElementsOf(members);
         assertThat(read).isNotEmpty().allSatisfy(it -> {
@@ -385,7 +385,7 @@ class DecisionRegisterTest {
         assertThat(read.get(4).recused()).isEqualTo(1);
 
         String path = "/api/bodies/" + council.body() + "/members";
-        assertThat(answer(scene.person("auditor", "AUDITOR"), get(path), null).getStatus())
+        assertThat(answer(fixture.person("auditor", "AUDITOR"), get(path), null).getStatus())
                 .isEqualTo(200);
         for (UUID other : List.of(members.get(1), council.director(), council.admin(), substitute)) {
             assertThat(answer(other, get(path), null).getStatus()).isEqualTo(403);
@@ -402,7 +402,7 @@ class DecisionRegisterTest {
 
     @Test
     void votingRecordsLoadWithAProgressBarForABodyWithHundredsOfMatters() {
-        Before council = decided(3, Vote.APPROVE);
+        SubmittedMilestone council = decided(3, Vote.APPROVE);
         String path = "/bodies/" + council.body() + "/members";
         // these copies have no audit entries, so other tests must not see them
         new TransactionTemplate(transactions).executeWithoutResult(status -> {
@@ -426,33 +426,33 @@ class DecisionRegisterTest {
         assertThat(page(council.chair(), path)).contains("<table").doesNotContain("Se están contando");
     }
 
-    private Before decided(int members, Vote vote) {
-        Before council = scene.council(members);
+    private SubmittedMilestone decided(int members, Vote vote) {
+        SubmittedMilestone council = fixture.council(members);
         vote(council, council.item(), vote);
         return council;
     }
 
-    private UUID decision(Before council) {
-        return scene.last(council).id();
+    private UUID decision(SubmittedMilestone council) {
+        return fixture.last(council).id();
     }
 
-    private UUID strategic(Before council, String title) {
-        return vote(council, scene.strategic(council, title), Vote.APPROVE);
+    private UUID strategic(SubmittedMilestone council, String title) {
+        return vote(council, fixture.strategic(council, title), Vote.APPROVE);
     }
 
-    private UUID vote(Before council, UUID item, Vote vote) {
-        UUID round = scene.last(item).id();
+    private UUID vote(SubmittedMilestone council, UUID item, Vote vote) {
+        UUID round = fixture.last(item).id();
         for (UUID member : council.members()) {
-            if (scene.last(item).open()) {
-                scene.run(member, () -> scene.cast(round, vote));
+            if (fixture.last(item).open()) {
+                fixture.run(member, () -> fixture.cast(round, vote));
             }
         }
-        assertThat(scene.last(item).end().status()).isEqualTo(RoundStatus.CLOSED);
+        assertThat(fixture.last(item).end().status()).isEqualTo(RoundStatus.CLOSED);
         return round;
     }
 
-    private UUID secretary(Before council) {
-        UUID secretary = scene.person("secretary", "SECRETARY");
+    private UUID secretary(SubmittedMilestone council) {
+        UUID secretary = fixture.person("secretary", "SECRETARY");
         jdbc.sql(
                         "INSERT INTO initiative_member (initiative, person, role, since) VALUES (?, ?, 'SECRETARY', past_change())")
                 .params(council.initiative(), secretary)
@@ -461,7 +461,7 @@ class DecisionRegisterTest {
     }
 
     private List<UUID> listed(UUID reader) {
-        return scene.as(reader, () -> register.page(DecisionFilter.ALL, null, 10_000).items().stream()
+        return fixture.as(reader, () -> register.page(DecisionFilter.ALL, null, 10_000).items().stream()
                 .map(Decision::id)
                 .toList());
     }
@@ -472,7 +472,8 @@ class DecisionRegisterTest {
                         "SELECT id FROM council_round WHERE status = 'CLOSED' ORDER BY closed_at DESC, id DESC")
                 .query(UUID.class)
                 .list();
-        return scene.as(reader, () -> closed.stream().filter(this::mayBeOpened).toList());
+        return fixture.as(
+                reader, () -> closed.stream().filter(this::mayBeOpened).toList());
     }
 
     private boolean mayBeOpened(UUID round) {

@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 import org.hito.audit.RecordCheck;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Position;
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.rule.Rules;
 import org.hito.council.session.SessionClient;
 import org.hito.platform.CommunityCalendar;
@@ -33,7 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
 class ChairCandidatesTest {
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     SessionClient client;
@@ -53,22 +53,22 @@ class ChairCandidatesTest {
     @Autowired
     RecordCheck records;
 
-    private Before council;
+    private SubmittedMilestone council;
     private UUID secretary;
     private UUID item;
     private List<UUID> members;
 
     @BeforeEach
     void seatCouncil() {
-        council = scene.council(4, Rules.choicesInWriting(), List.of());
-        secretary = scene.secretary(council);
+        council = fixture.council(4, Rules.choicesInWriting(), List.of());
+        secretary = fixture.secretary(council);
         members = new ArrayList<>(council.members());
     }
 
     @AfterEach
     void no_change_raises_a_tamper_alarm() {
         assertThat(records.on("/bodies/" + council.body())).isEmpty();
-        assertThat(records.on("/rounds/" + scene.last(item).id())).isEmpty();
+        assertThat(records.on("/rounds/" + fixture.last(item).id())).isEmpty();
     }
 
     @Test
@@ -103,7 +103,7 @@ class ChairCandidatesTest {
         replace(1);
         choose(200, 3, 0);
 
-        assertThat(scene.last(item).chosen()).isEmpty();
+        assertThat(fixture.last(item).chosen()).isEmpty();
         assertThat(chairNextMonth()).isEqualTo(council.chair());
     }
 
@@ -114,7 +114,7 @@ class ChairCandidatesTest {
         client.ok(council.admin(), patch("/api/people/" + members.get(1)), "{\"enabled\":false}");
         choose(200, 3, 0);
 
-        assertThat(scene.last(item).withdrawnOptions()).containsExactly(1);
+        assertThat(fixture.last(item).withdrawnOptions()).containsExactly(1);
         assertThat(chairNextMonth()).isEqualTo(council.chair());
     }
 
@@ -169,8 +169,8 @@ class ChairCandidatesTest {
     }
 
     private void replace(int seat) {
-        members.set(seat, scene.person("successor", null));
-        scene.run(
+        members.set(seat, fixture.person("successor", null));
+        fixture.run(
                 council.admin(),
                 () -> councils.giveSeat(council.seats().get(seat), members.get(seat), calendar.today()));
     }
@@ -183,7 +183,7 @@ class ChairCandidatesTest {
         client.refused(
                 status,
                 members.get(member),
-                put("/api/rounds/" + scene.last(item).id() + "/ballot"),
+                put("/api/rounds/" + fixture.last(item).id() + "/ballot"),
                 "{\"data\":{\"option\":\"%d\"}}".formatted(option));
     }
 

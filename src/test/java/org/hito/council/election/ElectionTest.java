@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.body.Bodies;
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundStatus;
 import org.hito.council.rule.Outcome;
@@ -42,7 +42,7 @@ class ElectionTest {
             """;
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     SessionClient client;
@@ -58,8 +58,8 @@ class ElectionTest {
 
     @Test
     void chairElectedInASessionTakesOfficeOnTheGivenDate() {
-        Before council = scene.council(5);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(5);
+        UUID secretary = fixture.secretary(council);
         UUID elected = council.members().get(2);
         String asked = CHAIR.formatted(
                 council.seats().get(1), council.seats().get(2), calendar.today().plusDays(60));
@@ -73,14 +73,16 @@ class ElectionTest {
         clock.moveTo(client.planned(session, secretary));
         client.ok(secretary, post(session + "/attendance"), client.attendance(5, "0", "1", "2", "3", "4"));
         client.ok(secretary, post(session + "/items/1/open"), null);
-        String round = "/api/rounds/" + scene.last(item).id();
+        String round = "/api/rounds/" + fixture.last(item).id();
         assertThat(client.tasks(elected)).contains("choose-among");
         client.refused(422, elected, put(round + "/ballot"), "{\"data\":{\"vote\":\"APPROVE\"}}");
         List<String> marks = List.of("1", "2", "2", "0");
         for (int member = 0; member < marks.size(); member++) {
             choose(council.members().get(member), round, marks.get(member));
         }
-        assertThat(scene.last(item).open()).as("the last vote could still tie").isTrue();
+        assertThat(fixture.last(item).open())
+                .as("the last vote could still tie")
+                .isTrue();
         String hands = client.ok(
                 council.chair(),
                 post(session + "/items/1/show-of-hands"),
@@ -112,8 +114,8 @@ class ElectionTest {
 
     @Test
     void minutesOfASecretElectionShowTheResultButNoRunningCount() {
-        Before council = scene.council(5, Rules.secretBallot(), List.of());
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(5, Rules.secretBallot(), List.of());
+        UUID secretary = fixture.secretary(council);
         String asked = CHAIR.formatted(
                         council.seats().get(1),
                         council.seats().get(2),
@@ -132,7 +134,7 @@ class ElectionTest {
         for (int member = 0; member < marks.size(); member++) {
             choose(
                     council.members().get(member),
-                    "/api/rounds/" + scene.last(item).id(),
+                    "/api/rounds/" + fixture.last(item).id(),
                     marks.get(member));
         }
         client.ok(secretary, post(session + "/close"), "{}");
@@ -151,11 +153,11 @@ class ElectionTest {
 
     @Test
     void writtenVoteElectsSeveralOptionsIfTheRuleAllowsIt() {
-        Before strict = scene.council(3);
+        SubmittedMilestone strict = fixture.council(3);
         String asked = PLACES.formatted("Rionegro");
-        client.refused(422, scene.secretary(strict), post("/api/bodies/" + strict.body() + "/choices"), asked);
-        Before council = scene.council(3, Rules.choicesInWriting(), List.of());
-        UUID secretary = scene.secretary(council);
+        client.refused(422, fixture.secretary(strict), post("/api/bodies/" + strict.body() + "/choices"), asked);
+        SubmittedMilestone council = fixture.council(3, Rules.choicesInWriting(), List.of());
+        UUID secretary = fixture.secretary(council);
         String path = "/api/bodies/" + council.body() + "/choices";
         assertThat(client.refused(422, secretary, post(path), PLACES.formatted("plaza mayor")))
                 .contains("options[2].name");
@@ -171,7 +173,7 @@ class ElectionTest {
         client.ok(council.members().get(1), put(round + "/ballot"), marks.formatted("\"2\""));
         client.ok(council.members().get(2), put(round + "/ballot"), marks.formatted("\"1\",\"3\""));
 
-        Round closed = scene.last(item);
+        Round closed = fixture.last(item);
         assertThat(closed.end().status()).isEqualTo(RoundStatus.CLOSED);
         assertThat(closed.end().outcome()).isEqualTo(Outcome.APPROVED);
         assertThat(closed.chosen()).containsExactly("Plaza Mayor", "Rionegro");
@@ -184,8 +186,8 @@ class ElectionTest {
 
     @Test
     void tiedElectionIsProposedForTheNextAgenda() {
-        Before council = scene.council(4);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(4);
+        UUID secretary = fixture.secretary(council);
         String asked = CHAIR.formatted(
                 council.seats().get(1), council.seats().get(2), calendar.today().plusDays(60));
         String made = client.refused(201, secretary, post("/api/bodies/" + council.body() + "/choices"), asked);
@@ -201,12 +203,12 @@ class ElectionTest {
         client.ok(secretary, post(session + "/attendance"), client.attendance(4, "0", "1", "2", "3"));
         client.ok(secretary, post(session + "/items/1/open"), null);
         List<String> marks = List.of("1", "2", "2", "1");
-        String round = "/api/rounds/" + scene.last(item).id();
+        String round = "/api/rounds/" + fixture.last(item).id();
         for (int member = 0; member < marks.size(); member++) {
             choose(council.members().get(member), round, marks.get(member));
         }
 
-        assertThat(scene.last(item).end().outcome()).isEqualTo(Outcome.RETURNED);
+        assertThat(fixture.last(item).end().outcome()).isEqualTo(Outcome.RETURNED);
         client.ok(secretary, post(session + "/close"), "{}");
         var next = client.filled(secretary, council.body());
         List<String> waiting = new ArrayList<>();
@@ -221,8 +223,8 @@ class ElectionTest {
 
     @Test
     void showOfHandsCanElectSeveralOptions() {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         String asked = PLACES.formatted("Rionegro").replace("WRITING", "SESSION");
         UUID item = UUID.fromString(JsonPath.read(
                 client.refused(201, secretary, post("/api/bodies/" + council.body() + "/choices"), asked), "$.item"));
@@ -243,7 +245,7 @@ class ElectionTest {
                 .as(shown)
                 .containsExactly("Plaza Mayor; Rionegro");
         client.ok(secretary, post(session + "/items/1/count"), null);
-        assertThat(scene.last(item).chosen()).containsExactlyInAnyOrder("Plaza Mayor", "Rionegro");
+        assertThat(fixture.last(item).chosen()).containsExactlyInAnyOrder("Plaza Mayor", "Rionegro");
     }
 
     private void choose(UUID member, String round, String option) {

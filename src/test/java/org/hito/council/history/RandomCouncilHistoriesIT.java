@@ -26,8 +26,8 @@ import org.hito.council.minutes.ApproveMinutes;
 import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesList;
 import org.hito.council.round.CloseRound;
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundContextLoader;
@@ -69,7 +69,7 @@ class RandomCouncilHistoriesIT {
     private static final int SEATS = 5;
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     CouncilCommands councils;
@@ -113,7 +113,7 @@ class RandomCouncilHistoriesIT {
     private final List<UUID> everybody = new ArrayList<>();
     private final List<String> steps = new ArrayList<>();
     private Random random;
-    private Before council;
+    private SubmittedMilestone council;
     private CouncilModel model;
     private UUID secretary;
     private UUID openSession;
@@ -129,8 +129,8 @@ class RandomCouncilHistoriesIT {
         boolean inSession = seed % 2 == 0;
         random = new Random(seed * 7919L);
         clock.moveTo(calendar.at(calendar.today().plusDays(1), LocalTime.of(8, 0)));
-        council = scene.council(SEATS, Rules.withSubstitutes().withWaitForAllPresent(true), List.of());
-        secretary = scene.secretary(council);
+        council = fixture.council(SEATS, Rules.withSubstitutes().withWaitForAllPresent(true), List.of());
+        secretary = fixture.secretary(council);
         everybody.addAll(council.members());
         model = new CouncilModel(council.members(), inSession);
 
@@ -153,7 +153,7 @@ class RandomCouncilHistoriesIT {
             takeBallots(5);
             clock.advance(Duration.ofDays(1));
             model.nextDay();
-            scene.tell(new SeatsChanged(council.body()));
+            fixture.publishEvent(new SeatsChanged(council.body()));
         }
         if (!round().open()) {
             changeSomething();
@@ -167,7 +167,7 @@ class RandomCouncilHistoriesIT {
 
     private void holdSession() {
         Instant planned = clock.instant().plus(Duration.ofDays(21));
-        UUID session = scene.as(
+        UUID session = fixture.as(
                 secretary,
                 () -> convene.execute(new ConveneSession.Plan(
                         council.body(),
@@ -187,7 +187,7 @@ class RandomCouncilHistoriesIT {
         attend(IntStream.range(0, SEATS));
         changeSomething();
         Target point = Target.of(session).with("number", 1);
-        scene.run(secretary, () -> commands.run(OpenPoint.class, point, SessionTextRequest.NONE));
+        fixture.run(secretary, () -> commands.run(OpenPoint.class, point, SessionTextRequest.NONE));
         model.openVote();
         takeBallots(12);
         while (model.chair() == null) {
@@ -196,9 +196,9 @@ class RandomCouncilHistoriesIT {
         }
         UUID presided = model.chair();
         if (round().open()) {
-            scene.run(presided, () -> commands.run(CountPoint.class, point));
+            fixture.run(presided, () -> commands.run(CountPoint.class, point));
         }
-        scene.run(secretary, () -> commands.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE));
+        fixture.run(secretary, () -> commands.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE));
         openSession = null;
         changeSomething();
 
@@ -235,7 +235,7 @@ class RandomCouncilHistoriesIT {
         log("ballot of " + name(person));
         boolean accepted = succeeds(
                 person,
-                () -> scene.cast(round().id(), pick(List.of(Vote.APPROVE, Vote.APPROVE, Vote.APPROVE, Vote.REJECT))));
+                () -> fixture.cast(round().id(), pick(List.of(Vote.APPROVE, Vote.APPROVE, Vote.APPROVE, Vote.REJECT))));
         assertThat(accepted).as("%s", steps).isEqualTo(model.mayVote(person));
         if (accepted) {
             model.voted(person);
@@ -249,7 +249,7 @@ class RandomCouncilHistoriesIT {
         Round round = round();
         if (round.open() && (openSession == null || model.chair() != null)) {
             assertThat(everybody.stream()
-                            .filter(it -> scene.as(
+                            .filter(it -> fixture.as(
                                     it, () -> commands.permits(CloseRound.class, contextLoader.context(round)))))
                     .as("%s", steps)
                     .containsExactlyElementsOf(Stream.ofNullable(model.chair()).toList());
@@ -329,13 +329,13 @@ class RandomCouncilHistoriesIT {
             modes.put(council.seats().get(index), mode);
             log(index + " " + mode);
         });
-        scene.run(secretary, () -> attendance.execute(openSession, modes));
+        fixture.run(secretary, () -> attendance.execute(openSession, modes));
         model.updateRoom();
     }
 
     private void administer(String step, Runnable change) {
         log(step);
-        scene.run(council.admin(), change);
+        fixture.run(council.admin(), change);
         model.updateRoom();
     }
 
@@ -353,14 +353,14 @@ class RandomCouncilHistoriesIT {
     }
 
     private UUID newPerson() {
-        UUID person = scene.person("new%02d".formatted(everybody.size()), null);
+        UUID person = fixture.person("new%02d".formatted(everybody.size()), null);
         everybody.add(person);
         return person;
     }
 
     private boolean succeeds(UUID person, Runnable action) {
         try {
-            scene.run(person, action);
+            fixture.run(person, action);
             return true;
         } catch (NotFound | NotAllowed | StateConflict refused) {
             return false;
@@ -372,11 +372,11 @@ class RandomCouncilHistoriesIT {
                 .param(council.body())
                 .query(UUID.class)
                 .single();
-        return scene.as(secretary, () -> minutesList.visible(id));
+        return fixture.as(secretary, () -> minutesList.visible(id));
     }
 
     private Round round() {
-        return scene.last(council);
+        return fixture.last(council);
     }
 
     private String name(UUID person) {

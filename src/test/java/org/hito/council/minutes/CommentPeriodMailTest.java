@@ -7,7 +7,7 @@ import java.time.LocalDate;
 import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.command.Target;
-import org.hito.council.minutes.MinutesScene.Council;
+import org.hito.council.minutes.MinutesFixture.Council;
 import org.hito.notification.MailTest;
 import org.hito.notification.Mailbox;
 import org.hito.platform.MovableClock;
@@ -20,7 +20,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 class CommentPeriodMailTest {
 
     @Autowired
-    MinutesScene scene;
+    MinutesFixture fixture;
 
     @Autowired
     Community community;
@@ -36,9 +36,9 @@ class CommentPeriodMailTest {
 
     @Test
     void theChairIsRemindedOnceWhenTheCommentPeriodHasEnded() {
-        Council council = scene.council();
+        Council council = fixture.council();
         mailbox.create(council.chair());
-        UUID minutes = scene.held(council);
+        UUID minutes = fixture.held(council);
         LocalDate until = LocalDate.ofInstant(clock.instant(), TestClock.ZONE).plusDays(3);
         community.run(
                 council.secretary(),

@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.session.SessionClient;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
@@ -33,7 +33,7 @@ class LastMinutesTest {
     private static final String MILESTONE = "M1 Actores movilizados";
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     SessionClient client;
@@ -53,14 +53,14 @@ class LastMinutesTest {
     @Autowired
     As as;
 
-    Before council;
+    SubmittedMilestone council;
     UUID secretary;
     String minutes;
 
     @BeforeEach
     void aSessionIsOver() {
-        council = scene.council(3);
-        secretary = scene.secretary(council);
+        council = fixture.council(3);
+        secretary = fixture.secretary(council);
         String session = begun(client.convened(secretary, council.body()));
         client.ok(secretary, post(session + "/close"), "{}");
         String found = client.ok(secretary, get("/api/minutes?session=" + client.id(session)), null);

@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.command.Commands;
 import org.hito.command.Target;
-import org.hito.council.minutes.MinutesScene.Council;
+import org.hito.council.minutes.MinutesFixture.Council;
 import org.hito.council.round.Round;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.AgendaStatus;
@@ -53,7 +53,7 @@ class MinutesEditingTest {
     private static final Pattern TOPIC = Pattern.compile("name=\"_topic\" value=\"([^\"]*)\"");
 
     @Autowired
-    MinutesScene scene;
+    MinutesFixture fixture;
 
     @Autowired
     Community community;
@@ -93,17 +93,17 @@ class MinutesEditingTest {
 
     @BeforeEach
     void aSessionWithTwoPoints() {
-        council = scene.council();
-        Round first = scene.ask(council, "Movilizar la moda");
-        scene.vote(council, first, Vote.APPROVE, 0, 1, 3, 4);
-        Round second = scene.ask(council, "Mapa del cluster");
-        id = scene.close(
+        council = fixture.council();
+        Round first = fixture.ask(council, "Movilizar la moda");
+        fixture.vote(council, first, Vote.APPROVE, 0, 1, 3, 4);
+        Round second = fixture.ask(council, "Mapa del cluster");
+        id = fixture.close(
                 council,
-                scene.session(
+                fixture.session(
                         council,
                         List.of(
-                                scene.point(1, first, AgendaStatus.DECIDED, 6, 4),
-                                scene.point(2, second, AgendaStatus.NO_QUORUM, 3, 4))));
+                                fixture.point(1, first, AgendaStatus.DECIDED, 6, 4),
+                                fixture.point(2, second, AgendaStatus.NO_QUORUM, 3, 4))));
     }
 
     @Test
@@ -219,7 +219,7 @@ class MinutesEditingTest {
                 member,
                 post("/api/tasks/" + task + "/complete"),
                 "{\"data\":{\"result\":\"DONE\",\"told\":\"Dijo que sí.\"}}");
-        assertThat(earlierActionItems.of(scene.session(council, List.of())))
+        assertThat(earlierActionItems.of(fixture.session(council, List.of())))
                 .extracting(EarlierActionItems.AgreedLine::state)
                 .containsExactlyInAnyOrder("DONE", "OPEN");
 

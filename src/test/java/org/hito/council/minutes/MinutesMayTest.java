@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.command.Target;
-import org.hito.council.minutes.MinutesScene.Council;
+import org.hito.council.minutes.MinutesFixture.Council;
 import org.hito.testing.As;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
@@ -37,7 +37,7 @@ class MinutesMayTest {
             "comment", "/points/0/comments");
     private static final Map<String, String> BODIES = Map.of(
             "approve", "{}",
-            "sign", "{\"password\":\"" + MinutesScene.PASSWORD + "\",\"statement\":\"Firmo.\"}",
+            "sign", "{\"password\":\"" + MinutesFixture.PASSWORD + "\",\"statement\":\"Firmo.\"}",
             "correct", "{\"text\":\"Son las 15:05.\"}",
             "word", "{\"data\":{\"title\":\"Varios\",\"discussed\":\"Se habló de la feria.\"}}",
             "share", "{\"until\":\"2100-01-31\"}",
@@ -51,7 +51,7 @@ class MinutesMayTest {
     }
 
     @Autowired
-    MinutesScene scene;
+    MinutesFixture fixture;
 
     @Autowired
     Community community;
@@ -71,8 +71,8 @@ class MinutesMayTest {
     @ParameterizedTest
     @EnumSource
     void offeredActionsSucceedAndAllOthersAreRejected(State state) {
-        Council council = scene.council();
-        UUID id = scene.held(council);
+        Council council = fixture.council();
+        UUID id = fixture.held(council);
         if (state != State.DRAFT) {
             community.run(council.chair(), () -> commands.run(ApproveMinutes.class, Target.of(id)));
         }
@@ -82,7 +82,7 @@ class MinutesMayTest {
                     () -> commands.run(
                             SignMinutes.class,
                             Target.of(id),
-                            new MinutesSignatureRequest(MinutesScene.PASSWORD, "Firmo.", null)));
+                            new MinutesSignatureRequest(MinutesFixture.PASSWORD, "Firmo.", null)));
         }
         if (state == State.SIGNED) {
             community.run(
@@ -90,7 +90,7 @@ class MinutesMayTest {
                     () -> commands.run(
                             SignMinutes.class,
                             Target.of(id),
-                            new MinutesSignatureRequest(MinutesScene.PASSWORD, "Firmo.", null)));
+                            new MinutesSignatureRequest(MinutesFixture.PASSWORD, "Firmo.", null)));
         }
         Map.of(
                         "chair", council.chair(),

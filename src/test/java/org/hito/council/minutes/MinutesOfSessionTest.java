@@ -13,7 +13,7 @@ import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.command.Target;
 import org.hito.council.item.ItemDocument;
-import org.hito.council.minutes.MinutesScene.Council;
+import org.hito.council.minutes.MinutesFixture.Council;
 import org.hito.council.round.CastBallot;
 import org.hito.council.round.CastBallot.BallotContent;
 import org.hito.council.round.Condition;
@@ -48,7 +48,7 @@ class MinutesOfSessionTest {
     private static final Instant PLANNED = Instant.parse("2027-03-12T20:00:00Z");
 
     @Autowired
-    MinutesScene scene;
+    MinutesFixture fixture;
 
     @Autowired
     Community community;
@@ -86,18 +86,18 @@ class MinutesOfSessionTest {
     @Test
     void minutesRecordAConditionalApprovalAReturnAndAMissingQuorum() throws IOException {
         clock.moveTo(CONVENED);
-        council = scene.council(RulePack.COMMERCIAL_CODE_BOARDS.rule());
-        UUID substitute = scene.person("Suplente Gómez", null);
+        council = fixture.council(RulePack.COMMERCIAL_CODE_BOARDS.rule());
+        UUID substitute = fixture.person("Suplente Gómez", null);
         community.run(
                 administrator(),
                 () -> councils.giveSubstitute(council.seats().get(3), substitute, LocalDate.of(2027, 3, 1), null));
-        Round first = scene.ask(council, "Movilizar la moda");
-        Round second = scene.ask(
+        Round first = fixture.ask(council, "Movilizar la moda");
+        Round second = fixture.ask(
                 council,
                 "Mapa del cluster",
                 "¿Se aprueba el viaje?\nLo que se pide:\n• Destino: Milán\n• Valor: 25.000.000\nPasos:\n• Revisión",
                 List.of(new ItemDocument("Solicitud", "/requests/" + UUID.randomUUID() + "/papers/1", "0".repeat(64))));
-        Round third = scene.ask(council, "Plan de acción");
+        Round third = fixture.ask(council, "Plan de acción");
         session = community.as(
                 council.chair(),
                 () -> convene.execute(new ConveneSession.Plan(
@@ -150,7 +150,7 @@ class MinutesOfSessionTest {
                 council.secretary(),
                 () -> commands.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE));
 
-        UUID id = scene.ofSession(session);
+        UUID id = fixture.ofSession(session);
         byte[] draft = minutesPdf.of(as(council.chair(), id), "es");
         assertThat(minutesPdf.of(as(council.chair(), id), "es")).isEqualTo(draft);
         community.run(council.chair(), () -> commands.run(ApproveMinutes.class, Target.of(id)));
@@ -159,20 +159,21 @@ class MinutesOfSessionTest {
                 () -> commands.run(
                         SignMinutes.class,
                         Target.of(id),
-                        new MinutesSignatureRequest(MinutesScene.PASSWORD, "Así fue.", null)));
+                        new MinutesSignatureRequest(MinutesFixture.PASSWORD, "Así fue.", null)));
         community.run(
                 council.secretary(),
                 () -> commands.run(
                         SignMinutes.class,
                         Target.of(id),
-                        new MinutesSignatureRequest(MinutesScene.PASSWORD, "Doy fe.", null)));
+                        new MinutesSignatureRequest(MinutesFixture.PASSWORD, "Doy fe.", null)));
 
         Minutes minutes = as(council.chair(), id);
         byte[] pdf = minutesPdf.of(minutes, "es");
         String read = MinutesPdfText.text(pdf)
                 + MinutesPdfText.text(minutesPdf.annex(minutes, "es").content());
-        assertThat(minutes.spanish().words()).isNotEmpty().allSatisfy(word -> assertThat(MinutesPdfText.tight(read))
-                .contains(MinutesPdfText.tight(word)));
+        assertThat(minutes.spanish().words()).isNotEmpty().allSatisfy(word -> assertThat(
+                        MinutesPdfText.removeWhitespace(read))
+                .contains(MinutesPdfText.removeWhitespace(word)));
         assertThat(minutes.status()).isEqualTo(MinutesStatus.SIGNED);
         assertThat(read)
                 .contains("Fecha y hora 12 de marzo de 2027, de 15:04 a 16:07")

@@ -18,9 +18,9 @@ public final class MinutesPdfText {
 
     /** Checks that the PDF is accessible (PDF/UA), and returns its text with the lines joined. */
     public static String text(byte[] pdf) throws IOException {
-        PdfUa.mustHold(pdf);
+        PdfUa.assertConforms(pdf);
         try (PDDocument document = Loader.loadPDF(pdf)) {
-            return flat(MINUTES_FOOTER
+            return normaliseWhitespace(MINUTES_FOOTER
                     .matcher(new PDFTextStripper().getText(document))
                     .replaceAll(""));
         }
@@ -32,12 +32,12 @@ public final class MinutesPdfText {
         }
     }
 
-    public static String flat(String text) {
+    public static String normaliseWhitespace(String text) {
         return text.replaceAll("\\s+", " ").strip();
     }
 
     /** Removes all whitespace, because line breaks are irrelevant. */
-    public static String tight(String text) {
+    public static String removeWhitespace(String text) {
         return text.replaceAll("\\s+", "");
     }
 }

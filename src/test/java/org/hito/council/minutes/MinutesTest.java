@@ -17,7 +17,7 @@ import org.hito.audit.HistoryEntry;
 import org.hito.audit.HistoryQuery;
 import org.hito.command.Commands;
 import org.hito.command.Target;
-import org.hito.council.minutes.MinutesScene.Council;
+import org.hito.council.minutes.MinutesFixture.Council;
 import org.hito.council.round.Round;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.AgendaStatus;
@@ -46,7 +46,7 @@ class MinutesTest {
     private static final String STATEMENT = "Firmo esta acta.";
 
     @Autowired
-    MinutesScene scene;
+    MinutesFixture fixture;
 
     @Autowired
     Community community;
@@ -75,20 +75,21 @@ class MinutesTest {
     /** The scene's session has a fixed date. The votes take place once all its attendees have arrived. */
     @BeforeEach
     void duringTheSession() {
-        clock.moveTo(MinutesScene.BEGIN.plus(Duration.ofMinutes(50)));
+        clock.moveTo(MinutesFixture.BEGIN.plus(Duration.ofMinutes(50)));
     }
 
     @Test
     void pdfContainsTheRecordedFactsOfTheSession() throws IOException {
-        Council council = scene.council();
+        Council council = fixture.council();
         Minutes minutes = told(council);
 
         byte[] pdf = minutesPdf.of(minutes, "es");
         String read = MinutesPdfText.text(pdf)
                 + MinutesPdfText.text(minutesPdf.annex(minutes, "es").content());
 
-        assertThat(minutes.spanish().words()).isNotEmpty().allSatisfy(word -> assertThat(MinutesPdfText.tight(read))
-                .contains(MinutesPdfText.tight(word)));
+        assertThat(minutes.spanish().words()).isNotEmpty().allSatisfy(word -> assertThat(
+                        MinutesPdfText.removeWhitespace(read))
+                .contains(MinutesPdfText.removeWhitespace(word)));
         assertThat(read)
                 .contains("Acta núm. 1")
                 .contains("12 de marzo de 2027")
@@ -133,15 +134,15 @@ class MinutesTest {
 
     @Test
     void an_ordinary_session_takes_two_or_three_archival_pages() throws IOException {
-        byte[] pdf = minutesPdf.of(told(scene.council()), "es");
+        byte[] pdf = minutesPdf.of(told(fixture.council()), "es");
 
         assertThat(MinutesPdfText.pages(pdf)).isBetween(2, 3);
-        PdfUa.mustBeArchival(pdf);
+        PdfUa.assertArchival(pdf);
     }
 
     @Test
     void the_same_record_gives_the_same_bytes_in_each_language() {
-        Minutes minutes = told(scene.council());
+        Minutes minutes = told(fixture.council());
 
         assertThat(minutesPdf.of(minutes, "es")).isEqualTo(minutesPdf.of(minutes, "es"));
         assertThat(minutesPdf.of(minutes, "en"))
@@ -151,28 +152,29 @@ class MinutesTest {
 
     @Test
     void englishPdfIsCompleteAndHasAsManySectionsAsTheSpanish() throws IOException {
-        Minutes minutes = told(scene.council());
+        Minutes minutes = told(fixture.council());
 
         String read = MinutesPdfText.text(minutesPdf.of(minutes, "en"))
                 + MinutesPdfText.text(minutesPdf.annex(minutes, "en").content());
 
-        assertThat(minutes.english().words()).isNotEmpty().allSatisfy(word -> assertThat(MinutesPdfText.tight(read))
-                .contains(MinutesPdfText.tight(word)));
+        assertThat(minutes.english().words()).isNotEmpty().allSatisfy(word -> assertThat(
+                        MinutesPdfText.removeWhitespace(read))
+                .contains(MinutesPdfText.removeWhitespace(word)));
         assertThat(read).contains("Minutes no. 1").contains("this is their English copy");
         assertThat(minutes.english().parts()).hasSameSizeAs(minutes.spanish().parts());
     }
 
     @Test
     void minutesAreImmutableAfterBothSignatures() throws IOException {
-        Council council = scene.council();
-        UUID id = scene.held(council);
+        Council council = fixture.council();
+        UUID id = fixture.held(council);
         community.run(council.chair(), () -> commands.run(ApproveMinutes.class, Target.of(id)));
         community.run(
                 council.secretary(),
                 () -> commands.run(
                         SignMinutes.class,
                         Target.of(id),
-                        new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null)));
+                        new MinutesSignatureRequest(MinutesFixture.PASSWORD, STATEMENT, null)));
         assertThat(as(council.chair(), id).status()).isEqualTo(MinutesStatus.APPROVED);
         clock.advance(Duration.ofMinutes(1));
         community.run(
@@ -180,7 +182,7 @@ class MinutesTest {
                 () -> commands.run(
                         SignMinutes.class,
                         Target.of(id),
-                        new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null)));
+                        new MinutesSignatureRequest(MinutesFixture.PASSWORD, STATEMENT, null)));
 
         Minutes signed = as(council.chair(), id);
         assertThat(signed.status()).isEqualTo(MinutesStatus.SIGNED);
@@ -228,7 +230,7 @@ class MinutesTest {
         CanonicalMinutesText.Bilingual earlier = canonical.read(stored);
         UUID id = UUID.randomUUID();
         DraftPoint point = new DraftPoint(
-                id, id, 1, 1, new DraftPoint.Wording(id, 1, "Plan", "Hubo debate.", "", id, MinutesScene.BEGIN));
+                id, id, 1, 1, new DraftPoint.Wording(id, 1, "Plan", "Hubo debate.", "", id, MinutesFixture.BEGIN));
 
         assertThat(canonical.write(earlier)).isEqualTo(stored);
         assertThat(compose.compose(earlier, List.of(point), List.of()).es().parts())
@@ -238,8 +240,8 @@ class MinutesTest {
 
     @Test
     void databaseRejectsChangesToTheTextOfApprovedMinutes() {
-        Council council = scene.council();
-        UUID id = scene.held(council);
+        Council council = fixture.council();
+        UUID id = fixture.held(council);
         community.run(council.chair(), () -> commands.run(ApproveMinutes.class, Target.of(id)));
 
         assertThatThrownBy(() -> jdbc.sql("UPDATE council_minutes SET text = '{}' WHERE id = ?")
@@ -250,8 +252,8 @@ class MinutesTest {
 
     @Test
     void onlyTheChairApprovesAndOnlyChairAndSecretarySign() {
-        Council council = scene.council();
-        UUID id = scene.held(council);
+        Council council = fixture.council();
+        UUID id = fixture.held(council);
         assertThatThrownBy(() ->
                         community.run(council.secretary(), () -> commands.run(ApproveMinutes.class, Target.of(id))))
                 .isInstanceOf(NotAllowed.class);
@@ -260,7 +262,7 @@ class MinutesTest {
                         () -> commands.run(
                                 SignMinutes.class,
                                 Target.of(id),
-                                new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null))))
+                                new MinutesSignatureRequest(MinutesFixture.PASSWORD, STATEMENT, null))))
                 .isInstanceOf(StateConflict.class);
         community.run(council.chair(), () -> commands.run(ApproveMinutes.class, Target.of(id)));
         assertThatThrownBy(
@@ -271,27 +273,27 @@ class MinutesTest {
                         () -> commands.run(
                                 SignMinutes.class,
                                 Target.of(id),
-                                new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null))))
+                                new MinutesSignatureRequest(MinutesFixture.PASSWORD, STATEMENT, null))))
                 .isInstanceOf(NotAllowed.class);
         community.run(
                 council.chair(),
                 () -> commands.run(
                         SignMinutes.class,
                         Target.of(id),
-                        new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null)));
+                        new MinutesSignatureRequest(MinutesFixture.PASSWORD, STATEMENT, null)));
         assertThatThrownBy(() -> community.run(
                         council.chair(),
                         () -> commands.run(
                                 SignMinutes.class,
                                 Target.of(id),
-                                new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null))))
+                                new MinutesSignatureRequest(MinutesFixture.PASSWORD, STATEMENT, null))))
                 .isInstanceOf(StateConflict.class);
     }
 
     @Test
     void signingWithAWrongPasswordIsRejectedAuditedAndThrottled() {
-        Council council = scene.council();
-        UUID id = scene.held(council);
+        Council council = fixture.council();
+        UUID id = fixture.held(council);
         community.run(council.chair(), () -> commands.run(ApproveMinutes.class, Target.of(id)));
         assertThatThrownBy(() -> community.run(
                         council.chair(),
@@ -316,15 +318,15 @@ class MinutesTest {
                         () -> commands.run(
                                 SignMinutes.class,
                                 Target.of(id),
-                                new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null))))
+                                new MinutesSignatureRequest(MinutesFixture.PASSWORD, STATEMENT, null))))
                 .isInstanceOf(TooManyRequests.class);
         assertThat(as(council.chair(), id).signatures()).isEmpty();
     }
 
     @Test
     void a_correction_is_additional_minutes_with_the_next_number_linked_both_ways() throws IOException {
-        Council council = scene.council();
-        UUID id = scene.held(council);
+        Council council = fixture.council();
+        UUID id = fixture.held(council);
         assertThatThrownBy(() -> community.run(council.secretary(), () -> commands.run(
                                 CorrectMinutes.class,
                                 Target.of(id),
@@ -355,12 +357,12 @@ class MinutesTest {
                 .contains("Acta adicional núm. 2")
                 .contains("Corrige Acta núm. 1")
                 .contains("Donde dice 15:04 son las 15:05.")
-                .contains(MinutesPdfText.flat(corrected.digest()));
+                .contains(MinutesPdfText.normaliseWhitespace(corrected.digest()));
     }
 
     @Test
     void minutesAreHiddenFromOutsidersButVisibleToARecusedMember() {
-        Council council = scene.council();
+        Council council = fixture.council();
         UUID id = told(council).id();
         UUID stranger = community.person("stranger", "SECRETARY");
         UUID auditor = community.person("auditor", "AUDITOR");
@@ -382,16 +384,16 @@ class MinutesTest {
 
     @RepeatedTest(3)
     void concurrentlyClosedSessionsGetConsecutiveMinutesNumbers() throws Exception {
-        Council council = scene.council();
-        scene.held(council);
-        List<Session> sessions = List.of(scene.session(council, List.of()), scene.session(council, List.of()));
+        Council council = fixture.council();
+        fixture.held(council);
+        List<Session> sessions = List.of(fixture.session(council, List.of()), fixture.session(council, List.of()));
         CyclicBarrier barrier = new CyclicBarrier(2);
         var threads = Executors.newFixedThreadPool(2);
         try {
             List<Future<UUID>> closings = sessions.stream()
                     .map(session -> threads.submit(() -> {
                         barrier.await(10, TimeUnit.SECONDS);
-                        return scene.close(council, session);
+                        return fixture.close(council, session);
                     }))
                     .toList();
             for (Future<UUID> closing : closings) {
@@ -405,33 +407,33 @@ class MinutesTest {
 
     @Test
     void a_closing_that_is_rolled_back_leaves_no_gap() {
-        Council council = scene.council();
-        Session session = scene.session(council, List.of());
+        Council council = fixture.council();
+        Session session = fixture.session(council, List.of());
         transaction.executeWithoutResult(status -> {
-            scene.close(council, session);
+            fixture.close(council, session);
             status.setRollbackOnly();
         });
         assertThat(numbers(council)).isEmpty();
-        scene.close(council, session);
+        fixture.close(council, session);
         assertThat(numbers(council)).containsExactly(1);
     }
 
     /** Creates minutes with three matters: one approved with conditions, one returned, and one without a quorum. */
     private Minutes told(Council council) {
-        Round first = scene.ask(council, "Movilizar la moda");
-        scene.recuse(council, 2, first, "Somos proveedores");
-        scene.vote(council, first, Vote.APPROVE, 0);
-        scene.vote(council, first, Vote.APPROVE_WITH_CONDITIONS, 1, 3, 4);
-        Round second = scene.ask(council, "Mapa del cluster");
-        scene.vote(council, second, Vote.RETURN, 0, 1, 2, 3);
-        Round third = scene.ask(council, "Plan de acción");
-        Session session = scene.session(
+        Round first = fixture.ask(council, "Movilizar la moda");
+        fixture.recuse(council, 2, first, "Somos proveedores");
+        fixture.vote(council, first, Vote.APPROVE, 0);
+        fixture.vote(council, first, Vote.APPROVE_WITH_CONDITIONS, 1, 3, 4);
+        Round second = fixture.ask(council, "Mapa del cluster");
+        fixture.vote(council, second, Vote.RETURN, 0, 1, 2, 3);
+        Round third = fixture.ask(council, "Plan de acción");
+        Session session = fixture.session(
                 council,
                 List.of(
-                        scene.point(1, first, AgendaStatus.DECIDED, 5, 4),
-                        scene.point(2, second, AgendaStatus.DECIDED, 6, 4),
-                        scene.point(3, third, AgendaStatus.NO_QUORUM, 3, 4)));
-        return as(council.chair(), scene.close(council, session));
+                        fixture.point(1, first, AgendaStatus.DECIDED, 5, 4),
+                        fixture.point(2, second, AgendaStatus.DECIDED, 6, 4),
+                        fixture.point(3, third, AgendaStatus.NO_QUORUM, 3, 4)));
+        return as(council.chair(), fixture.close(council, session));
     }
 
     private Minutes as(UUID person, UUID id) {
@@ -445,13 +447,13 @@ class MinutesTest {
                 () -> commands.run(
                         SignMinutes.class,
                         Target.of(id),
-                        new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null)));
+                        new MinutesSignatureRequest(MinutesFixture.PASSWORD, STATEMENT, null)));
         community.run(
                 council.secretary(),
                 () -> commands.run(
                         SignMinutes.class,
                         Target.of(id),
-                        new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null)));
+                        new MinutesSignatureRequest(MinutesFixture.PASSWORD, STATEMENT, null)));
     }
 
     /** Returns the first part of the annex with this heading. */

@@ -7,7 +7,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import com.jayway.jsonpath.JsonPath;
 import java.util.List;
 import java.util.UUID;
-import org.hito.council.minutes.MinutesScene.Council;
+import org.hito.council.minutes.MinutesFixture.Council;
 import org.hito.testing.As;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
@@ -28,10 +28,10 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 class MinutesWebTest {
 
     private static final String SIGN =
-            "{\"password\":\"" + MinutesScene.PASSWORD + "\",\"statement\":\"Firmo esta acta.\"}";
+            "{\"password\":\"" + MinutesFixture.PASSWORD + "\",\"statement\":\"Firmo esta acta.\"}";
 
     @Autowired
-    MinutesScene scene;
+    MinutesFixture fixture;
 
     @Autowired
     Community community;
@@ -47,8 +47,8 @@ class MinutesWebTest {
 
     @Test
     void minutesAreApprovedSignedAndCorrectedThroughTheApi() throws Exception {
-        Council council = scene.council();
-        String path = "/api/minutes/" + scene.held(council);
+        Council council = fixture.council();
+        String path = "/api/minutes/" + fixture.held(council);
         String draft = json(200, council.chair(), get(path), null);
         assertThat(JsonPath.<String>read(draft, "$.status")).isEqualTo("DRAFT");
         assertThat(JsonPath.<Integer>read(draft, "$.number")).isOne();
@@ -84,9 +84,9 @@ class MinutesWebTest {
 
     @Test
     void listPaginatesByCursorAndShowsOnlyVisibleMinutes() throws Exception {
-        Council council = scene.council();
-        scene.held(council);
-        scene.held(council);
+        Council council = fixture.council();
+        fixture.held(council);
+        fixture.held(council);
         String list = "/api/minutes?limit=1&body=" + council.body();
         String first = json(200, council.members().get(4), get(list), null);
         assertThat(JsonPath.<List<Integer>>read(first, "$.items[*].number")).containsExactly(2);
@@ -104,8 +104,8 @@ class MinutesWebTest {
 
     @Test
     void pdfIsServedInTheRequestedLanguageAndHiddenFromOutsiders() throws Exception {
-        Council council = scene.council();
-        UUID id = scene.held(council);
+        Council council = fixture.council();
+        UUID id = fixture.held(council);
         MockHttpServletResponse paper = answer(council.chair(), get("/api/minutes/" + id + "/pdf"), null);
         assertThat(paper.getContentType()).isEqualTo("application/pdf");
         assertThat(paper.getHeader("Content-Language")).isEqualTo("es");
@@ -125,7 +125,7 @@ class MinutesWebTest {
 
     @Test
     void readingByAnAuditorIsAudited() throws Exception {
-        UUID id = scene.held(scene.council());
+        UUID id = fixture.held(fixture.council());
         UUID auditor = community.person("auditor", "AUDITOR");
         json(200, auditor, get("/api/minutes/" + id), null);
         json(403, auditor, post("/api/minutes/" + id + "/approve"), null);
@@ -139,8 +139,8 @@ class MinutesWebTest {
 
     @Test
     void pageShowsTheMinutesAndAllowsARetryAfterAWrongPassword() throws Exception {
-        Council council = scene.council();
-        UUID id = scene.held(council);
+        Council council = fixture.council();
+        UUID id = fixture.held(council);
         String page = "/minutes/" + id;
         assertThat(page(council.chair(), get(page))).contains("Acta núm. 1", "Salón Botero", "Aprobar el acta");
         assertThat(page(council.chair(), get("/inbox"))).contains("Acta por aprobar: núm. 1");
@@ -164,7 +164,7 @@ class MinutesWebTest {
                 .containsEntry("statement", "Así fue")
                 .containsKey("signError");
         mvc.perform(post(page + "/signatures")
-                .param("password", MinutesScene.PASSWORD)
+                .param("password", MinutesFixture.PASSWORD)
                 .param("statement", "Así fue")
                 .with(as.visitor(council.chair())));
         assertThat(page(council.secretary(), get(page)))

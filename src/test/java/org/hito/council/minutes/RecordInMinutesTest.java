@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.round.Ballot.Way;
 import org.hito.council.round.Consent;
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Rules;
 import org.hito.council.rule.Vote;
@@ -39,7 +39,7 @@ class RecordInMinutesTest {
     private static final String APPROVE = "{\"data\":{\"vote\":\"APPROVE\"}}";
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     SessionClient client;
@@ -65,7 +65,7 @@ class RecordInMinutesTest {
     @Autowired
     As as;
 
-    Before council;
+    SubmittedMilestone council;
     UUID secretary;
     UUID substitute;
     String session;
@@ -73,13 +73,13 @@ class RecordInMinutesTest {
     @Test
     void minutesRecordAttendanceChangesAndHowEachVoteWasCast() throws IOException {
         council(Rules.withSubstitutes());
-        Before second = scene.beside(council);
+        SubmittedMilestone second = fixture.submitForAnotherInitiative(council);
         session = client.convened(secretary, council.body());
         begin();
         String began = hour();
 
         open(1);
-        String round = "/api/rounds/" + scene.last(council).id();
+        String round = "/api/rounds/" + fixture.last(council).id();
         client.ok(council.chair(), post(round + "/consent"), null);
         client.ok(council.members().get(1), post(round + "/consent/objection"), null);
         client.ok(
@@ -94,7 +94,7 @@ class RecordInMinutesTest {
         client.ok(council.members().get(4), put(round + "/ballot"), APPROVE);
         client.ok(secretary, post(session + "/items/1/show-of-hands"), hands("APPROVE", "APPROVE"));
         client.ok(secretary, post(session + "/items/1/count"), null);
-        assertThat(scene.last(council).roll().stream().map(it -> it.ballot().way()))
+        assertThat(fixture.last(council).roll().stream().map(it -> it.ballot().way()))
                 .containsExactly(Way.HAND, Way.OWN, Way.HAND, Way.OWN, Way.OWN);
         assertThat(Answer.of(mvc, 200, get(session.substring("/api".length())).with(as.visitor(secretary))))
                 .contains("2 votos a mano alzada");
@@ -112,15 +112,15 @@ class RecordInMinutesTest {
         String back = hour();
 
         open(2);
-        client.ok(council.chair(), post("/api/rounds/" + scene.last(second).id() + "/consent"), null);
+        client.ok(council.chair(), post("/api/rounds/" + fixture.last(second).id() + "/consent"), null);
         attend("P", "P", "A", "A", "A");
         String emptied = hour();
         clock.advance(Consent.TIME.plusSeconds(1));
         client.ok(council.chair(), post(session + "/items/2/count"), null);
-        assertThat(scene.last(second).tally().cast())
+        assertThat(fixture.last(second).tally().cast())
                 .as("silence that carries nothing is no vote")
                 .isZero();
-        assertThat(scene.last(second).roll()).isNotEmpty().noneMatch(it -> it.hasCast());
+        assertThat(fixture.last(second).roll()).isNotEmpty().noneMatch(it -> it.hasCast());
         client.ok(secretary, post(session + "/close"), "{}");
 
         assertThat(written())
@@ -146,7 +146,7 @@ class RecordInMinutesTest {
         client.ok(secretary, post(session + "/agenda"), "{\"points\":[{\"number\":1,\"secret\":true}]}");
         begin();
         open(1);
-        String round = "/api/rounds/" + scene.last(council).id();
+        String round = "/api/rounds/" + fixture.last(council).id();
         for (UUID voter : List.of(council.chair(), council.members().get(1), substitute)) {
             client.ok(voter, put(round + "/ballot"), APPROVE);
         }
@@ -158,7 +158,7 @@ class RecordInMinutesTest {
                 .containsExactly("Ayer no lo leí", "Zona sin agua");
         assertThat(JsonPath.<List<Object>>read(told, "$.secretVotes[*].grounds"))
                 .containsOnlyNulls();
-        assertThat(scene.last(council).tally().count(Vote.REJECT)).isOne();
+        assertThat(fixture.last(council).tally().count(Vote.REJECT)).isOne();
         client.ok(secretary, post(session + "/close"), "{}");
 
         assertThat(written())
@@ -168,10 +168,10 @@ class RecordInMinutesTest {
     }
 
     private void council(CouncilRule rule) {
-        council = scene.council(5, rule, List.of());
-        secretary = scene.secretary(council);
-        substitute = scene.person("substitute", null);
-        scene.run(
+        council = fixture.council(5, rule, List.of());
+        secretary = fixture.secretary(council);
+        substitute = fixture.person("substitute", null);
+        fixture.run(
                 council.admin(),
                 () -> councils.giveSubstitute(council.seats().get(2), substitute, LocalDate.of(2024, 1, 1), null));
     }
@@ -213,7 +213,7 @@ class RecordInMinutesTest {
     private String written() throws IOException {
         String found = client.ok(secretary, get("/api/minutes?session=" + client.id(session)), null);
         UUID id = UUID.fromString(JsonPath.read(found, "$.items[0].id"));
-        Minutes minutes = scene.as(council.chair(), () -> list.visible(id));
+        Minutes minutes = fixture.as(council.chair(), () -> list.visible(id));
         return MinutesPdfText.text(minutesPdf.of(minutes, "es"))
                 + MinutesPdfText.text(minutesPdf.annex(minutes, "es").content());
     }

@@ -8,7 +8,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import com.jayway.jsonpath.JsonPath;
 import java.util.List;
 import java.util.UUID;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.SessionClient;
@@ -29,7 +29,7 @@ import org.springframework.test.web.servlet.MockMvc;
 class ConsentTest {
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     SessionClient client;
@@ -51,8 +51,8 @@ class ConsentTest {
 
     @Test
     void matterIsApprovedIfNobodyPresentObjectsInTime() {
-        Before council = scene.council(5);
-        String round = voting(council, scene.secretary(council), "0", "1", "2", "3");
+        SubmittedMilestone council = fixture.council(5);
+        String round = voting(council, fixture.secretary(council), "0", "1", "2", "3");
         client.refused(403, council.members().get(1), post(round + "/consent"), null);
         client.ok(council.members().get(1), put(round + "/ballot"), "{\"data\":{\"vote\":\"APPROVE\"}}");
 
@@ -70,17 +70,17 @@ class ConsentTest {
         client.refused(409, council.members().get(2), post(round + "/consent/objection"), null);
         community.inTransaction(() -> closeRound.byProcess(council.item()));
 
-        Round closed = scene.last(council);
+        Round closed = fixture.last(council);
         assertThat(closed.end().outcome()).isEqualTo(Outcome.APPROVED);
         assertThat(closed.tally().count(Vote.APPROVE)).isEqualTo(4);
         assertThat(closed.tally().uncast()).isEqualTo(1);
-        assertThat(scene.trail(council)).contains("council.consent-asked", "council.ballot-by-silence");
+        assertThat(fixture.auditEvents(council)).contains("council.consent-asked", "council.ballot-by-silence");
     }
 
     @Test
     void oneObjectionForcesAnOrdinaryVote() {
-        Before council = scene.council(5);
-        String round = voting(council, scene.secretary(council), "0", "1", "2", "3", "4");
+        SubmittedMilestone council = fixture.council(5);
+        String round = voting(council, fixture.secretary(council), "0", "1", "2", "3", "4");
         UUID member = council.members().get(3);
 
         client.ok(council.chair(), post(round + "/consent"), null);
@@ -92,17 +92,17 @@ class ConsentTest {
         client.ok(council.chair(), post(round + "/consent"), null);
         client.ok(member, put(round + "/ballot"), "{\"data\":{\"vote\":\"REJECT\",\"grounds\":\"No hay dinero\"}}");
 
-        assertThat(scene.last(council).consentUntil()).isNull();
-        assertThat(scene.last(council).open()).isTrue();
+        assertThat(fixture.last(council).consentUntil()).isNull();
+        assertThat(fixture.last(council).open()).isTrue();
         client.refused(409, council.chair(), post(round + "/consent"), null);
-        assertThat(scene.trail(council)).contains("council.consent-refused");
+        assertThat(fixture.auditEvents(council)).contains("council.consent-refused");
     }
 
-    private String voting(Before council, UUID secretary, String... present) {
+    private String voting(SubmittedMilestone council, UUID secretary, String... present) {
         String session = client.convened(secretary, council.body());
         clock.moveTo(client.planned(session, secretary));
         client.ok(secretary, post(session + "/attendance"), client.attendance(5, present));
         client.ok(secretary, post(session + "/items/1/open"), null);
-        return "/api/rounds/" + scene.last(council).id();
+        return "/api/rounds/" + fixture.last(council).id();
     }
 }

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.session.SessionClient;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.AfterEach;
@@ -28,7 +28,7 @@ class FewConnectionsTest {
     private static final long PATIENCE = 3000;
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     SessionClient client;
@@ -47,9 +47,9 @@ class FewConnectionsTest {
 
     @Test
     void a_round_and_a_session_are_read_with_a_single_connection() throws SQLException {
-        Before council = scene.council(5);
-        UUID secretary = scene.secretary(council);
-        String round = "/api/rounds/" + scene.last(council).id();
+        SubmittedMilestone council = fixture.council(5);
+        UUID secretary = fixture.secretary(council);
+        String round = "/api/rounds/" + fixture.last(council).id();
         String session = client.convened(secretary, council.body());
         String token = client.token(council.chair());
         HikariDataSource pool = dataSource.unwrap(HikariDataSource.class);

@@ -7,7 +7,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import com.jayway.jsonpath.JsonPath;
 import java.util.List;
 import java.util.UUID;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.session.SessionClient;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 class FormerMemberTest {
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     SessionClient client;
@@ -39,14 +39,14 @@ class FormerMemberTest {
 
     @Test
     void formerMemberCanReadSessionsOfTheirTenureButNotLaterOnes() {
-        Before council = scene.council(4);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(4);
+        UUID secretary = fixture.secretary(council);
         UUID attended = council.members().get(1);
         UUID missed = council.members().get(2);
         String first = closed(council, secretary, "Sede de la feria", "0", "1", "3");
-        UUID successor = scene.person("successor", null);
-        UUID other = scene.person("other", null);
-        scene.run(council.admin(), () -> {
+        UUID successor = fixture.person("successor", null);
+        UUID other = fixture.person("other", null);
+        fixture.run(council.admin(), () -> {
             councils.giveSeat(council.seats().get(1), successor, calendar.today());
             councils.giveSeat(council.seats().get(2), other, calendar.today());
         });
@@ -66,14 +66,14 @@ class FormerMemberTest {
         assertThat(numbers(successor, council))
                 .as("who sits today reads all of them")
                 .containsExactly(1, 2);
-        assertThat(numbers(scene.person("stranger", null), council)).isEmpty();
+        assertThat(numbers(fixture.person("stranger", null), council)).isEmpty();
     }
 
     private void gone(UUID person, MockHttpServletRequestBuilder request) {
         client.refused(404, person, request, null);
     }
 
-    private String closed(Before council, UUID secretary, String matter, String... present) {
+    private String closed(SubmittedMilestone council, UUID secretary, String matter, String... present) {
         ObjectNode data = client.filled(secretary, council.body());
         data.remove("items");
         data.putArray("others").addObject().put("title", matter).put("text", "Se pide decidirlo");
@@ -84,17 +84,17 @@ class FormerMemberTest {
         return session;
     }
 
-    private String minutes(Before council, int number) {
+    private String minutes(SubmittedMilestone council, int number) {
         List<String> ids = JsonPath.read(list(council.chair(), council), "$.items[?(@.number==" + number + ")].id");
         return ids.get(0);
     }
 
-    private List<Integer> numbers(UUID person, Before council) {
+    private List<Integer> numbers(UUID person, SubmittedMilestone council) {
         List<Integer> numbers = JsonPath.read(list(person, council), "$.items[*].number");
         return numbers.stream().sorted().toList();
     }
 
-    private String list(UUID person, Before council) {
+    private String list(UUID person, SubmittedMilestone council) {
         return client.ok(person, get("/api/minutes?body=" + council.body()), null);
     }
 }

@@ -3,7 +3,7 @@ package org.hito.council.round;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.UUID;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.rule.Vote;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 class PendingVotesTest {
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     RoundList rounds;
@@ -25,18 +25,18 @@ class PendingVotesTest {
 
     @Test
     void pendingVotesAreUpdatedWhenBallotsAreCastAndTheRoundCloses() {
-        Before council = scene.council(3);
-        UUID round = scene.last(council).id();
+        SubmittedMilestone council = fixture.council(3);
+        UUID round = fixture.last(council).id();
         UUID member = council.members().get(1);
         assertThat(missing(round, member)).isTrue();
 
-        scene.vote(council, 1, Vote.APPROVE);
+        fixture.vote(council, 1, Vote.APPROVE);
         assertThat(missing(round, member)).isFalse();
         assertThat(missing(round, council.members().get(0))).isTrue();
         assertThat(rounds.openTo(member, 5)).extracting(Round::id).containsExactly(round);
 
-        scene.vote(council, 0, Vote.APPROVE);
-        assertThat(scene.last(council).open()).isFalse();
+        fixture.vote(council, 0, Vote.APPROVE);
+        assertThat(fixture.last(council).open()).isFalse();
         assertThat(rounds.openTo(member, 5)).isEmpty();
     }
 

@@ -10,7 +10,7 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Vote;
@@ -32,7 +32,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 class RecusalTest {
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     Community community;
@@ -54,58 +54,58 @@ class RecusalTest {
 
     @Test
     void pendingClaimDoesNotBlockVotingAndADismissedClaimIsRecorded() {
-        Before council = scene.council(5);
+        SubmittedMilestone council = fixture.council(5);
         UUID claim = claim(council, 1, 2);
         assertThat(seat(council, 2).mayVote()).isTrue();
-        scene.vote(council, 2, Vote.APPROVE);
+        fixture.vote(council, 2, Vote.APPROVE);
         rule(council, 0, claim, false);
         assertThat(seat(council, 2).mayVote()).isTrue();
         assertThat(seat(council, 2).claims().get(0).ruling().reasons()).isEqualTo("He visto los papeles");
-        assertThat(scene.last(council).tally().cast()).isEqualTo(1);
-        assertThat(scene.trail(council)).contains("council.recusal-claimed", "council.recusal-dismissed");
+        assertThat(fixture.last(council).tally().cast()).isEqualTo(1);
+        assertThat(fixture.auditEvents(council)).contains("council.recusal-claimed", "council.recusal-dismissed");
         assertThatThrownBy(() -> rule(council, 0, claim, true)).isInstanceOf(StateConflict.class);
     }
 
     @Test
     void upheldClaimRecusesTheSeatWithdrawsItsBallotAndBlocksDocuments() {
-        Before council = scene.council(4);
-        scene.vote(council, 0, Vote.APPROVE);
-        scene.vote(council, 1, Vote.APPROVE);
-        scene.vote(council, 2, Vote.REJECT);
+        SubmittedMilestone council = fixture.council(4);
+        fixture.vote(council, 0, Vote.APPROVE);
+        fixture.vote(council, 1, Vote.APPROVE);
+        fixture.vote(council, 2, Vote.REJECT);
         UUID claim = claim(council, 1, 2);
         rule(council, 0, claim, true);
-        RollSeat seat = scene.rounds(council).get(0).roll().get(2);
+        RollSeat seat = fixture.rounds(council).get(0).roll().get(2);
         assertThat(seat.recusal().kind()).isEqualTo(RecusalKind.CLAIMED);
         assertThat(seat.ballot().withdrawnAt()).isNotNull();
-        assertThat(scene.last(council).end().outcome()).isEqualTo(Outcome.APPROVED);
-        assertThat(scene.state(council)).isEqualTo("COMPLETED");
+        assertThat(fixture.last(council).end().outcome()).isEqualTo(Outcome.APPROVED);
+        assertThat(fixture.state(council)).isEqualTo("COMPLETED");
         UUID member = council.members().get(2);
-        assertThatThrownBy(() -> scene.run(member, () -> access.requireDocumentAccess(council.item())))
+        assertThatThrownBy(() -> fixture.run(member, () -> access.requireDocumentAccess(council.item())))
                 .isInstanceOf(NotAllowed.class);
-        assertThatThrownBy(() -> scene.run(member, () -> access.requireDossierAccess(council.initiative())))
+        assertThatThrownBy(() -> fixture.run(member, () -> access.requireDossierAccess(council.initiative())))
                 .isInstanceOf(NotAllowed.class);
-        assertThat(scene.trail(council)).contains("council.recusal-upheld");
+        assertThat(fixture.auditEvents(council)).contains("council.recusal-upheld");
     }
 
     @Test
     void claimUpheldBeforeVotingRemovesTheTaskAndAppliesToTheNextRound() {
-        Before council = scene.council(4);
+        SubmittedMilestone council = fixture.council(4);
         rule(council, 0, claim(council, 1, 3), true);
-        assertThat(scene.openTasks(council)).isEqualTo(3);
-        assertThatThrownBy(() -> scene.vote(council, 3, Vote.APPROVE)).isInstanceOf(NotAllowed.class);
-        scene.run(council.chair(), () -> councils.close(scene.last(council).id(), null));
-        assertThat(scene.last(council).number()).isEqualTo(2);
+        assertThat(fixture.openTasks(council)).isEqualTo(3);
+        assertThatThrownBy(() -> fixture.vote(council, 3, Vote.APPROVE)).isInstanceOf(NotAllowed.class);
+        fixture.run(council.chair(), () -> councils.close(fixture.last(council).id(), null));
+        assertThat(fixture.last(council).number()).isEqualTo(2);
         assertThat(seat(council, 3).recused()).isTrue();
     }
 
     @Test
     void claimsAndRecusalsAreComparedWithTheAuditLog() {
-        Before council = scene.council(5);
-        UUID round = scene.last(council).id();
+        SubmittedMilestone council = fixture.council(5);
+        UUID round = fixture.last(council).id();
         rule(council, 0, claim(council, 1, 2), true);
         rule(council, 0, claim(council, 3, 1), false);
-        scene.run(council.members().get(3), () -> councils.recuse(round, "Impedimento"));
-        scene.run(council.chair(), () -> councils.close(round, null));
+        fixture.run(council.members().get(3), () -> councils.recuse(round, "Impedimento"));
+        fixture.run(council.chair(), () -> councils.close(round, null));
         assertThat(seat(council, 3).recused()).isTrue();
         assertThat(differences(council)).isEmpty();
 
@@ -122,13 +122,13 @@ class RecusalTest {
         assertThat(differences(council)).isEmpty();
     }
 
-    private List<Difference> differences(Before council) {
+    private List<Difference> differences(SubmittedMilestone council) {
         return records.in(Set.of(AuditStream.initiative(council.initiative())), Set.of("roll", "recusal"));
     }
 
     @Test
     void chairRulesOnClaimsAndTheNextSeatRulesIfTheChairIsInvolved() {
-        Before council = scene.council(5);
+        SubmittedMilestone council = fixture.council(5);
         UUID aboutMember = claim(council, 1, 2);
         for (int other : List.of(1, 2, 3, 4)) {
             assertThatThrownBy(() -> rule(council, other, aboutMember, true)).isInstanceOf(NotAllowed.class);
@@ -145,86 +145,90 @@ class RecusalTest {
 
     @Test
     void onlyVotingMembersClaimAgainstOtherVotersOneClaimAtATime() {
-        Before council = scene.council(4);
-        UUID round = scene.last(council).id();
+        SubmittedMilestone council = fixture.council(4);
+        UUID round = fixture.last(council).id();
         UUID seat = council.seats().get(2);
-        assertThatThrownBy(() -> scene.run(council.director(), () -> councils.claim(round, seat, "Porque sí")))
+        assertThatThrownBy(() -> fixture.run(council.director(), () -> councils.claim(round, seat, "Porque sí")))
                 .isInstanceOf(NotAllowed.class);
-        UUID auditor = scene.person("auditor", "AUDITOR");
-        assertThatThrownBy(() -> scene.run(auditor, () -> councils.claim(round, seat, "Porque sí")))
+        UUID auditor = fixture.person("auditor", "AUDITOR");
+        assertThatThrownBy(() -> fixture.run(auditor, () -> councils.claim(round, seat, "Porque sí")))
                 .isInstanceOf(NotAllowed.class);
-        UUID stranger = scene.person("stranger", null);
-        assertThatThrownBy(() -> scene.run(stranger, () -> councils.claim(round, seat, "Porque sí")))
+        UUID stranger = fixture.person("stranger", null);
+        assertThatThrownBy(() -> fixture.run(stranger, () -> councils.claim(round, seat, "Porque sí")))
                 .isInstanceOf(NotFound.class);
         assertThatThrownBy(() -> claim(council, 2, 2)).isInstanceOf(StateConflict.class);
         assertThatThrownBy(
-                        () -> scene.run(council.chair(), () -> councils.claim(round, UUID.randomUUID(), "Porque sí")))
+                        () -> fixture.run(council.chair(), () -> councils.claim(round, UUID.randomUUID(), "Porque sí")))
                 .isInstanceOf(NotFound.class);
         claim(council, 1, 2);
         assertThatThrownBy(() -> claim(council, 3, 2)).isInstanceOf(StateConflict.class);
-        scene.run(council.members().get(3), () -> councils.recuse(round, "Impedimento"));
+        fixture.run(council.members().get(3), () -> councils.recuse(round, "Impedimento"));
         assertThatThrownBy(() -> claim(council, 1, 3)).isInstanceOf(StateConflict.class);
         assertThatThrownBy(() -> claim(council, 3, 1)).isInstanceOf(NotAllowed.class);
     }
 
     @Test
     void documentsOfTheRecusedMatterStayBlockedAfterALaterSubmission() {
-        Before council = scene.council(4);
+        SubmittedMilestone council = fixture.council(4);
         UUID member = council.members().get(2);
         rule(council, 0, claim(council, 1, 2), true);
-        Instant paper = scene.last(council).item().submittedAt().minusSeconds(60);
+        Instant paper = fixture.last(council).item().submittedAt().minusSeconds(60);
         for (int voter : List.of(0, 1)) {
-            scene.vote(council, voter, Vote.APPROVE);
+            fixture.vote(council, voter, Vote.APPROVE);
         }
-        UUID later = scene.submits(council, Phase.STRATEGY);
-        scene.run(member, () -> access.requireDocumentAccess(later));
-        assertThatThrownBy(() -> scene.run(member, () -> access.requireDocumentAccess(council.item())))
+        UUID later = fixture.submitMilestone(council, Phase.STRATEGY);
+        fixture.run(member, () -> access.requireDocumentAccess(later));
+        assertThatThrownBy(() -> fixture.run(member, () -> access.requireDocumentAccess(council.item())))
                 .isInstanceOf(NotAllowed.class);
-        RestrictedDocuments closed = scene.as(member, () -> access.restrictedDocuments(council.initiative()));
+        RestrictedDocuments closed = fixture.as(member, () -> access.restrictedDocuments(council.initiative()));
         assertThat(closed.all()).isFalse();
         assertThat(closed.cover(paper)).isTrue();
-        assertThat(closed.cover(scene.last(later).item().submittedAt())).isFalse();
+        assertThat(closed.cover(fixture.last(later).item().submittedAt())).isFalse();
         assertThat(closed.cover(Instant.parse("2100-01-01T00:00:00Z"))).isFalse();
     }
 
     @Test
     void claimIsRejectedInABodyOfTwo() {
-        Before council = scene.council(2);
+        SubmittedMilestone council = fixture.council(2);
         assertThatThrownBy(() -> claim(council, 0, 1)).isInstanceOf(StateConflict.class);
     }
 
     @Test
     void pendingClaimCannotBeUpheldAfterTheMemberDeclaresARecusal() {
-        Before council = scene.council(4);
+        SubmittedMilestone council = fixture.council(4);
         UUID claim = claim(council, 1, 2);
-        scene.run(
+        fixture.run(
                 council.members().get(2),
-                () -> councils.recuse(scene.last(council).id(), "Es cierto"));
+                () -> councils.recuse(fixture.last(council).id(), "Es cierto"));
         assertThat(seat(council, 2).recusal().kind()).isEqualTo(RecusalKind.DECLARED);
         assertThatThrownBy(() -> rule(council, 0, claim, true)).isInstanceOf(StateConflict.class);
     }
 
     @Test
     void a_party_is_recognised_however_its_name_is_typed() {
-        Before council =
-                scene.council(3, CouncilRule.SIMPLE, List.of("  ENTIDAD  2 S.A. ", "Éntidad. 3", "Entidad 12"));
-        assertThat(scene.last(council).roll()).extracting(RollSeat::interested).containsExactly(false, true, true);
+        SubmittedMilestone council =
+                fixture.council(3, CouncilRule.SIMPLE, List.of("  ENTIDAD  2 S.A. ", "Éntidad. 3", "Entidad 12"));
+        assertThat(fixture.last(council).roll())
+                .extracting(RollSeat::interested)
+                .containsExactly(false, true, true);
     }
 
     @Test
     void a_party_is_recognised_by_its_former_name() {
         String before = "Hilanderías " + UUID.randomUUID();
-        Before council = scene.council(3, CouncilRule.SIMPLE, List.of(before));
-        assertThat(scene.last(council).roll()).isNotEmpty().noneMatch(RollSeat::interested);
-        community.takesPart(council.initiative(), before, ActorKind.FIRM);
-        community.takesPart(council.initiative(), "Entidad 2", ActorKind.FIRM);
-        scene.run(
+        SubmittedMilestone council = fixture.council(3, CouncilRule.SIMPLE, List.of(before));
+        assertThat(fixture.last(council).roll()).isNotEmpty().noneMatch(RollSeat::interested);
+        community.addParticipant(council.initiative(), before, ActorKind.FIRM);
+        community.addParticipant(council.initiative(), "Entidad 2", ActorKind.FIRM);
+        fixture.run(
                 council.director(),
                 () -> merger.execute(
                         organisation("Entidad 2"), organisation(before), Set.of(), null, "Cambió de nombre."));
-        scene.run(council.chair(), () -> councils.close(scene.last(council).id(), null));
+        fixture.run(council.chair(), () -> councils.close(fixture.last(council).id(), null));
 
-        assertThat(scene.last(council).roll()).extracting(RollSeat::interested).containsExactly(false, true, false);
+        assertThat(fixture.last(council).roll())
+                .extracting(RollSeat::interested)
+                .containsExactly(false, true, false);
     }
 
     private UUID organisation(String name) {
@@ -234,19 +238,20 @@ class RecusalTest {
                 .single();
     }
 
-    private UUID claim(Before council, int by, int about) {
-        return scene.as(
+    private UUID claim(SubmittedMilestone council, int by, int about) {
+        return fixture.as(
                 council.members().get(by),
-                () -> councils.claim(scene.last(council).id(), council.seats().get(about), "Su empresa se beneficia"));
+                () -> councils.claim(
+                        fixture.last(council).id(), council.seats().get(about), "Su empresa se beneficia"));
     }
 
-    private void rule(Before council, int by, UUID claim, boolean upheld) {
-        scene.run(
+    private void rule(SubmittedMilestone council, int by, UUID claim, boolean upheld) {
+        fixture.run(
                 council.members().get(by),
-                () -> councils.rule(scene.last(council).id(), claim, upheld, "He visto los papeles"));
+                () -> councils.rule(fixture.last(council).id(), claim, upheld, "He visto los papeles"));
     }
 
-    private RollSeat seat(Before council, int seat) {
-        return scene.last(council).roll().get(seat);
+    private RollSeat seat(SubmittedMilestone council, int seat) {
+        return fixture.last(council).roll().get(seat);
     }
 }

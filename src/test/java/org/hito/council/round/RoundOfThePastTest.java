@@ -7,7 +7,7 @@ import com.jayway.jsonpath.JsonPath;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.rule.Vote;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
@@ -25,7 +25,7 @@ import org.springframework.test.web.servlet.MockMvc;
 class RoundOfThePastTest {
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     CouncilCommands councils;
@@ -42,19 +42,19 @@ class RoundOfThePastTest {
     @Autowired
     As as;
 
-    private Before council;
+    private SubmittedMilestone council;
     private UUID round;
     private String firstDay;
 
     @BeforeEach
     void oneVotesOnTheFirstDayAndOneOnTheSecond() {
         clock.moveTo(clock.instant());
-        council = scene.council(5);
-        round = scene.last(council).id();
+        council = fixture.council(5);
+        round = fixture.last(council).id();
         firstDay = calendar.today().toString();
-        scene.vote(council, 1, Vote.REJECT);
+        fixture.vote(council, 1, Vote.REJECT);
         clock.advance(Duration.ofDays(1));
-        scene.vote(council, 2, Vote.APPROVE);
+        fixture.vote(council, 2, Vote.APPROVE);
     }
 
     @Test
@@ -71,9 +71,9 @@ class RoundOfThePastTest {
                 .contains("is-cast", ", pues compararlo con el actual revelaría votos individuales")
                 .doesNotContain("is-REJECT");
 
-        scene.vote(council, 3, Vote.APPROVE);
-        scene.vote(council, 4, Vote.APPROVE);
-        assertThat(scene.last(council).open()).isFalse();
+        fixture.vote(council, 3, Vote.APPROVE);
+        fixture.vote(council, 4, Vote.APPROVE);
+        assertThat(fixture.last(council).open()).isFalse();
         clock.advance(Duration.ofDays(1));
         assertThat(votes(firstDay)).containsEntry("REJECT", 1).containsEntry("APPROVE", 0);
     }
@@ -83,7 +83,7 @@ class RoundOfThePastTest {
         UUID recused = council.members().get(4);
         assertThat(read(recused, firstDay)).contains("Resumen para el consejo");
 
-        scene.run(recused, () -> councils.recuse(round, "Es mi empresa"));
+        fixture.run(recused, () -> councils.recuse(round, "Es mi empresa"));
 
         assertThat(read(recused, firstDay)).doesNotContain("Resumen para el consejo");
         assertThat(page(recused, firstDay)).doesNotContain("Resumen para el consejo");

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.assurance.proof.UnpackedProof;
 import org.hito.council.round.CastBallot.BallotContent;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.rule.Vote;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
@@ -33,7 +33,7 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 class RoundPageTest {
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     CastBallot castBallot;
@@ -49,9 +49,9 @@ class RoundPageTest {
 
     @Test
     void a_member_reads_votes_and_changes_the_vote() throws Exception {
-        Before council = scene.council(5);
+        SubmittedMilestone council = fixture.council(5);
         Cookie member = as.cookie(council.members().get(1));
-        String round = "/rounds/" + scene.last(council).id();
+        String round = "/rounds/" + fixture.last(council).id();
         assertThat(page(200, get(round).cookie(member)))
                 .contains("Resumen para el consejo", "Faltan 3 votos para el quórum.", "value=\"APPROVE\"");
         assertThat(page(200, get(round + "?lang=en").cookie(member))).contains("3 more votes are needed for a quorum.");
@@ -59,7 +59,7 @@ class RoundPageTest {
                 page(422, post(round + "/ballot").cookie(member).with(csrf()).param("vote", "REJECT"));
         assertThat(refused).contains("form-errors", "hf-failed");
         page(302, post(round + "/ballot").cookie(member).with(csrf()).param("vote", "APPROVE"));
-        assertThat(scene.last(council).tally().cast()).isEqualTo(1);
+        assertThat(fixture.last(council).tally().cast()).isEqualTo(1);
         assertThat(page(200, get(round).cookie(member))).contains("Cambiar su voto");
         page(
                 302,
@@ -68,7 +68,7 @@ class RoundPageTest {
                         .with(csrf())
                         .param("vote", "ABSTAIN")
                         .param("grounds", "No tengo elementos"));
-        assertThat(scene.last(council).tally().count(Vote.ABSTAIN)).isEqualTo(1);
+        assertThat(fixture.last(council).tally().count(Vote.ABSTAIN)).isEqualTo(1);
         assertThat(page(200, get(round + "/count").cookie(member)))
                 .contains("hx-trigger=\"every 4s\"")
                 .doesNotContain("<html");
@@ -78,10 +78,10 @@ class RoundPageTest {
     /** A member's conditions are shown next to the vote, to anyone who may see individual votes. */
     @Test
     void proposedConditionsAreShownOnlyToThoseWhoMaySeeTheBallot() throws Exception {
-        Before council = scene.council(5);
-        UUID round = scene.last(council).id();
-        UUID auditor = scene.person("auditor", "AUDITOR");
-        scene.run(
+        SubmittedMilestone council = fixture.council(5);
+        UUID round = fixture.last(council).id();
+        UUID auditor = fixture.person("auditor", "AUDITOR");
+        fixture.run(
                 council.members().get(1),
                 () -> castBallot.execute(
                         round,
@@ -124,20 +124,20 @@ class RoundPageTest {
                 .contains("votación abierta hasta el", "Ya votó")
                 .doesNotContain("Firmar con el puerto", "Aprobar con condiciones");
 
-        scene.vote(council, 0, Vote.APPROVE);
-        scene.vote(council, 2, Vote.APPROVE);
-        scene.vote(council, 3, Vote.APPROVE);
-        assertThat(scene.last(council).open()).isFalse();
+        fixture.vote(council, 0, Vote.APPROVE);
+        fixture.vote(council, 2, Vote.APPROVE);
+        fixture.vote(council, 3, Vote.APPROVE);
+        assertThat(fixture.last(council).open()).isFalse();
         assertThat(page(200, get(page).cookie(as.cookie(council.members().get(2)))))
                 .contains("Condición propuesta", "Firmar con el puerto");
     }
 
     @Test
     void chairAdjournsAndResumesAndARecusedMemberSeesNoDocuments() throws Exception {
-        Before council = scene.council(5);
+        SubmittedMilestone council = fixture.council(5);
         Cookie chair = as.cookie(council.chair());
         Cookie member = as.cookie(council.members().get(1));
-        String round = "/rounds/" + scene.last(council).id();
+        String round = "/rounds/" + fixture.last(council).id();
         page(
                 302,
                 post(round + "/recusals")
@@ -157,16 +157,16 @@ class RoundPageTest {
                         .param("until", ""));
         assertThat(page(200, get(round).cookie(chair))).contains("Falta un estudio", "Retomar el asunto");
         page(302, post(round + "/resume").cookie(chair).with(csrf()));
-        assertThat(scene.last(council).number()).isEqualTo(2);
+        assertThat(fixture.last(council).number()).isEqualTo(2);
         assertThat(page(200, get(round).cookie(chair)))
-                .contains("/rounds/" + scene.last(council).id());
+                .contains("/rounds/" + fixture.last(council).id());
         assertThat(page(200, get(round + "/count").cookie(chair))).doesNotContain("hx-trigger");
-        page(404, get(round).cookie(as.cookie(scene.person("stranger", null))));
+        page(404, get(round).cookie(as.cookie(fixture.person("stranger", null))));
     }
 
     @Test
     void membersViewCouncilsAndOnlyTheAdministratorEditsThem() throws Exception {
-        Before council = scene.council(2);
+        SubmittedMilestone council = fixture.council(2);
         Cookie admin = as.cookie(council.admin());
         Cookie member = as.cookie(council.members().get(1));
         String body = "/bodies/" + council.body();
@@ -175,7 +175,7 @@ class RoundPageTest {
                 .contains(
                         "Entidad 2",
                         "Hay quórum cuando",
-                        "/rounds/" + scene.last(council).id())
+                        "/rounds/" + fixture.last(council).id())
                 .doesNotContain("name=\"institution\"");
         assertThat(page(200, get(body).cookie(admin))).contains("name=\"institution\"");
         page(
@@ -228,10 +228,10 @@ class RoundPageTest {
 
     @Test
     void a_claim_is_made_on_the_page_and_ruled_there_by_the_chair() throws Exception {
-        Before council = scene.council(5);
+        SubmittedMilestone council = fixture.council(5);
         Cookie chair = as.cookie(council.chair());
         Cookie member = as.cookie(council.members().get(1));
-        String round = "/rounds/" + scene.last(council).id();
+        String round = "/rounds/" + fixture.last(council).id();
         String seat = council.seats().get(2).toString();
         assertThat(page(200, get(round).cookie(member))).contains("id=\"claim-seat\"");
         page(
@@ -241,7 +241,7 @@ class RoundPageTest {
                         .cookie(member)
                         .with(csrf())
                         .param("seat", seat));
-        assertThat(scene.last(council).roll().get(2).claims()).isEmpty();
+        assertThat(fixture.last(council).roll().get(2).claims()).isEmpty();
         page(
                 302,
                 post(round + "/recusals")
@@ -250,7 +250,7 @@ class RoundPageTest {
                         .with(csrf())
                         .param("seat", seat)
                         .param("grounds", "Su empresa se beneficia"));
-        RecusalClaim claim = scene.last(council).roll().get(2).claims().get(0);
+        RecusalClaim claim = fixture.last(council).roll().get(2).claims().get(0);
         String ruling = round + "/recusals/" + claim.id() + "/ruling";
         assertThat(page(200, get(round).cookie(member)))
                 .contains("Su empresa se beneficia")
@@ -272,13 +272,13 @@ class RoundPageTest {
                         .with(csrf())
                         .param("ruling", "UPHELD")
                         .param("grounds", "Así es, se vio"));
-        assertThat(scene.last(council).roll().get(2).recusal().kind()).isEqualTo(RecusalKind.CLAIMED);
+        assertThat(fixture.last(council).roll().get(2).recusal().kind()).isEqualTo(RecusalKind.CLAIMED);
         assertThat(page(200, get(round).cookie(member))).contains("Así es, se vio");
     }
 
     @Test
     void the_administrator_adopts_a_pack_and_names_a_substitute_on_the_page() throws Exception {
-        Before council = scene.council(3);
+        SubmittedMilestone council = fixture.council(3);
         Cookie admin = as.cookie(council.admin());
         String body = "/bodies/" + council.body();
         String seat = body + "/seats/" + council.seats().get(1) + "/substitute";
@@ -292,7 +292,7 @@ class RoundPageTest {
                         .param("writtenByAll", "true")
                         .param("substitutes", "true"));
         assertThat(page(200, get(body).cookie(admin))).contains(seat, "art. 437", "Versión 2");
-        UUID person = scene.person("suplente", null);
+        UUID person = fixture.person("suplente", null);
         page(
                 302,
                 post(seat)

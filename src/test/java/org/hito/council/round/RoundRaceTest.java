@@ -1,7 +1,7 @@
 package org.hito.council.round;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.hito.council.round.CouncilScene.said;
+import static org.hito.council.round.CouncilFixture.ballot;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -14,7 +14,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.hito.audit.AuditLogVerifier;
 import org.hito.audit.AuditStream;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Rules;
 import org.hito.council.rule.Vote;
@@ -33,7 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
 class RoundRaceTest {
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     CastBallot castBallot;
@@ -55,10 +55,11 @@ class RoundRaceTest {
 
     @RepeatedTest(3)
     void nine_ballots_at_once_close_the_round_once() {
-        Before council = scene.council(9);
-        UUID round = scene.last(council).id();
+        SubmittedMilestone council = fixture.council(9);
+        UUID round = fixture.last(council).id();
         List<Throwable> refused = race(council.members().stream()
-                .<Runnable>map(member -> () -> scene.run(member, () -> castBallot.execute(round, said(Vote.APPROVE))))
+                .<Runnable>map(
+                        member -> () -> fixture.run(member, () -> castBallot.execute(round, ballot(Vote.APPROVE))))
                 .toList());
         assertThat(refused).hasSize(4).allMatch(StateConflict.class::isInstance);
         closedOnceWithFive(council);
@@ -66,9 +67,9 @@ class RoundRaceTest {
 
     @RepeatedTest(3)
     void nine_tasks_completed_at_once_close_the_round_once() {
-        Before council = scene.council(9);
+        SubmittedMilestone council = fixture.council(9);
         List<Throwable> refused = race(council.members().stream()
-                .<Runnable>map(member -> () -> scene.run(
+                .<Runnable>map(member -> () -> fixture.run(
                         member,
                         () -> completeTask.execute(
                                 taskOf(council), json.createObjectNode().put("vote", "APPROVE"))))
@@ -79,14 +80,14 @@ class RoundRaceTest {
 
     @RepeatedTest(3)
     void aVoteConcurrentWithClosingIsCountedOrLeftOut() {
-        Before council = scene.council(5);
-        scene.vote(council, 1, Vote.APPROVE);
-        scene.vote(council, 2, Vote.REJECT);
-        UUID round = scene.last(council).id();
+        SubmittedMilestone council = fixture.council(5);
+        fixture.vote(council, 1, Vote.APPROVE);
+        fixture.vote(council, 2, Vote.REJECT);
+        UUID round = fixture.last(council).id();
         List<Throwable> refused = race(List.of(
-                () -> scene.vote(council, 3, Vote.APPROVE),
-                () -> scene.run(council.chair(), () -> councils.close(round, null))));
-        Round first = scene.rounds(council).get(0);
+                () -> fixture.vote(council, 3, Vote.APPROVE),
+                () -> fixture.run(council.chair(), () -> councils.close(round, null))));
+        Round first = fixture.rounds(council).get(0);
         assertThat(first.open()).isFalse();
         if (first.end().outcome() == null) {
             assertThat(first.tally().cast()).isEqualTo(2);
@@ -100,92 +101,92 @@ class RoundRaceTest {
 
     @RepeatedTest(3)
     void a_vote_and_a_recusal_of_one_seat_end_in_the_recusal() {
-        Before council = scene.council(5);
+        SubmittedMilestone council = fixture.council(5);
         UUID member = council.members().get(4);
-        UUID round = scene.last(council).id();
+        UUID round = fixture.last(council).id();
         List<Throwable> refused = race(List.of(
-                () -> scene.vote(council, 4, Vote.REJECT),
-                () -> scene.run(member, () -> councils.recuse(round, "Impedimento"))));
+                () -> fixture.vote(council, 4, Vote.REJECT),
+                () -> fixture.run(member, () -> councils.recuse(round, "Impedimento"))));
         assertThat(refused).hasSizeLessThan(2).hasOnlyElementsOfType(NotAllowed.class);
-        RollSeat seat = scene.last(council).roll().get(4);
+        RollSeat seat = fixture.last(council).roll().get(4);
         assertThat(seat.recused()).isTrue();
         assertThat(seat.voted()).isFalse();
-        assertThat(scene.openTasks(council)).isEqualTo(4);
+        assertThat(fixture.openTasks(council)).isEqualTo(4);
         whole(council);
     }
 
     @RepeatedTest(3)
     void concurrentVotesOfHolderAndSubstituteStoreOneBallot() {
-        Before council = scene.council(5, Rules.withSubstitutes(), List.of());
-        UUID substitute = scene.person("suplente", null);
-        scene.run(
+        SubmittedMilestone council = fixture.council(5, Rules.withSubstitutes(), List.of());
+        UUID substitute = fixture.person("suplente", null);
+        fixture.run(
                 council.admin(),
                 () -> councils.giveSubstitute(council.seats().get(4), substitute, LocalDate.of(2024, 1, 1), null));
-        scene.run(council.chair(), () -> councils.close(scene.last(council).id(), null));
-        UUID round = scene.last(council).id();
+        fixture.run(council.chair(), () -> councils.close(fixture.last(council).id(), null));
+        UUID round = fixture.last(council).id();
         List<Throwable> refused = race(List.of(
-                () -> scene.vote(council, 4, Vote.REJECT),
-                () -> scene.run(substitute, () -> castBallot.execute(round, said(Vote.APPROVE)))));
+                () -> fixture.vote(council, 4, Vote.REJECT),
+                () -> fixture.run(substitute, () -> castBallot.execute(round, ballot(Vote.APPROVE)))));
         assertThat(refused).hasSize(1).allMatch(StateConflict.class::isInstance);
-        assertThat(scene.last(council).tally().cast()).isEqualTo(1);
-        assertThat(scene.openTasks(council)).isEqualTo(4);
+        assertThat(fixture.last(council).tally().cast()).isEqualTo(1);
+        assertThat(fixture.openTasks(council)).isEqualTo(4);
         whole(council);
     }
 
     @RepeatedTest(3)
     void concurrentBallotsRecusalAndRulingCloseTheRoundOnce() {
-        Before council = scene.council(9);
-        UUID round = scene.last(council).id();
-        UUID claim = scene.as(
+        SubmittedMilestone council = fixture.council(9);
+        UUID round = fixture.last(council).id();
+        UUID claim = fixture.as(
                 council.members().get(1),
                 () -> councils.claim(round, council.seats().get(8), "Su empresa se beneficia"));
         List<Runnable> writers = new ArrayList<>();
         for (int member = 0; member < 7; member++) {
             int voter = member;
-            writers.add(
-                    () -> scene.run(council.members().get(voter), () -> castBallot.execute(round, said(Vote.APPROVE))));
+            writers.add(() ->
+                    fixture.run(council.members().get(voter), () -> castBallot.execute(round, ballot(Vote.APPROVE))));
         }
-        writers.add(() -> scene.run(council.members().get(7), () -> councils.recuse(round, "Impedimento")));
-        writers.add(() -> scene.run(council.chair(), () -> councils.rule(round, claim, true, "Así es")));
+        writers.add(() -> fixture.run(council.members().get(7), () -> councils.recuse(round, "Impedimento")));
+        writers.add(() -> fixture.run(council.chair(), () -> councils.rule(round, claim, true, "Así es")));
         assertThat(race(writers)).hasSizeLessThan(writers.size()).hasOnlyElementsOfType(StateConflict.class);
-        Round closed = scene.last(council);
+        Round closed = fixture.last(council);
         assertThat(closed.number()).isEqualTo(1);
         assertThat(closed.end().outcome()).isEqualTo(Outcome.APPROVED);
         assertThat(closed.tally().settled()).isTrue();
-        assertThat(scene.state(council)).isEqualTo("COMPLETED");
-        assertThat(scene.openTasks(council)).isZero();
-        assertThat(scene.trail(council)).containsOnlyOnce("council.round-closed");
+        assertThat(fixture.state(council)).isEqualTo("COMPLETED");
+        assertThat(fixture.openTasks(council)).isZero();
+        assertThat(fixture.auditEvents(council)).containsOnlyOnce("council.round-closed");
         whole(council);
     }
 
     @RepeatedTest(3)
     void two_ballots_of_one_seat_leave_one_and_complete_its_task_once() {
-        Before council = scene.council(5);
-        List<Throwable> refused =
-                race(List.of(() -> scene.vote(council, 4, Vote.REJECT), () -> scene.vote(council, 4, Vote.APPROVE)));
+        SubmittedMilestone council = fixture.council(5);
+        List<Throwable> refused = race(
+                List.of(() -> fixture.vote(council, 4, Vote.REJECT), () -> fixture.vote(council, 4, Vote.APPROVE)));
         assertThat(refused).isEmpty();
-        assertThat(scene.last(council).tally().cast()).isEqualTo(1);
-        assertThat(scene.openTasks(council)).isEqualTo(4);
-        assertThat(scene.trail(council)).contains("council.ballot-cast", "council.ballot-changed");
+        assertThat(fixture.last(council).tally().cast()).isEqualTo(1);
+        assertThat(fixture.openTasks(council)).isEqualTo(4);
+        assertThat(fixture.auditEvents(council)).contains("council.ballot-cast", "council.ballot-changed");
         whole(council);
     }
 
-    private void closedOnceWithFive(Before council) {
-        Round round = scene.last(council);
+    private void closedOnceWithFive(SubmittedMilestone council) {
+        Round round = fixture.last(council);
         assertThat(round.end().outcome()).isEqualTo(Outcome.APPROVED);
         assertThat(round.tally().cast()).isEqualTo(5);
-        assertThat(scene.state(council)).isEqualTo("COMPLETED");
-        assertThat(scene.openTasks(council)).isZero();
-        assertThat(scene.trail(council)).containsOnlyOnce("council.round-closed");
+        assertThat(fixture.state(council)).isEqualTo("COMPLETED");
+        assertThat(fixture.openTasks(council)).isZero();
+        assertThat(fixture.auditEvents(council)).containsOnlyOnce("council.round-closed");
         whole(council);
     }
 
-    private void whole(Before council) {
+    private void whole(SubmittedMilestone council) {
         assertThat(verifier.verify(AuditStream.initiative(council.initiative())).problems())
                 .isEmpty();
     }
 
-    private String taskOf(Before council) {
+    private String taskOf(SubmittedMilestone council) {
         return myTasks.page(council.initiative(), MyTasks.Scope.BOTH, null, 5).items().stream()
                 .findFirst()
                 .orElseThrow(() -> new StateConflict("problem.task-done"))

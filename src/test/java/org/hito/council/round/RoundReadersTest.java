@@ -9,7 +9,7 @@ import java.util.UUID;
 import org.hito.council.item.FrozenText;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.SessionClient;
 import org.hito.testing.Answer;
@@ -26,7 +26,7 @@ import org.springframework.test.web.servlet.MockMvc;
 class RoundReadersTest {
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     Community community;
@@ -51,15 +51,15 @@ class RoundReadersTest {
 
     @Test
     void aRecusedMemberCannotReadTheReasonsOfOthersAfterClosing() {
-        Before council = scene.council(5);
+        SubmittedMilestone council = fixture.council(5);
         UUID recused = council.members().get(4);
-        UUID round = scene.last(council).id();
-        scene.run(recused, () -> councils.recuse(round, "Es mi empresa"));
+        UUID round = fixture.last(council).id();
+        fixture.run(recused, () -> councils.recuse(round, "Es mi empresa"));
         for (int member = 0; member < 3; member++) {
-            scene.vote(council, member, Vote.REJECT);
+            fixture.vote(council, member, Vote.REJECT);
         }
 
-        assertThat(scene.last(council).open()).isFalse();
+        assertThat(fixture.last(council).open()).isFalse();
         assertThat(read(council.members().get(3), round)).contains("Por estas razones");
         assertThat(read(recused, round)).contains("REJECT").doesNotContain("Por estas razones");
         assertThat(page(recused, round)).contains("Rechazado").doesNotContain("Por estas razones");
@@ -67,33 +67,33 @@ class RoundReadersTest {
 
     @Test
     void aRecusalReasonIsShownAfterClosingButNotToOtherRecusedMembers() {
-        Before council = scene.council(6);
+        SubmittedMilestone council = fixture.council(6);
         UUID recused = council.members().get(5);
-        UUID round = scene.last(council).id();
-        scene.run(recused, () -> councils.recuse(round, "Es mi empresa"));
-        scene.run(council.members().get(4), () -> councils.recuse(round, "Es de mi hermana"));
+        UUID round = fixture.last(council).id();
+        fixture.run(recused, () -> councils.recuse(round, "Es mi empresa"));
+        fixture.run(council.members().get(4), () -> councils.recuse(round, "Es de mi hermana"));
 
         assertThat(page(council.chair(), round)).contains("Con impedimento").doesNotContain("Es mi empresa");
         assertThat(page(recused, round)).contains("Es mi empresa");
 
         for (int member = 0; member < 3; member++) {
-            scene.vote(council, member, Vote.REJECT);
+            fixture.vote(council, member, Vote.REJECT);
         }
-        assertThat(scene.last(council).open()).isFalse();
+        assertThat(fixture.last(council).open()).isFalse();
         assertThat(page(council.chair(), round)).contains("Es mi empresa", "Es de mi hermana");
         assertThat(page(recused, round)).contains("Es mi empresa").doesNotContain("Es de mi hermana");
     }
 
     @Test
     void aSessionSecretaryReadsOnlyTheRoundsOnItsAgenda() {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
-        UUID item = scene.strategic(council, "Sede de la feria");
-        UUID round = scene.last(item).id();
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
+        UUID item = fixture.strategic(council, "Sede de la feria");
+        UUID round = fixture.last(item).id();
         sessions.refused(404, secretary, get("/api/rounds/" + round), null);
 
         sessions.convened(secretary, council.body());
-        UUID later = scene.last(scene.strategic(council, "Otra sede")).id();
+        UUID later = fixture.last(fixture.strategic(council, "Otra sede")).id();
 
         assertThat(read(secretary, round)).contains("Sede de la feria");
         assertThat(JsonPath.<List<String>>read(
@@ -101,27 +101,27 @@ class RoundReadersTest {
                 .contains(round.toString())
                 .doesNotContain(later.toString());
         sessions.refused(404, secretary, get("/api/rounds/" + later), null);
-        sessions.refused(404, scene.person("other", "SECRETARY"), get("/api/rounds/" + round), null);
+        sessions.refused(404, fixture.person("other", "SECRETARY"), get("/api/rounds/" + round), null);
     }
 
     @Test
     void aSecondCallMovedToASessionRemainsASecondCall() {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
-        scene.run(council.chair(), () -> councils.close(scene.last(council).id(), null));
-        assertThat(scene.last(council).isSecondCall()).isTrue();
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
+        fixture.run(council.chair(), () -> councils.close(fixture.last(council).id(), null));
+        assertThat(fixture.last(council).isSecondCall()).isTrue();
 
         String session = sessions.convened(secretary, council.body());
 
         assertThat(JsonPath.<Boolean>read(sessions.text(secretary, get(session)), "$.secondCall"))
                 .isTrue();
-        assertThat(scene.last(council).isFollowedBySecondCall()).isTrue();
+        assertThat(fixture.last(council).isFollowedBySecondCall()).isTrue();
     }
 
     @Test
     void aVoteInASessionShowsNoDeadline() {
-        Before council = scene.council(3);
-        UUID atSession = scene.as(
+        SubmittedMilestone council = fixture.council(3);
+        UUID atSession = fixture.as(
                 council.director(),
                 () -> community.inTransaction(() -> {
                     UUID item = openItem.execute(new Question(
@@ -139,8 +139,8 @@ class RoundReadersTest {
                     return item;
                 }));
 
-        assertThat(page(council.chair(), scene.last(council).id())).contains("Abierta hasta");
-        assertThat(page(council.chair(), scene.last(atSession).id()))
+        assertThat(page(council.chair(), fixture.last(council).id())).contains("Abierta hasta");
+        assertThat(page(council.chair(), fixture.last(atSession).id()))
                 .contains("Sede de la feria")
                 .doesNotContain("Abierta hasta");
     }

@@ -10,7 +10,7 @@ import com.jayway.jsonpath.JsonPath;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.UUID;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.identity.Tokens;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
@@ -31,7 +31,7 @@ class RoundWebTest {
     private static final String APPROVE = "{\"data\":{\"vote\":\"APPROVE\"}}";
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     MockMvc mvc;
@@ -44,7 +44,7 @@ class RoundWebTest {
 
     @Test
     void anOpenRoundShowsWhoHasVotedButNotHow() {
-        Before council = scene.council(3);
+        SubmittedMilestone council = fixture.council(3);
         String ballot = json(200, as(council.chair(), put(path(council) + "/ballot"), APPROVE));
         assertThat(JsonPath.<List<String>>read(ballot, "$.roll[?(@.mine==true)].ballot.vote"))
                 .containsExactly("APPROVE");
@@ -63,9 +63,9 @@ class RoundWebTest {
 
     @Test
     void aVotingTaskHasTheItemTitleAsItsSubject() {
-        Before council = scene.council(3);
-        String title = scene.last(council).item().title();
-        scene.strategic(council, "Sede de la feria");
+        SubmittedMilestone council = fixture.council(3);
+        String title = fixture.last(council).item().title();
+        fixture.strategic(council, "Sede de la feria");
         UUID member = council.members().get(1);
         String tasks = json(200, as(member, get("/api/tasks"), null));
         assertThat(JsonPath.<List<String>>read(tasks, "$.items[*].subject"))
@@ -79,7 +79,7 @@ class RoundWebTest {
 
     @Test
     void aBallotIsValidatedAgainstItsForm() {
-        Before council = scene.council(3);
+        SubmittedMilestone council = fixture.council(3);
         UUID member = council.members().get(1);
         String missing = json(422, as(member, put(path(council) + "/ballot"), "{\"data\":{\"vote\":\"REJECT\"}}"));
         assertThat(JsonPath.<List<String>>read(missing, "$.errors[*].field")).containsExactly("grounds");
@@ -94,7 +94,7 @@ class RoundWebTest {
                         put(path(council) + "/ballot"),
                         "{\"data\":{\"vote\":\"APPROVE_WITH_CONDITIONS\",\"grounds\":\"Con razones\"}}"));
         json(400, as(member, put(path(council) + "/ballot"), "{}"));
-        assertThat(scene.last(council).tally().cast()).isZero();
+        assertThat(fixture.last(council).tally().cast()).isZero();
         String conditional = json(
                 200,
                 as(
@@ -110,7 +110,7 @@ class RoundWebTest {
 
     @Test
     void recuseAdjournResumeAndCloseWorkThroughTheApi() {
-        Before council = scene.council(4);
+        SubmittedMilestone council = fixture.council(4);
         UUID member = council.members().get(1);
         String recused =
                 json(200, as(member, post(path(council) + "/recusals"), "{\"grounds\":\"Mi empresa se beneficia\"}"));
@@ -147,7 +147,7 @@ class RoundWebTest {
 
     @Test
     void aRecusedMemberCannotReadTheTextOfAnyRoundOfTheItem() {
-        Before council = scene.council(4);
+        SubmittedMilestone council = fixture.council(4);
         UUID member = council.members().get(1);
         String first = path(council);
         json(200, as(council.chair(), post(first + "/adjourn"), "{\"grounds\":\"Falta un estudio\"}"));
@@ -165,7 +165,7 @@ class RoundWebTest {
 
     @Test
     void commandsRejectUnknownFields() {
-        Before council = scene.council(4);
+        SubmittedMilestone council = fixture.council(4);
         String round = path(council);
         UUID chair = council.chair();
         unknown(as(chair, put(round + "/ballot"), "{\"data\":{\"vote\":\"APPROVE\"},\"approved\":true}"), "approved");
@@ -175,7 +175,7 @@ class RoundWebTest {
                 "by",
                 "outcome");
         unknown(as(chair, post(round + "/close"), "{\"outcome\":\"APPROVED\"}"), "outcome");
-        Round still = scene.last(council);
+        Round still = fixture.last(council);
         assertThat(still.open()).isTrue();
         assertThat(still.tally().cast()).isZero();
         assertThat(still.tally().seats()).isEqualTo(4);
@@ -192,7 +192,7 @@ class RoundWebTest {
     void pastDatesAreRejectedButLocalTodayIsAcceptedAfterUtcMidnight() {
         ZonedDateTime evening = ZonedDateTime.of(2027, 3, 10, 22, 0, 0, 0, TestClock.ZONE);
         clock.moveTo(evening.toInstant());
-        Before council = scene.council(3);
+        SubmittedMilestone council = fixture.council(3);
         String round = path(council);
         UUID member = council.members().get(1);
         String late = json(422, as(member, put(round + "/ballot"), conditional("2027-03-09")));
@@ -221,8 +221,8 @@ class RoundWebTest {
 
     @Test
     void roundsAreNotFoundForUsersWhoMayNotSeeThem() {
-        Before council = scene.council(3);
-        UUID stranger = scene.person("stranger", null);
+        SubmittedMilestone council = fixture.council(3);
+        UUID stranger = fixture.person("stranger", null);
         for (UUID blind : List.of(stranger, council.admin())) {
             json(404, as(blind, get(path(council)), null));
             json(404, as(blind, put(path(council) + "/ballot"), APPROVE));
@@ -236,7 +236,7 @@ class RoundWebTest {
         json(404, as(council.chair(), get("/api/rounds/" + UUID.randomUUID()), null));
         json(404, as(council.chair(), get("/api/rounds/nothing"), null));
         json(401, get(path(council)));
-        for (UUID seeing : List.of(council.chair(), council.director(), scene.person("auditor", "AUDITOR"))) {
+        for (UUID seeing : List.of(council.chair(), council.director(), fixture.person("auditor", "AUDITOR"))) {
             json(200, as(seeing, get(path(council)), null));
             assertThat(items(as(seeing, get("/api/rounds?initiative=" + council.initiative()), null)))
                     .hasSize(1);
@@ -254,7 +254,7 @@ class RoundWebTest {
 
     @Test
     void roundListsUseKeysetPagination() {
-        Before council = scene.council(3);
+        SubmittedMilestone council = fixture.council(3);
         for (int call = 0; call < 4; call++) {
             json(200, as(council.chair(), post(path(council) + "/close"), "{}"));
         }
@@ -269,7 +269,7 @@ class RoundWebTest {
 
     @Test
     void membersReadBodiesAndOnlyTheAdministratorChangesSeats() {
-        Before council = scene.council(2);
+        SubmittedMilestone council = fixture.council(2);
         String body = "/api/bodies/" + council.body();
         String seen = json(200, as(council.members().get(1), get(body), null));
         assertThat(JsonPath.<List<String>>read(seen, "$.seats[*].position")).containsExactly("CHAIR", "MEMBER");
@@ -279,12 +279,12 @@ class RoundWebTest {
         json(403, as(council.chair(), post(body + "/seats"), seat));
         String added = json(201, as(council.admin(), post(body + "/seats"), seat));
         String seatId = JsonPath.read(added, "$.seats[2].seat");
-        UUID person = scene.person("nueva", null);
+        UUID person = fixture.person("nueva", null);
         String holder = "{\"person\":\"nueva-" + person + "\"}";
         json(403, as(council.chair(), put(body + "/seats/" + seatId + "/holder"), holder));
         json(200, as(council.admin(), put(body + "/seats/" + seatId + "/holder"), holder));
         json(200, as(council.admin(), delete(body + "/seats/" + seatId + "/holder"), null));
-        UUID auditor = scene.person("auditor", "AUDITOR");
+        UUID auditor = fixture.person("auditor", "AUDITOR");
         json(
                 409,
                 as(
@@ -314,8 +314,8 @@ class RoundWebTest {
         return JsonPath.read(json(200, request), "$.items");
     }
 
-    private String path(Before council) {
-        return "/api/rounds/" + scene.last(council).id();
+    private String path(SubmittedMilestone council) {
+        return "/api/rounds/" + fixture.last(council).id();
     }
 
     private MockHttpServletRequestBuilder as(UUID person, MockHttpServletRequestBuilder request, String body) {

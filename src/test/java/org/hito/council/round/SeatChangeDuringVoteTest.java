@@ -14,11 +14,11 @@ import java.util.UUID;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
 import org.hito.council.body.SeatsChanged;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.rule.Rules;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.SessionClient;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.identity.AccountProvisioning;
 import org.hito.identity.Role;
 import org.hito.organisation.register.ActorKind;
@@ -42,7 +42,7 @@ class SeatChangeDuringVoteTest {
     private static final String APPROVE = "{\"data\":{\"vote\":\"APPROVE\"}}";
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     SessionClient client;
@@ -68,13 +68,13 @@ class SeatChangeDuringVoteTest {
     @Autowired
     TransactionTemplate transaction;
 
-    private Before council;
+    private SubmittedMilestone council;
     private String round;
 
     @BeforeEach
     void openVote() {
-        council = scene.council(5, Rules.withSubstitutes(), List.of());
-        round = "/api/rounds/" + scene.last(council).id();
+        council = fixture.council(5, Rules.withSubstitutes(), List.of());
+        round = "/api/rounds/" + fixture.last(council).id();
     }
 
     @AfterEach
@@ -85,7 +85,7 @@ class SeatChangeDuringVoteTest {
     @Test
     void the_successor_casts_the_deciding_vote() {
         for (int member = 0; member < 4; member++) {
-            scene.vote(council, member, member < 2 ? Vote.APPROVE : Vote.REJECT);
+            fixture.vote(council, member, member < 2 ? Vote.APPROVE : Vote.REJECT);
         }
         UUID former = council.members().get(4);
         UUID successor = replace(4);
@@ -105,7 +105,7 @@ class SeatChangeDuringVoteTest {
 
     @Test
     void neitherSuccessorNorFormerHolderCanChangeACastBallot() {
-        scene.vote(council, 1, Vote.REJECT);
+        fixture.vote(council, 1, Vote.REJECT);
         UUID former = council.members().get(1);
         UUID successor = replace(1);
 
@@ -113,24 +113,24 @@ class SeatChangeDuringVoteTest {
         ballot(403, former);
         client.refused(403, former, post(round + "/recusals"), "{}");
 
-        assertThat(scene.last(council).roll().get(1).voter()).isEqualTo(former);
-        assertThat(scene.last(council).tally().count(Vote.REJECT)).isEqualTo(1);
+        assertThat(fixture.last(council).roll().get(1).voter()).isEqualTo(former);
+        assertThat(fixture.last(council).tally().count(Vote.REJECT)).isEqualTo(1);
     }
 
     @Test
     void the_powers_of_a_chair_who_has_voted_pass_to_the_successor() {
-        scene.vote(council, 0, Vote.APPROVE);
+        fixture.vote(council, 0, Vote.APPROVE);
         UUID successor = replace(0);
 
         client.refused(403, council.chair(), post(round + "/close"), "{}");
         client.ok(successor, post(round + "/close"), "{}");
 
-        assertThat(scene.rounds(council).get(0).end().by()).isEqualTo(EndedBy.CHAIR);
+        assertThat(fixture.rounds(council).get(0).end().by()).isEqualTo(EndedBy.CHAIR);
     }
 
     @Test
     void the_successor_of_a_chair_who_has_voted_rules_on_a_claim() {
-        scene.vote(council, 0, Vote.APPROVE);
+        fixture.vote(council, 0, Vote.APPROVE);
         UUID successor = replace(0);
         client.ok(
                 council.members().get(1),
@@ -138,25 +138,25 @@ class SeatChangeDuringVoteTest {
                 "{\"seat\":\"%s\",\"grounds\":\"Es proveedor\"}"
                         .formatted(council.seats().get(2)));
         String ruling = round + "/recusals/"
-                + scene.last(council).roll().get(2).claims().get(0).id() + "/ruling";
+                + fixture.last(council).roll().get(2).claims().get(0).id() + "/ruling";
         String upheld = "{\"ruling\":\"UPHELD\",\"grounds\":\"Lo es\"}";
 
         client.refused(403, council.chair(), post(ruling), upheld);
         client.refused(403, council.members().get(3), post(ruling), upheld);
         client.ok(successor, post(ruling), upheld);
 
-        assertThat(scene.last(council).roll().get(2).recused()).isTrue();
+        assertThat(fixture.last(council).roll().get(2).recused()).isTrue();
     }
 
     @Test
     void a_member_who_moves_to_another_seat_does_not_vote_twice() {
         UUID member = council.members().get(1);
-        scene.vote(council, 1, Vote.APPROVE);
+        fixture.vote(council, 1, Vote.APPROVE);
         replace(1);
         give(2, member);
 
         ballot(403, member);
-        assertThat(scene.last(council).tally().cast()).isEqualTo(1);
+        assertThat(fixture.last(council).tally().cast()).isEqualTo(1);
     }
 
     @Test
@@ -168,8 +168,8 @@ class SeatChangeDuringVoteTest {
 
     @Test
     void a_substitute_does_not_vote_after_the_last_day() {
-        UUID substitute = scene.person("substitute", null);
-        scene.run(
+        UUID substitute = fixture.person("substitute", null);
+        fixture.run(
                 council.admin(),
                 () -> councils.giveSubstitute(council.seats().get(1), substitute, calendar.today(), calendar.today()));
         assertThat(client.tasks(substitute)).hasSize(1);
@@ -177,7 +177,7 @@ class SeatChangeDuringVoteTest {
         clock.advance(Duration.ofDays(1));
         ballot(403, substitute);
 
-        scene.tell(new SeatsChanged(council.body()));
+        fixture.publishEvent(new SeatsChanged(council.body()));
         assertThat(client.tasks(substitute)).isEmpty();
     }
 
@@ -186,8 +186,8 @@ class SeatChangeDuringVoteTest {
     void a_seat_must_be_vacated_before_its_holder_gets_a_non_voting_role(
             Role role, @Autowired AccountProvisioning provisioning) {
         UUID member = council.members().get(1);
-        UUID substitute = scene.person("substitute", "PROFESSIONAL");
-        scene.run(
+        UUID substitute = fixture.person("substitute", "PROFESSIONAL");
+        fixture.run(
                 council.admin(),
                 () -> councils.giveSubstitute(council.seats().get(2), substitute, calendar.today(), null));
         String roles = "{\"roles\":[\"" + role + "\"]}";
@@ -195,14 +195,14 @@ class SeatChangeDuringVoteTest {
         for (UUID seated : List.of(member, substitute)) {
             assertThat(client.refused(422, council.admin(), patch("/api/people/" + seated), roles))
                     .contains("Retírela primero del puesto");
-            scene.run(
+            fixture.run(
                     council.admin(),
                     () -> transaction.executeWithoutResult(
                             status -> assertThat(provisioning.syncRoles(seated, Map.of(), Map.of(role, "groups=staff")))
                                     .isEmpty()));
         }
 
-        scene.run(council.admin(), () -> councils.vacate(council.seats().get(1)));
+        fixture.run(council.admin(), () -> councils.vacate(council.seats().get(1)));
         client.ok(council.admin(), patch("/api/people/" + member), roles);
     }
 
@@ -215,20 +215,20 @@ class SeatChangeDuringVoteTest {
         try {
             client.ok(council.admin(), patch("/api/people/" + member), "{\"roles\":[\"AUDITOR\"]}");
             ballot(403, member);
-            assertThat(scene.last(council).tally().cast()).isZero();
+            assertThat(fixture.last(council).tally().cast()).isZero();
         } finally {
             jdbc.sql("DELETE FROM person_role WHERE person = ?").param(member).update();
         }
     }
 
     @Test
-    void a_firm_account_gets_no_seat(@Autowired Community community, @Autowired CreationScene creation) {
+    void a_firm_account_gets_no_seat(@Autowired Community community, @Autowired CreationFixture creation) {
         String firm = "Telas " + UUID.randomUUID();
-        community.takesPart(creation.registered().initiative(), firm, ActorKind.FIRM);
+        community.addParticipant(creation.registered().initiative(), firm, ActorKind.FIRM);
         UUID account = community.person("firm-user", null);
         client.ok(council.admin(), patch("/api/people/" + account), "{\"firm\":\"" + firm + "\"}");
 
-        assertThatThrownBy(() -> scene.run(
+        assertThatThrownBy(() -> fixture.run(
                         council.admin(),
                         () -> councils.giveSubstitute(council.seats().get(2), account, calendar.today(), null)))
                 .hasMessageContaining("firm-account-has-no-seat");
@@ -237,7 +237,7 @@ class SeatChangeDuringVoteTest {
     @Test
     void the_phone_vote_of_a_former_member_does_not_become_a_ballot() {
         client.ok(
-                scene.secretary(council),
+                fixture.secretary(council),
                 post(round + "/phoned-votes"),
                 "{\"seat\":\"%s\",\"vote\":\"APPROVE\"}"
                         .formatted(council.seats().get(1)));
@@ -245,7 +245,7 @@ class SeatChangeDuringVoteTest {
 
         client.ok(council.chair(), post(round + "/close"), "{}");
 
-        assertThat(scene.rounds(council).get(0).tally().cast()).isZero();
+        assertThat(fixture.rounds(council).get(0).tally().cast()).isZero();
     }
 
     @Test
@@ -261,13 +261,13 @@ class SeatChangeDuringVoteTest {
     }
 
     private UUID replace(int seat) {
-        UUID successor = scene.person("successor", null);
+        UUID successor = fixture.person("successor", null);
         give(seat, successor);
         return successor;
     }
 
     private void give(int seat, UUID person) {
-        scene.run(council.admin(), () -> councils.giveSeat(council.seats().get(seat), person, calendar.today()));
+        fixture.run(council.admin(), () -> councils.giveSeat(council.seats().get(seat), person, calendar.today()));
     }
 
     private String ballot(int status, UUID person) {

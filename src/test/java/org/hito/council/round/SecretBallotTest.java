@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.audit.RecordCheck;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Rules;
 import org.hito.council.rule.Vote;
@@ -45,7 +45,7 @@ class SecretBallotTest {
     private static final String BALLOT = "{\"data\":{\"vote\":\"%s\",\"grounds\":\"%s\"}}";
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     SessionClient client;
@@ -79,10 +79,10 @@ class SecretBallotTest {
 
     @Test
     void noTableLinksASeatToItsVote() {
-        Before council = scene.council(4, Rules.secretBallot(), List.of());
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(4, Rules.secretBallot(), List.of());
+        UUID secretary = fixture.secretary(council);
         String session = opened(council, secretary, 4);
-        UUID round = scene.last(council).id();
+        UUID round = fixture.last(council).id();
         List<String> words =
                 Stream.generate(() -> "Motivo " + UUID.randomUUID()).limit(4).toList();
         List<UUID> members = council.members();
@@ -116,7 +116,7 @@ class SecretBallotTest {
         assertThat(JsonPath.<Boolean>read(told, "$.secret")).isTrue();
         assertThat(JsonPath.<Integer>read(told, "$.tally.cast")).isEqualTo(3);
         assertThat(JsonPath.<Object>read(told, "$.tally.votes")).isEqualTo(java.util.Map.of());
-        String audited = client.ok(scene.person("auditor", "AUDITOR"), get("/api/rounds/" + round), null);
+        String audited = client.ok(fixture.person("auditor", "AUDITOR"), get("/api/rounds/" + round), null);
         assertThat(JsonPath.<Object>read(audited, "$.tally.votes")).isEqualTo(java.util.Map.of());
         assertThat(JsonPath.<List<Object>>read(audited, "$.roll[*].ballot")).containsOnlyNulls();
         client.refused(409, secretary, post(session + "/items/1/show-of-hands"), "{\"data\":{\"hands\":[]}}");
@@ -129,7 +129,7 @@ class SecretBallotTest {
 
         client.ok(members.get(3), put("/api/rounds/" + round + "/ballot"), "{\"data\":{\"vote\":\"APPROVE\"}}");
 
-        Round closed = scene.last(council);
+        Round closed = fixture.last(council);
         assertThat(closed.end().outcome()).isEqualTo(Outcome.RETURNED);
         assertThat(closed.tally().count(Vote.RETURN)).isEqualTo(2);
         assertThat(closed.roll()).isNotEmpty().allMatch(it -> it.voted() && it.ballot() == null);
@@ -159,17 +159,17 @@ class SecretBallotTest {
 
     @Test
     void aRecusalDiscardsTheSeatsVoteAndTheChairCannotBreakATie() {
-        Before council = scene.council(5, Rules.secretBallot(), List.of());
-        opened(council, scene.secretary(council), 5);
+        SubmittedMilestone council = fixture.council(5, Rules.secretBallot(), List.of());
+        opened(council, fixture.secretary(council), 5);
         List<Vote> votes = List.of(Vote.APPROVE, Vote.APPROVE, Vote.REJECT, Vote.REJECT, Vote.APPROVE);
-        String round = "/api/rounds/" + scene.last(council).id();
-        scene.vote(council, 4, votes.get(4));
+        String round = "/api/rounds/" + fixture.last(council).id();
+        fixture.vote(council, 4, votes.get(4));
         client.ok(council.members().get(4), post(round + "/recusals"), "{\"grounds\":\"Mi empresa se beneficia\"}");
         for (int member = 0; member < 4; member++) {
-            scene.vote(council, member, votes.get(member));
+            fixture.vote(council, member, votes.get(member));
         }
 
-        Round closed = scene.last(council);
+        Round closed = fixture.last(council);
         assertThat(closed.tally().cast()).isEqualTo(4);
         assertThat(closed.tally().count(Vote.APPROVE)).isEqualTo(2);
         assertThat(closed.end().outcome()).as("a tie is a tie").isEqualTo(Outcome.RETURNED);
@@ -177,14 +177,14 @@ class SecretBallotTest {
 
     @Test
     void adjourningDestroysTheSealedVotesAndTheirKey() {
-        Before council = scene.council(3, Rules.secretBallot(), List.of());
-        opened(council, scene.secretary(council), 3);
-        Round round = scene.last(council);
-        scene.vote(council, 1, Vote.REJECT);
+        SubmittedMilestone council = fixture.council(3, Rules.secretBallot(), List.of());
+        opened(council, fixture.secretary(council), 3);
+        Round round = fixture.last(council);
+        fixture.vote(council, 1, Vote.REJECT);
         client.ok(
                 council.chair(), post("/api/rounds/" + round.id() + "/adjourn"), "{\"grounds\":\"Falta un estudio\"}");
 
-        assertThat(scene.last(council).secretVotes()).isNull();
+        assertThat(fixture.last(council).secretVotes()).isNull();
         assertThat(Files.exists(key(round.id()))).isFalse();
         assertThat(jdbc.sql("SELECT count(*) FROM council_sealed_vote WHERE round = ?")
                         .param(round.id())
@@ -195,11 +195,11 @@ class SecretBallotTest {
 
     @Test
     void theSessionListsMissingVotersAndMinutesReportUncountedBallotsAsDestroyed() {
-        Before council = scene.council(7, Rules.secretBallot(), List.of());
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(7, Rules.secretBallot(), List.of());
+        UUID secretary = fixture.secretary(council);
         String session = opened(council, secretary, 5);
         for (int member = 0; member < 4; member++) {
-            scene.vote(council, member, Vote.APPROVE);
+            fixture.vote(council, member, Vote.APPROVE);
         }
         String page = session.substring("/api".length());
         String waiting = Answer.of(mvc, 200, get(page).with(as.visitor(secretary)));
@@ -213,7 +213,7 @@ class SecretBallotTest {
         assertThat(JsonPath.<List<String>>read(told, "$.agenda[0].awaited"))
                 .containsExactlyElementsOf(JsonPath.<List<String>>read(told, "$.attendance[4:5].attends.name"));
 
-        scene.vote(council, 4, Vote.REJECT);
+        fixture.vote(council, 4, Vote.REJECT);
         client.ok(secretary, post(session + "/attendance"), client.attendance(7, "0", "1"));
         client.ok(secretary, post(session + "/close"), "{}");
         assertThat(minutes(session, secretary))
@@ -228,33 +228,33 @@ class SecretBallotTest {
 
     @Test
     void votes_that_nobody_can_read_do_not_count() throws IOException {
-        Before council = scene.council(3, Rules.secretBallot(), List.of());
-        opened(council, scene.secretary(council), 3);
-        UUID round = scene.last(council).id();
-        scene.vote(council, 0, Vote.APPROVE);
-        scene.vote(council, 1, Vote.APPROVE);
+        SubmittedMilestone council = fixture.council(3, Rules.secretBallot(), List.of());
+        opened(council, fixture.secretary(council), 3);
+        UUID round = fixture.last(council).id();
+        fixture.vote(council, 0, Vote.APPROVE);
+        fixture.vote(council, 1, Vote.APPROVE);
         byte[] right = Files.readAllBytes(key(round));
         Files.delete(key(round));
-        assertThatThrownBy(() -> scene.vote(council, 2, Vote.APPROVE))
+        assertThatThrownBy(() -> fixture.vote(council, 2, Vote.APPROVE))
                 .as("the key may lie on another server")
                 .isInstanceOf(StateConflict.class)
                 .hasMessageContaining("problem.secret-key-elsewhere");
         Files.write(key(round), new byte[right.length]);
-        scene.vote(council, 2, Vote.APPROVE);
+        fixture.vote(council, 2, Vote.APPROVE);
 
-        Round ended = scene.rounds(council).stream()
+        Round ended = fixture.rounds(council).stream()
                 .filter(it -> it.id().equals(round))
                 .findFirst()
                 .orElseThrow();
         assertThat(ended.end().outcome()).isNull();
         assertThat(ended.tally().cast()).isZero();
-        assertThat(scene.trail(council)).contains("council.secret-votes-unreadable");
+        assertThat(fixture.auditEvents(council)).contains("council.secret-votes-unreadable");
     }
 
     @Test
     void anUnreachedSecretItemBecomesASecretWrittenVoteThatWaitsForAll() {
-        Before council = scene.council(3, Rules.secretBallot(), List.of());
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3, Rules.secretBallot(), List.of());
+        UUID secretary = fixture.secretary(council);
         String session = client.convened(secretary, withSecretMatter(secretary, council));
         String seen = client.ok(secretary, get(session), null);
         UUID item = UUID.fromString(JsonPath.<List<String>>read(seen, "$.agenda[?(@.secret == true)].item")
@@ -263,23 +263,23 @@ class SecretBallotTest {
         client.ok(secretary, post(session + "/attendance"), client.attendance(3, "0", "1", "2"));
         client.ok(secretary, post(session + "/close"), "{}");
 
-        Round round = scene.last(item);
+        Round round = fixture.last(item);
         assertThat(round.secret()).isTrue();
         String path = "/api/rounds/" + round.id();
         String approve = "{\"data\":{\"vote\":\"APPROVE\"}}";
         client.ok(council.members().get(1), put(path + "/ballot"), approve);
         client.ok(council.members().get(2), put(path + "/ballot"), approve);
-        assertThat(scene.last(item).open())
+        assertThat(fixture.last(item).open())
                 .as("two of three decide it, which nobody knows")
                 .isTrue();
         client.refused(409, council.chair(), post(path + "/close"), "{}");
         client.ok(council.chair(), put(path + "/ballot"), approve);
-        assertThat(scene.last(item).end().outcome()).isEqualTo(Outcome.APPROVED);
+        assertThat(fixture.last(item).end().outcome()).isEqualTo(Outcome.APPROVED);
         assertThat(Answer.of(mvc, 200, get("/rounds/" + round.id()).with(as.visitor(council.chair()))))
                 .contains("La votación fue unánime,");
     }
 
-    private ObjectNode withSecretMatter(UUID secretary, Before council) {
+    private ObjectNode withSecretMatter(UUID secretary, SubmittedMilestone council) {
         ObjectNode data = client.filled(secretary, council.body());
         data.putArray("others")
                 .addObject()
@@ -291,8 +291,8 @@ class SecretBallotTest {
 
     @Test
     void aSecretVoteIsRejectedWhenTheRuleDoesNotAllowIt() {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         client.refused(
                 422, secretary, post("/api/sessions"), "{\"data\":" + withSecretMatter(secretary, council) + "}");
         String session = client.convened(secretary, client.filled(secretary, council.body()));
@@ -302,9 +302,9 @@ class SecretBallotTest {
 
     @Test
     void aSecretBallotNeedsNoReason() {
-        Before council = scene.council(3, Rules.secretBallot(), List.of());
-        opened(council, scene.secretary(council), 3);
-        String ballot = "/api/rounds/" + scene.last(council).id() + "/ballot";
+        SubmittedMilestone council = fixture.council(3, Rules.secretBallot(), List.of());
+        opened(council, fixture.secretary(council), 3);
+        String ballot = "/api/rounds/" + fixture.last(council).id() + "/ballot";
         String task = task(council.chair());
         assertThat(client.ok(council.chair(), get(task + "/form"), null))
                 .contains("salvo si aprueba sin condiciones o el voto es secreto");
@@ -313,18 +313,18 @@ class SecretBallotTest {
         client.ok(council.members().get(1), put(ballot), "{\"data\":{\"vote\":\"REJECT\"}}");
         client.ok(council.members().get(2), put(ballot), "{\"data\":{\"vote\":\"ABSTAIN\"}}");
 
-        assertThat(scene.last(council).end().outcome()).isEqualTo(Outcome.RETURNED);
-        assertThat(scene.last(council).secretGrounds()).isEmpty();
+        assertThat(fixture.last(council).end().outcome()).isEqualTo(Outcome.RETURNED);
+        assertThat(fixture.last(council).secretGrounds()).isEmpty();
     }
 
     @Test
     void an_idempotency_key_stores_no_fingerprint_of_a_ballot() {
-        Before council = scene.council(3, Rules.secretBallot(), List.of());
-        opened(council, scene.secretary(council), 3);
+        SubmittedMilestone council = fixture.council(3, Rules.secretBallot(), List.of());
+        opened(council, fixture.secretary(council), 3);
         String count = "SELECT count(fingerprint) FROM idempotency_key";
         long before = jdbc.sql(count).query(Long.class).single();
         String task = task(council.chair()) + "/complete";
-        String page = "/rounds/" + scene.last(council).id() + "/ballot";
+        String page = "/rounds/" + fixture.last(council).id() + "/ballot";
 
         // A 409 for the second vote would reveal that the first one was different.
         for (String vote : List.of("RETURN", "REJECT")) {
@@ -337,12 +337,12 @@ class SecretBallotTest {
             Answer.of(mvc, 302, post(page).with(voter).param("_key", "1").param("vote", votes.get(i)));
         }
 
-        assertThat(scene.last(council).tally().count(Vote.RETURN)).isEqualTo(3);
+        assertThat(fixture.last(council).tally().count(Vote.RETURN)).isEqualTo(3);
         assertThat(jdbc.sql(count).query(Long.class).single()).isLessThanOrEqualTo(before);
     }
 
     /** Opens a session whose only agenda item is the milestone, with a secret vote among those present. */
-    private String opened(Before council, UUID secretary, int seats) {
+    private String opened(SubmittedMilestone council, UUID secretary, int seats) {
         String session = client.convened(secretary, client.filled(secretary, council.body()));
         String arranged = client.ok(secretary, post(session + "/agenda"), inSecret());
         assertThat(JsonPath.<Boolean>read(arranged, "$.agenda[0].secret")).isTrue();
@@ -409,7 +409,7 @@ class SecretBallotTest {
         return words.subList(0, 3).stream().allMatch(row::contains);
     }
 
-    private static boolean names(String row, Before council) {
+    private static boolean names(String row, SubmittedMilestone council) {
         return Stream.concat(council.members().stream(), council.seats().stream())
                         .map(UUID::toString)
                         .anyMatch(row::contains)

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.hito.council.body.Bodies;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Rules;
@@ -31,7 +31,7 @@ import org.springframework.test.web.servlet.MockMvc;
 class WaitForAllPresentTest {
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     SessionClient client;
@@ -54,7 +54,7 @@ class WaitForAllPresentTest {
     @Autowired
     As as;
 
-    private Before council;
+    private SubmittedMilestone council;
     private UUID secretary;
 
     @Test
@@ -63,12 +63,12 @@ class WaitForAllPresentTest {
         approve(4);
         assertThat(round()).contains("faltan los votos de 3 miembros presentes");
 
-        scene.vote(council, 4, Vote.REJECT);
-        scene.vote(council, 5, Vote.ABSTAIN);
-        assertThat(scene.last(council).open()).isTrue();
-        scene.vote(council, 6, Vote.APPROVE);
+        fixture.vote(council, 4, Vote.REJECT);
+        fixture.vote(council, 5, Vote.ABSTAIN);
+        assertThat(fixture.last(council).open()).isTrue();
+        fixture.vote(council, 6, Vote.APPROVE);
 
-        assertThat(scene.last(council).tally().count(Vote.REJECT)).isEqualTo(1);
+        assertThat(fixture.last(council).tally().count(Vote.REJECT)).isEqualTo(1);
         assertThat(round()).contains("\"outcome\":\"APPROVED\"", "\"endedBy\":\"SETTLED\"");
     }
 
@@ -76,11 +76,11 @@ class WaitForAllPresentTest {
     void absent_members_are_not_waited_for() {
         openPoint(true, 5);
         approve(3);
-        scene.vote(council, 3, Vote.REJECT);
-        scene.vote(council, 4, Vote.REJECT);
+        fixture.vote(council, 3, Vote.REJECT);
+        fixture.vote(council, 4, Vote.REJECT);
 
-        assertThat(scene.last(council).end().by()).isEqualTo(EndedBy.ALL_PRESENT_VOTED);
-        assertThat(scene.openTasks(council)).isZero();
+        assertThat(fixture.last(council).end().by()).isEqualTo(EndedBy.ALL_PRESENT_VOTED);
+        assertThat(fixture.openTasks(council)).isZero();
     }
 
     @Test
@@ -90,7 +90,7 @@ class WaitForAllPresentTest {
 
         client.ok(secretary, post(session + "/attendance"), present(4));
 
-        assertThat(scene.last(council).end().outcome()).isEqualTo(Outcome.APPROVED);
+        assertThat(fixture.last(council).end().outcome()).isEqualTo(Outcome.APPROVED);
     }
 
     @Test
@@ -100,23 +100,23 @@ class WaitForAllPresentTest {
 
         client.ok(council.chair(), post(session + "/items/1/count"), null);
 
-        assertThat(scene.last(council).end().by()).isEqualTo(EndedBy.SESSION);
+        assertThat(fixture.last(council).end().by()).isEqualTo(EndedBy.SESSION);
     }
 
     @Test
     void written_votes_and_bodies_without_the_setting_close_once_settled() {
         openPoint(false, 7);
         approve(4);
-        assertThat(scene.last(council).end().by()).isEqualTo(EndedBy.SETTLED);
+        assertThat(fixture.last(council).end().by()).isEqualTo(EndedBy.SETTLED);
 
-        council = scene.council(7, CouncilRule.SIMPLE.withWaitForAllPresent(true), List.of());
+        council = fixture.council(7, CouncilRule.SIMPLE.withWaitForAllPresent(true), List.of());
         approve(4);
-        assertThat(scene.last(council).end().by()).isEqualTo(EndedBy.SETTLED);
+        assertThat(fixture.last(council).end().by()).isEqualTo(EndedBy.SETTLED);
     }
 
     @Test
     void a_request_without_the_setting_means_off_for_a_new_body_and_unchanged_for_an_existing_one() {
-        UUID admin = scene.person("admin", "ADMINISTRATOR");
+        UUID admin = fixture.person("admin", "ADMINISTRATOR");
         String created = client.refused(
                 201,
                 admin,
@@ -144,7 +144,7 @@ class WaitForAllPresentTest {
                 post("/bodies")
                         .param("kind", "COMMITTEE")
                         .param("name", name)
-                        .with(as.visitor(scene.person("admin", "ADMINISTRATOR"))));
+                        .with(as.visitor(fixture.person("admin", "ADMINISTRATOR"))));
 
         assertThat(bodies.all())
                 .filteredOn(it -> it.name().equals(name))
@@ -154,10 +154,10 @@ class WaitForAllPresentTest {
 
     @Test
     void an_existing_body_is_offered_the_setting_and_keeps_its_planned_rule() {
-        council = scene.council(3);
+        council = fixture.council(3);
         String page = "/bodies/" + council.body();
         String offer = page + "/rule/wait-for-all-present";
-        scene.run(
+        fixture.run(
                 council.admin(),
                 () -> councils.changeRule(
                         council.body(), Rules.notice(9), calendar.today().plusDays(10)));
@@ -175,8 +175,8 @@ class WaitForAllPresentTest {
     }
 
     private String openPoint(boolean wait, int present) {
-        council = scene.council(7, CouncilRule.SIMPLE.withWaitForAllPresent(wait), List.of());
-        secretary = scene.secretary(council);
+        council = fixture.council(7, CouncilRule.SIMPLE.withWaitForAllPresent(wait), List.of());
+        secretary = fixture.secretary(council);
         String session = client.convened(secretary, council.body());
         clock.moveTo(client.planned(session, secretary));
         client.ok(secretary, post(session + "/attendance"), present(present));
@@ -190,12 +190,12 @@ class WaitForAllPresentTest {
     }
 
     private void approve(int members) {
-        IntStream.range(0, members).forEach(it -> scene.vote(council, it, Vote.APPROVE));
+        IntStream.range(0, members).forEach(it -> fixture.vote(council, it, Vote.APPROVE));
     }
 
     private String round() {
         return client.ok(
-                council.chair(), get("/api/rounds/" + scene.last(council).id()), null);
+                council.chair(), get("/api/rounds/" + fixture.last(council).id()), null);
     }
 
     private static boolean waits(String json) {

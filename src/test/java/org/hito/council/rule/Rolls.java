@@ -84,16 +84,16 @@ public final class Rolls {
     /** The first seat is the chair's. */
     public static List<SeatVoteState> roll(Body body) {
         List<SeatVoteState> roll = new ArrayList<>();
-        roll.add(standing(body.chair(), true));
+        roll.add(voteState(body.chair(), true));
         for (Act act : Act.values()) {
             for (int seat = 0; seat < body.others()[act.ordinal()]; seat++) {
-                roll.add(standing(act, false));
+                roll.add(voteState(act, false));
             }
         }
         return roll;
     }
 
-    public static SeatVoteState standing(Act act, boolean chair) {
+    public static SeatVoteState voteState(Act act, boolean chair) {
         return switch (act) {
             case ABSENT -> new SeatVoteState(chair, true, false, null);
             case ATTENDING -> new SeatVoteState(chair, true, false, true, null);

@@ -12,8 +12,8 @@ import com.jayway.jsonpath.JsonPath;
 import jakarta.servlet.http.Cookie;
 import java.util.List;
 import java.util.UUID;
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.identity.Tokens;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
@@ -35,7 +35,7 @@ class RuleWebTest {
     private static final String APPROVE = "{\"data\":{\"vote\":\"APPROVE\"}}";
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     MockMvc mvc;
@@ -51,10 +51,10 @@ class RuleWebTest {
 
     @Test
     void onlyTheAdministratorCreatesRuleVersionsAndMembersReadThem() {
-        Before council = scene.council(3);
+        SubmittedMilestone council = fixture.council(3);
         String rules = "/api/bodies/" + council.body() + "/rules";
         String board = "{\"settings\":{\"pack\":\"commercial-code-boards\"},\"from\":\"2099-01-05\"}";
-        for (UUID other : List.of(council.chair(), council.director(), scene.person("auditor", "AUDITOR"))) {
+        for (UUID other : List.of(council.chair(), council.director(), fixture.person("auditor", "AUDITOR"))) {
             json(403, as(other, post(rules), board));
         }
         String made = json(201, as(council.admin(), post(rules), board));
@@ -80,7 +80,7 @@ class RuleWebTest {
 
     @Test
     void aPlannedRuleReplacedBeforeItsStartIsListedAsOverridden() {
-        Before council = scene.council(3);
+        SubmittedMilestone council = fixture.council(3);
         String rules = "/api/bodies/" + council.body() + "/rules";
         json(
                 201,
@@ -96,7 +96,7 @@ class RuleWebTest {
 
     @Test
     void a_head_count_and_limits_are_set_and_read_back_as_they_were_written() {
-        Before council = scene.council(4);
+        SubmittedMilestone council = fixture.council(4);
         String made = json(
                 201,
                 as(
@@ -118,7 +118,7 @@ class RuleWebTest {
 
     @Test
     void invalidSettingsAreRejectedAndNoVersionIsStored() {
-        Before council = scene.council(3);
+        SubmittedMilestone council = fixture.council(3);
         String rules = "/api/bodies/" + council.body() + "/rules";
         String typo = json(422, as(council.admin(), post(rules), "{\"settings\":{\"treshold\":\"2/3\"}}"));
         assertThat(JsonPath.<List<String>>read(typo, "$.errors[*].field")).containsExactly("settings.treshold");
@@ -141,7 +141,7 @@ class RuleWebTest {
 
     @Test
     void a_head_count_beyond_the_seats_of_the_body_is_refused_with_both_numbers() {
-        Before council = scene.council(3);
+        SubmittedMilestone council = fixture.council(3);
         String settings = "/api/bodies/" + council.body() + "/settings";
         String rules = "/api/bodies/" + council.body() + "/rules";
         for (String wrong : List.of(
@@ -159,7 +159,7 @@ class RuleWebTest {
 
     @Test
     void chairAndAdministratorAreWarnedWhenAVacancyMakesTheRuleUnreachable() {
-        Before council = scene.council(3);
+        SubmittedMilestone council = fixture.council(3);
         String body = "/api/bodies/" + council.body();
         String page = "/bodies/" + council.body();
         String line = "Las vacantes impiden cumplir la regla de votación";
@@ -185,14 +185,14 @@ class RuleWebTest {
                 as(
                         council.admin(),
                         put(body + "/seats/" + council.seats().get(2) + "/holder"),
-                        "{\"person\":\"next-" + scene.person("next", null) + "\"}"));
+                        "{\"person\":\"next-" + fixture.person("next", null) + "\"}"));
         assertThat(beyond(json(200, as(council.chair(), get(body), null)))).isEmpty();
         assertThat(home(council.chair()) + home(council.admin())).doesNotContain(page + "#rule-title");
     }
 
     @Test
     void aNewBodyWarnsWhenItsRuleNeedsMoreSeatsThanAreFilled() {
-        UUID admin = scene.person("admin", "ADMINISTRATOR");
+        UUID admin = fixture.person("admin", "ADMINISTRATOR");
         String made = json(
                 201,
                 as(
@@ -221,7 +221,7 @@ class RuleWebTest {
 
     @Test
     void theFormKeepsTheValuesOfARejectedRule() {
-        Before council = scene.council(3);
+        SubmittedMilestone council = fixture.council(3);
         String page = "/bodies/" + council.body();
         Cookie session = as.cookie(council.admin());
         Answer.of(
@@ -257,9 +257,9 @@ class RuleWebTest {
 
     @Test
     void a_seat_is_found_under_its_own_body_only() {
-        Before council = scene.council(3);
-        Before other = scene.council(3);
-        UUID person = scene.person("suplente", null);
+        SubmittedMilestone council = fixture.council(3);
+        SubmittedMilestone other = fixture.council(3);
+        UUID person = fixture.person("suplente", null);
         String username = person("suplente", person);
         for (UUID body : List.of(other.body(), UUID.randomUUID())) {
             String seat = "/api/bodies/" + body + "/seats/" + council.seats().get(1);
@@ -279,7 +279,7 @@ class RuleWebTest {
 
     @Test
     void ballotsShownAtClosingRevealOnlyWhoHasVotedWhileOpen() {
-        Before council = scene.council(5, Rules.shown(BallotsShown.AT_CLOSING), List.of());
+        SubmittedMilestone council = fixture.council(5, Rules.shown(BallotsShown.AT_CLOSING), List.of());
         json(200, as(council.chair(), put(path(council) + "/ballot"), APPROVE));
         String seen = json(200, as(council.members().get(1), get(path(council)), null));
         assertThat(JsonPath.<List<Boolean>>read(seen, "$.roll[*].voted")).contains(true);
@@ -289,7 +289,7 @@ class RuleWebTest {
         assertThat(JsonPath.<Object>read(seen, "$.tally.valid")).isNull();
         assertThat(JsonPath.<List<String>>read(seen, "$.possible"))
                 .containsExactly("Faltan 2 votos para el quórum.", "El conteo se muestra al cierre.");
-        String audited = json(200, as(scene.person("auditor", "AUDITOR"), get(path(council)), null));
+        String audited = json(200, as(fixture.person("auditor", "AUDITOR"), get(path(council)), null));
         assertThat(JsonPath.<List<String>>read(audited, "$.roll[*].ballot.vote"))
                 .as("auditors read it in the history as well")
                 .containsExactly("APPROVE");
@@ -304,7 +304,7 @@ class RuleWebTest {
 
     @Test
     void ballotsShownAtOnceAreVisibleAsSoonAsTheyAreCast() {
-        Before council = scene.council(5, Rules.shown(BallotsShown.AT_ONCE), List.of());
+        SubmittedMilestone council = fixture.council(5, Rules.shown(BallotsShown.AT_ONCE), List.of());
         json(200, as(council.chair(), put(path(council) + "/ballot"), APPROVE));
         String seen = json(200, as(council.members().get(1), get(path(council)), null));
         assertThat(JsonPath.<List<String>>read(seen, "$.roll[*].ballot.vote")).containsExactly("APPROVE");
@@ -312,7 +312,7 @@ class RuleWebTest {
 
     @Test
     void a_claim_is_made_by_a_member_ruled_by_the_chair_and_seen_by_all() {
-        Before council = scene.council(4);
+        SubmittedMilestone council = fixture.council(4);
         UUID claimant = council.members().get(1);
         String recusals = path(council) + "/recusals";
         String claim = "{\"seat\":\"%s\",\"grounds\":\"Su empresa se beneficia\"}"
@@ -348,8 +348,8 @@ class RuleWebTest {
 
     @Test
     void theAdministratorNamesSubstitutesWhoThenVoteThroughTheApi() {
-        Before council = scene.council(3, Rules.withSubstitutes(), List.of());
-        UUID person = scene.person("suplente", null);
+        SubmittedMilestone council = fixture.council(3, Rules.withSubstitutes(), List.of());
+        UUID person = fixture.person("suplente", null);
         String path = "/api/bodies/%s/seats/%s/substitute"
                 .formatted(council.body(), council.seats().get(1));
         String named = "{\"person\":\"suplente-%s\"}".formatted(person);
@@ -369,12 +369,14 @@ class RuleWebTest {
 
     @Test
     void a_strategic_decision_is_reopened_by_the_chair_only_and_both_point_at_each_other() {
-        Before council = scene.council(1);
-        UUID item = scene.strategic(council, "Sede " + UUID.randomUUID());
-        String round = "/api/rounds/" + scene.last(item).id();
+        SubmittedMilestone council = fixture.council(1);
+        UUID item = fixture.strategic(council, "Sede " + UUID.randomUUID());
+        String round = "/api/rounds/" + fixture.last(item).id();
         json(200, as(council.chair(), put(round + "/ballot"), APPROVE));
         json(422, as(council.chair(), post(round + "/reopen"), "{}"));
-        json(403, as(scene.person("auditor", "AUDITOR"), post(round + "/reopen"), "{\"grounds\":\"Cambió el costo\"}"));
+        json(
+                403,
+                as(fixture.person("auditor", "AUDITOR"), post(round + "/reopen"), "{\"grounds\":\"Cambió el costo\"}"));
         String again = json(201, as(council.chair(), post(round + "/reopen"), "{\"grounds\":\"Cambió el costo\"}"));
         assertThat(JsonPath.<String>read(again, "$.item.supersedes.item")).isEqualTo(item.toString());
         String old = json(200, as(council.chair(), get(round), null));
@@ -384,7 +386,7 @@ class RuleWebTest {
 
     @Test
     void theHistoryShowsTallyMessagesOnlyAfterTheRoundCloses() {
-        Before council = scene.council(3);
+        SubmittedMilestone council = fixture.council(3);
         String history = "/api/initiatives/" + council.initiative() + "/history";
         json(200, as(council.chair(), put(path(council) + "/ballot"), APPROVE));
         String open = json(200, as(council.director(), get(history), null));
@@ -400,8 +402,8 @@ class RuleWebTest {
                 .contains("council.tally.quorum.missing", "council.tally.quorum.reached");
     }
 
-    private String path(Before council) {
-        return "/api/rounds/" + scene.last(council).id();
+    private String path(SubmittedMilestone council) {
+        return "/api/rounds/" + fixture.last(council).id();
     }
 
     private MockHttpServletRequestBuilder as(

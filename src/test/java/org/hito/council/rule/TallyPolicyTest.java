@@ -34,7 +34,7 @@ class TallyPolicyTest {
                 SeatVoteState open = roll.get(seat);
                 if (open.counts() && open.vote() == null) {
                     List<SeatVoteState> then = new ArrayList<>(roll);
-                    then.set(seat, Rolls.standing(RuleOracle.BALLOTS[random.nextInt(5)], open.chair()));
+                    then.set(seat, Rolls.voteState(RuleOracle.BALLOTS[random.nextInt(5)], open.chair()));
                     Tally after = policy.tally(rule, then);
                     assertThat(after.settled()).isTrue();
                     assertThat(after.outcome()).isEqualTo(before.outcome());
@@ -198,7 +198,7 @@ class TallyPolicyTest {
     private static List<SeatVoteState> roll(List<Act> acts) {
         List<SeatVoteState> roll = new ArrayList<>();
         for (Act act : acts) {
-            roll.add(Rolls.standing(act, roll.isEmpty()));
+            roll.add(Rolls.voteState(act, roll.isEmpty()));
         }
         return roll;
     }

@@ -40,7 +40,7 @@ class ActingOfficersTest extends SessionFixture {
         convene(CouncilRule.SIMPLE);
         name(403, member(2), "chair", member(2));
         clock.moveTo(planned);
-        name(403, scene.person("auditor", "AUDITOR"), "chair", member(2));
+        name(403, fixture.person("auditor", "AUDITOR"), "chair", member(2));
         assertThat(page(member(2), session)).contains("La sesión aún no comienza");
 
         name(200, member(2), "chair", member(2));
@@ -66,7 +66,7 @@ class ActingOfficersTest extends SessionFixture {
         name(200, council.chair(), "chair", member(3));
         attend(secretary, "1", "2", "3", "4");
 
-        UUID claim = scene.as(
+        UUID claim = fixture.as(
                 member(2),
                 () -> councils.claim(client.id(round), council.seats().get(4), "Es socio"));
         String ruling = round + "/recusals/" + claim + "/ruling";
@@ -97,7 +97,7 @@ class ActingOfficersTest extends SessionFixture {
     @Test
     void another_secretary_can_take_the_minutes() {
         begin("0", "1", "2");
-        UUID colleague = scene.secretary(scene.beside(council));
+        UUID colleague = fixture.secretary(fixture.submitForAnotherInitiative(council));
 
         name(200, council.chair(), "secretary", colleague);
 

@@ -14,8 +14,8 @@ import org.hito.council.body.Bodies;
 import org.hito.council.body.FirmPost;
 import org.hito.council.body.SeatAdvisers;
 import org.hito.council.minutes.MinutesList;
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.initiative.Initiatives;
 import org.hito.organisation.register.ActorKind;
 import org.hito.platform.MovableClock;
@@ -42,7 +42,7 @@ import tools.jackson.databind.node.ObjectNode;
 class AdvisorySessionTest {
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     Community community;
@@ -80,7 +80,7 @@ class AdvisorySessionTest {
     @Autowired
     As as;
 
-    private Before promoters;
+    private SubmittedMilestone promoters;
     private UUID director;
     private UUID council;
     private List<UUID> advisers;
@@ -88,11 +88,11 @@ class AdvisorySessionTest {
     /** Like every council that a team founds, this one has no chair. The team is only its director. */
     @BeforeEach
     void foundCouncil() {
-        promoters = scene.council(3);
+        promoters = fixture.council(3);
         director = promoters.director();
         List<SeatAdvisers.Adviser> seats = new ArrayList<>();
         for (String firm : List.of("Motores del Sur", "Cables Andinos", "Tableros Unidos")) {
-            community.takesPart(promoters.initiative(), firm, ActorKind.FIRM);
+            community.addParticipant(promoters.initiative(), firm, ActorKind.FIRM);
             seats.add(new SeatAdvisers.Adviser(firm, community.person("adviser", null), FirmPost.MANAGER));
         }
         advisers = seats.stream().map(SeatAdvisers.Adviser::person).toList();
@@ -111,8 +111,8 @@ class AdvisorySessionTest {
 
     @Test
     void only_the_team_convenes_and_only_team_and_advisers_see_the_session() {
-        UUID secretary = scene.secretary(promoters);
-        UUID otherSecretary = scene.secretary(scene.council(3));
+        UUID secretary = fixture.secretary(promoters);
+        UUID otherSecretary = fixture.secretary(fixture.council(3));
         String request = data(client.filled(director, council));
         for (UUID other : List.of(advisers.get(0), promoters.chair(), otherSecretary, promoters.admin())) {
             client.refused(403, other, post("/api/sessions"), request);
@@ -150,7 +150,7 @@ class AdvisorySessionTest {
 
     @Test
     void directorAndAdvisersCannotSeePromoterCouncilSessions() {
-        String session = client.convened(scene.secretary(promoters), promoters.body());
+        String session = client.convened(fixture.secretary(promoters), promoters.body());
 
         client.refused(404, director, get(session), null);
         client.refused(404, advisers.get(0), get(session), null);
@@ -174,7 +174,7 @@ class AdvisorySessionTest {
         assertThat(page(director, "/bodies/" + council + "/sessions/new"))
                 .contains("Feria")
                 .doesNotContain(minutes, "Votación secreta");
-        assertThat(scene.last(promoters).open()).isTrue();
+        assertThat(fixture.last(promoters).open()).isTrue();
     }
 
     @Test
@@ -206,7 +206,7 @@ class AdvisorySessionTest {
 
     @Test
     void recommendations_and_commitments_reach_the_team() {
-        UUID secretary = scene.secretary(promoters);
+        UUID secretary = fixture.secretary(promoters);
         String minutes = "/api/minutes/" + hold(client.convened(director, council));
         ObjectNode first = json.createObjectNode()
                 .put("title", "Plan")
@@ -277,7 +277,7 @@ class AdvisorySessionTest {
     }
 
     private void vacateAllSeats() {
-        scene.run(promoters.admin(), () -> bodies.seats(council).forEach(it -> councils.vacate(it.id())));
+        fixture.run(promoters.admin(), () -> bodies.seats(council).forEach(it -> councils.vacate(it.id())));
     }
 
     /** Only the second adviser attends, and only the first point is reached. Returns the id of the minutes. */

@@ -11,8 +11,8 @@ import com.jayway.jsonpath.JsonPath;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
@@ -37,7 +37,7 @@ class AgendaTest {
     private static final String ANY_OTHER = "Proposiciones y varios";
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     SessionClient client;
@@ -56,8 +56,8 @@ class AgendaTest {
 
     @Test
     void anInformationalItemIsOpenedAndEndsWithoutAVote() {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         String session = client.convened(secretary, withReport(secretary, council));
         assertThat(titles(session, secretary)).containsExactly(REPORT, MILESTONE, ANY_OTHER);
         client.ok(secretary, post(session + "/items/1/guests"), "{\"name\":\"Marta Ruiz\"}");
@@ -80,7 +80,7 @@ class AgendaTest {
                 .contains("» pasa a votación por escrito");
 
         client.ok(secretary, post(session + "/close"), "{}");
-        assertThat(scene.last(council).open())
+        assertThat(fixture.last(council).open())
                 .as("the milestone goes on in writing")
                 .isTrue();
         assertThat(minutes(session, secretary))
@@ -96,8 +96,8 @@ class AgendaTest {
 
     @Test
     void pagesAnnounceAnInformationalItemAndOmitNeedlessCarryOverWarnings() {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         ObjectNode data = withReport(secretary, council).put("mode", "REMOTE");
         data.putArray("items");
         String session = client.convened(secretary, data);
@@ -128,8 +128,8 @@ class AgendaTest {
 
     @Test
     void itemsOfACancelledSessionCarryOverWithoutDuplicatingTheDefaultAgenda() {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         String session =
                 client.convened(secretary, withReport(secretary, council).put("keepAgenda", true));
         client.ok(secretary, post(session + "/cancel"), "{\"grounds\":\"La sala no está libre\"}");
@@ -146,8 +146,8 @@ class AgendaTest {
 
     @Test
     void aBodyCanHaveNamedAgendaTemplatesBesidesItsDefault() throws Exception {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         client.convened(secretary, withReport(secretary, council).put("agendaName", "Extraordinaria"));
         assertThat(client.filled(secretary, council.body()).has("others"))
                 .as("the usual one is another")
@@ -182,8 +182,8 @@ class AgendaTest {
 
     @Test
     void points_are_put_in_order_and_keep_their_numbers() {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         String session = client.convened(secretary, withReport(secretary, council));
         client.refused(403, council.members().get(1), post(session + "/agenda"), order(3, 2, 1));
         client.refused(409, secretary, post(session + "/agenda"), order(2, 1));
@@ -200,8 +200,8 @@ class AgendaTest {
 
     @Test
     void anAgendaItemsFileIsReadableOnlyByThoseWhoSeeTheSession() throws Exception {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         String session = client.convened(secretary, withReport(secretary, council));
         MockMultipartFile file = new MockMultipartFile(
                 "file", "informe.txt", "text/plain", "Avance del trimestre".getBytes(StandardCharsets.UTF_8));
@@ -209,7 +209,7 @@ class AgendaTest {
         String added = sent(200, session, secretary, file);
         String paper = "/api" + JsonPath.<String>read(added, "$.agenda[0].papers[0].href");
         assertThat(client.text(council.members().get(1), get(paper))).isEqualTo("Avance del trimestre");
-        client.refused(404, scene.council(3).members().get(1), get(paper), null);
+        client.refused(404, fixture.council(3).members().get(1), get(paper), null);
 
         jdbc.sql("UPDATE council_agenda_paper SET content = set_byte(content, 0, 66) WHERE id = ?::uuid")
                 .param(paper.substring(paper.lastIndexOf('/') + 1))
@@ -223,8 +223,8 @@ class AgendaTest {
 
     @Test
     void aFileIsRemovedAtTheSessionToWhichItsMatterHasMoved() throws Exception {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         String first = client.convened(secretary, council.body());
         String added = sent(
                 200,
@@ -251,7 +251,7 @@ class AgendaTest {
         return answer.getContentAsString(StandardCharsets.UTF_8);
     }
 
-    private ObjectNode withReport(UUID secretary, Before council) {
+    private ObjectNode withReport(UUID secretary, SubmittedMilestone council) {
         ObjectNode data = client.filled(secretary, council.body()).put("anyOther", true);
         data.putArray("others")
                 .addObject()

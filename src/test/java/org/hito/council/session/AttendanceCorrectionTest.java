@@ -49,7 +49,7 @@ class AttendanceCorrectionTest extends SessionFixture {
         clock.moveTo(planned);
         attend(secretary, "0", "1", "2");
         openPoint(secretary);
-        List.of(0, 1, 2).forEach(it -> scene.vote(council, it, Vote.APPROVE));
+        List.of(0, 1, 2).forEach(it -> fixture.vote(council, it, Vote.APPROVE));
         clock.advance(Duration.ofMinutes(30));
         minutes = close(secretary);
 

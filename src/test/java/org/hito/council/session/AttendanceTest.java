@@ -10,8 +10,8 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.round.NoteAttendance;
 import org.hito.council.round.OpenItem;
 import org.hito.council.round.OpenRound;
@@ -33,7 +33,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 class AttendanceTest {
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     OpenItem openItem;
@@ -49,30 +49,30 @@ class AttendanceTest {
 
     @Test
     void aBoardsQuorumFollowsArrivalsAndDepartures() {
-        Before council = scene.council(5, RulePack.COMMERCIAL_CODE_BOARDS.rule(), List.of());
+        SubmittedMilestone council = fixture.council(5, RulePack.COMMERCIAL_CODE_BOARDS.rule(), List.of());
         UUID item = inSession(council);
-        assertThat(scene.last(item).call().inSession()).isTrue();
-        assertThat(scene.last(item).tally().quorum()).isFalse();
+        assertThat(fixture.last(item).call().inSession()).isTrue();
+        assertThat(fixture.last(item).tally().quorum()).isFalse();
         note(item, Set.copyOf(council.seats().subList(0, 3)));
-        Tally three = scene.last(item).tally();
+        Tally three = fixture.last(item).tally();
         assertThat(three.quorum()).isTrue();
         assertThat(three.present()).isEqualTo(3);
         assertThat(three.cast()).isZero();
         note(item, Set.copyOf(council.seats().subList(0, 2)));
-        assertThat(scene.last(item).tally().quorum()).isFalse();
-        assertThat(scene.last(item).open()).isTrue();
-        assertThat(scene.last(item).tally().verdict())
+        assertThat(fixture.last(item).tally().quorum()).isFalse();
+        assertThat(fixture.last(item).open()).isTrue();
+        assertThat(fixture.last(item).tally().verdict())
                 .containsExactly(RuleMessage.of("council.tally.lapsed.present", 2, 5, 3));
     }
 
     @Test
     void a_written_vote_has_no_attendance() {
-        Before council = scene.council(3);
+        SubmittedMilestone council = fixture.council(3);
         assertThatThrownBy(() -> note(council.item(), Set.of())).isInstanceOf(StateConflict.class);
     }
 
-    private UUID inSession(Before council) {
-        return scene.as(
+    private UUID inSession(SubmittedMilestone council) {
+        return fixture.as(
                 council.director(),
                 () -> transaction.execute(status -> {
                     UUID item = openItem.execute(new Question(
@@ -92,10 +92,10 @@ class AttendanceTest {
     }
 
     private void note(UUID item, Set<UUID> attending) {
-        Map<UUID, UUID> sitting = scene.last(item).roll().stream()
+        Map<UUID, UUID> sitting = fixture.last(item).roll().stream()
                 .filter(it -> attending.contains(it.seat()))
                 .collect(Collectors.toMap(RollSeat::seat, RollSeat::holder));
         transaction.executeWithoutResult(
-                status -> noteAttendance.execute(scene.last(item).id(), sitting));
+                status -> noteAttendance.execute(fixture.last(item).id(), sitting));
     }
 }

@@ -10,8 +10,8 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.rule.Vote;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
@@ -36,7 +36,7 @@ import org.springframework.test.web.servlet.MockMvc;
 class BeforeTheVoteTest {
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     SessionClient client;
@@ -58,9 +58,9 @@ class BeforeTheVoteTest {
 
     @Test
     void the_chair_chooses_when_a_written_vote_closes_within_the_rule() {
-        Before council = scene.council(3);
+        SubmittedMilestone council = fixture.council(3);
         String round = round(council);
-        Instant ruled = scene.last(council).deadline();
+        Instant ruled = fixture.last(council).deadline();
         LocalDate last = LocalDate.ofInstant(ruled, TestClock.ZONE);
         client.refused(403, council.members().get(1), post(round + "/deadline"), at(last, "17:00"));
         client.refused(
@@ -72,18 +72,18 @@ class BeforeTheVoteTest {
 
         String set = client.ok(council.chair(), post(round + "/deadline"), at(last, "17:00"));
         assertThat(JsonPath.<String>read(set, "$.deadline")).startsWith(last + "T17:00");
-        clock.moveTo(scene.last(council).deadline().plus(Duration.ofMinutes(1)));
+        clock.moveTo(fixture.last(council).deadline().plus(Duration.ofMinutes(1)));
         client.refused(409, council.members().get(1), post(round + "/questions"), "{\"text\":\"¿Llegué a tiempo?\"}");
     }
 
     @Test
     void anotherDeadlineIsNotOfferedOnTheLastPossibleDay() {
-        Before council = scene.council(3);
+        SubmittedMilestone council = fixture.council(3);
         String round = round(council);
         assertThat(JsonPath.<List<String>>read(client.text(council.chair(), get(round)), "$.may"))
                 .contains("deadline");
 
-        clock.moveTo(scene.last(council).deadline().minus(Duration.ofHours(1)));
+        clock.moveTo(fixture.last(council).deadline().minus(Duration.ofHours(1)));
 
         assertThat(JsonPath.<List<String>>read(client.text(council.chair(), get(round)), "$.may"))
                 .contains("adjourn")
@@ -92,15 +92,15 @@ class BeforeTheVoteTest {
 
     @Test
     void a_vote_by_phone_counts_at_the_closing_unless_its_member_objects() {
-        Before council = scene.council(5);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(5);
+        UUID secretary = fixture.secretary(council);
         String round = round(council);
         client.refused(403, council.members().get(1), post(round + "/phoned-votes"), phoned(council, 2, "APPROVE"));
         client.refused(422, secretary, post(round + "/phoned-votes"), phoned(council, 1, "REJECT"));
         for (int seat : List.of(1, 2, 3)) {
             client.ok(secretary, post(round + "/phoned-votes"), phoned(council, seat, "APPROVE"));
         }
-        assertThat(scene.last(council).tally().cast())
+        assertThat(fixture.last(council).tally().cast())
                 .as("only notes until then")
                 .isZero();
         assertThat(votes(round, council.members().get(4))).containsOnlyNulls();
@@ -109,34 +109,37 @@ class BeforeTheVoteTest {
         client.ok(council.members().get(1), post(round + "/phoned-votes/objection"), "{\"grounds\":\"No llamé\"}");
         client.refused(
                 409, council.members().get(1), post(round + "/phoned-votes/objection"), "{\"grounds\":\"No llamé\"}");
-        scene.vote(council, 3, Vote.RETURN);
-        scene.vote(council, 4, Vote.APPROVE);
+        fixture.vote(council, 3, Vote.RETURN);
+        fixture.vote(council, 4, Vote.APPROVE);
         assertThat(noticesOf(council.members().get(2))).contains("council.vote-phoned");
         client.ok(council.chair(), post(round + "/close"), "{\"grounds\":\"Ya votaron todos\"}");
         assertThat(noticesOf(council.members().get(2)))
                 .as("nothing is left to look at")
                 .doesNotContain("council.vote-phoned");
-        assertThat(scene.last(council).tally().votes())
+        assertThat(fixture.last(council).tally().votes())
                 .containsEntry(Vote.APPROVE, 2)
                 .containsEntry(Vote.RETURN, 1);
-        assertThat(page("/rounds/" + scene.last(council).id(), secretary))
+        assertThat(page("/rounds/" + fixture.last(council).id(), secretary))
                 .as("whoever did not cast it")
                 .containsOnlyOnce("por teléfono, lo registró ");
         String minutes = client.refused(
-                201, secretary, post("/api/minutes/votes/" + scene.last(council).id()), "{}");
+                201,
+                secretary,
+                post("/api/minutes/votes/" + fixture.last(council).id()),
+                "{}");
         assertThat(client.ok(secretary, get("/api/minutes/" + JsonPath.read(minutes, "$.id")), null))
                 .contains("(por teléfono)", "A favor, por teléfono; lo registró ");
     }
 
     @Test
     void the_whole_council_reads_what_a_member_asks_and_the_director_answers() {
-        Before council = scene.council(3);
+        SubmittedMilestone council = fixture.council(3);
         String round = round(council);
         client.refused(403, council.director(), post(round + "/questions"), "{\"text\":\"¿Y yo?\"}");
         String asked = client.ok(
                 council.members().get(1), post(round + "/questions"), "{\"text\":\"¿Cuántas empresas firmaron?\"}");
         String question = round + "/questions/" + JsonPath.read(asked, "$[0].id") + "/answer";
-        assertThat(scene.as(council.director(), pendingActionCollector::mine))
+        assertThat(fixture.as(council.director(), pendingActionCollector::mine))
                 .anyMatch(it -> it.key().equals("council.question.awaited"));
         client.refused(403, council.members().get(2), post(question), "{\"text\":\"Muchas\"}");
         client.ok(council.director(), post(question), "{\"text\":\"Doce\"}");
@@ -148,10 +151,10 @@ class BeforeTheVoteTest {
 
     @Test
     void aLateVoteIsRejectedWithItsReasonShownAndALinkToTheResult() throws Exception {
-        Before council = scene.council(3);
-        String page = "/rounds/" + scene.last(council).id();
-        scene.vote(council, 0, Vote.APPROVE);
-        scene.vote(council, 1, Vote.APPROVE);
+        SubmittedMilestone council = fixture.council(3);
+        String page = "/rounds/" + fixture.last(council).id();
+        fixture.vote(council, 0, Vote.APPROVE);
+        fixture.vote(council, 1, Vote.APPROVE);
         MockHttpServletResponse late = mvc.perform(post(page + "/ballot")
                         .param("vote", "RETURN")
                         .param("grounds", "Falta el mapa del cluster")
@@ -166,8 +169,8 @@ class BeforeTheVoteTest {
 
     @Test
     void members_excuse_themselves_and_guests_come_for_one_point() {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         UUID member = council.members().get(1);
         String session = client.convened(secretary, council.body());
         client.ok(member, post(session + "/apologies"), "{\"grounds\":\"Estoy de viaje\"}");
@@ -193,8 +196,8 @@ class BeforeTheVoteTest {
         return Answer.of(mvc, 200, get(path).with(as.visitor(reader)));
     }
 
-    private String round(Before council) {
-        return "/api/rounds/" + scene.last(council).id();
+    private String round(SubmittedMilestone council) {
+        return "/api/rounds/" + fixture.last(council).id();
     }
 
     private static String at(LocalDate day, String time) {
@@ -202,12 +205,12 @@ class BeforeTheVoteTest {
     }
 
     private List<String> noticesOf(UUID person) {
-        return scene.as(person, () -> inAppNotifications.mine(20).stream()
+        return fixture.as(person, () -> inAppNotifications.mine(20).stream()
                 .map(InAppNotifications.InAppNotification::event)
                 .toList());
     }
 
-    private static String phoned(Before council, int seat, String vote) {
+    private static String phoned(SubmittedMilestone council, int seat, String vote) {
         return "{\"seat\":\"" + council.seats().get(seat) + "\",\"vote\":\"" + vote + "\"}";
     }
 

@@ -66,7 +66,7 @@ class MeetingPackTest extends SessionFixture {
         clock.moveTo(planned);
         attend(secretary, "0", "1", "2", "3", "4");
         send(200, member(1), openPoint(secretary) + "/recusals", "{'grounds':'Mi firma es parte.'}");
-        String title = scene.last(council).item().title();
+        String title = fixture.last(council).item().title();
 
         try (PDDocument recused = pack(member(1));
                 PDDocument other = pack(member(2))) {
@@ -82,7 +82,7 @@ class MeetingPackTest extends SessionFixture {
         convene(CouncilRule.SIMPLE);
         client.refused(404, council.director(), get(session + "/pack.pdf"), null);
         client.refused(404, council.admin(), get(session + "/pack.pdf"), null);
-        UUID auditor = scene.person("auditora", "AUDITOR");
+        UUID auditor = fixture.person("auditora", "AUDITOR");
         pack(auditor).close();
 
         assertThat(jdbc.sql("SELECT count(*) FROM audit_entry e WHERE event = 'audit.exported' AND actor = ?")
@@ -128,7 +128,7 @@ class MeetingPackTest extends SessionFixture {
                         + client.id(session) + "\\?vote=true");
         assertThat(sharedText(openPoint(secretary)))
                 .matches("Hay una votación abierta en la sesión\\. Lea y vote en Hito: http\\S+/rounds/"
-                        + scene.last(council).id());
+                        + fixture.last(council).id());
     }
 
     private String sharedText(String path) {
@@ -154,7 +154,7 @@ class MeetingPackTest extends SessionFixture {
     }
 
     private static String text(PDDocument pack) throws IOException {
-        return MinutesPdfText.flat(new PDFTextStripper().getText(pack));
+        return MinutesPdfText.normaliseWhitespace(new PDFTextStripper().getText(pack));
     }
 
     private static byte[] pdf(int pages, boolean encrypted) throws IOException {

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.minutes.MinutesList;
 import org.hito.council.minutes.MinutesPdfText;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Rules;
 import org.hito.council.rule.Vote;
@@ -44,10 +44,10 @@ class MinutesContentTest extends SessionFixture {
 
     @BeforeEach
     void seatCouncil() {
-        council = scene.council(5, Rules.secretWithSubstitutes().withWaitForAllPresent(true), List.of());
-        secretary = scene.secretary(council);
-        substitute = scene.person("substitute", null);
-        scene.run(
+        council = fixture.council(5, Rules.secretWithSubstitutes().withWaitForAllPresent(true), List.of());
+        secretary = fixture.secretary(council);
+        substitute = fixture.person("substitute", null);
+        fixture.run(
                 council.admin(),
                 () -> councils.giveSubstitute(council.seats().get(4), substitute, calendar.today(), null));
     }
@@ -70,7 +70,7 @@ class MinutesContentTest extends SessionFixture {
         for (UUID voter : List.of(member(1), member(2), member(3), substitute)) {
             client.ok(
                     voter,
-                    put("/api/rounds/" + scene.last(election).id() + "/ballot"),
+                    put("/api/rounds/" + fixture.last(election).id() + "/ballot"),
                     "{\"data\":{\"option\":\"%d\"}}".formatted(voter.equals(member(2)) ? 0 : 2));
         }
         send(200, secretary, session + "/items/3/open", "{}");
@@ -112,7 +112,7 @@ class MinutesContentTest extends SessionFixture {
                 .containsOnlyOnce("dos votos a favor")
                 .doesNotContain("abstención", "Votación del punto", "no adoptada");
         for (String path : List.of("/pdf", "/pdf?lang=en", "/annex.pdf", "/extracts/" + council.initiative())) {
-            PdfUa.mustBeArchival(file(secretary, minutes + path));
+            PdfUa.assertArchival(file(secretary, minutes + path));
         }
     }
 
@@ -130,7 +130,7 @@ class MinutesContentTest extends SessionFixture {
     @Test
     void aRecusedMemberIsNotCountedAsEligibleAndCannotReadTheExtract() {
         openVote();
-        scene.run(member(3), () -> councils.recuse(scene.last(council).id(), "Somos proveedores"));
+        fixture.run(member(3), () -> councils.recuse(fixture.last(council).id(), "Somos proveedores"));
         vote(Vote.APPROVE, member(0), member(1), member(2), substitute);
         String minutes = close(member(0));
         approveAndSign(minutes, member(0), secretary);
@@ -188,7 +188,7 @@ class MinutesContentTest extends SessionFixture {
         assertThat(text(close(member(0))))
                 .contains("Condición propuesta en un voto secreto y no adoptada: Firmar el convenio.")
                 .doesNotContain("propuesta por", "Votaron a favor");
-        assertThat(scene.last(council).proposedConditions()).hasSize(1);
+        assertThat(fixture.last(council).proposedConditions()).hasSize(1);
     }
 
     @Test
@@ -257,18 +257,18 @@ class MinutesContentTest extends SessionFixture {
         assertThat(MinutesPdfText.text(file(council.director(), extract)))
                 .contains("Extracto", "Verificación del quórum", "Debate propio.", "Firmar el convenio", "Tarea propia")
                 .doesNotContain("ajen", "Elección");
-        assertThat(page(council.director(), "/rounds/" + scene.last(council).id()))
+        assertThat(page(council.director(), "/rounds/" + fixture.last(council).id()))
                 .contains(extract.replace("/api", ""));
         client.refused(404, council.director(), get(minutes + "/pdf"), null);
         client.refused(404, council.director(), get(minutes + "/annex.pdf"), null);
-        Before other = scene.council(3);
+        SubmittedMilestone other = fixture.council(3);
         client.refused(404, other.director(), get(extract), null);
         client.refused(404, other.director(), get(minutes + "/extracts/" + other.initiative()), null);
     }
 
     @Test
     void a_recused_member_reads_the_minutes_whole_and_the_annex_without_the_reasons_of_that_point() throws Exception {
-        UUID other = scene.strategic(council, "Sede de la feria");
+        UUID other = fixture.strategic(council, "Sede de la feria");
         session = client.convened(secretary, council.body());
         start("IN_PERSON");
         int closed = JsonPath.<List<String>>read(text(session), "$.agenda[*].item")
@@ -277,7 +277,7 @@ class MinutesContentTest extends SessionFixture {
         send(200, secretary, session + "/items/" + (3 - closed) + "/open", "{}");
         approve(other, "Razón abierta", member(0), member(1), member(2), member(3), substitute);
         send(200, secretary, session + "/items/" + closed + "/open", "{}");
-        scene.run(member(3), () -> councils.recuse(scene.last(council).id(), "Somos proveedores"));
+        fixture.run(member(3), () -> councils.recuse(fixture.last(council).id(), "Somos proveedores"));
         approve(council.item(), "Razón reservada", member(0), member(1), member(2), substitute);
         String minutes = close(member(0));
 
@@ -296,9 +296,9 @@ class MinutesContentTest extends SessionFixture {
                         assertThat(it).contains("abierta", "Esta copia omite").doesNotContain("reservada"));
         assertThat(client.text(member(3), get(minutes))).contains("Hubo debate.");
         assertThat(MinutesPdfText.text(file(member(1), minutes + "/annex.pdf"))).contains("reservada");
-        List<UUID> round = List.of(scene.last(other).id());
-        assertThat(scene.as(member(3), () -> minutesList.ofRounds(round))).isEmpty();
-        assertThat(scene.as(member(1), () -> minutesList.ofRounds(round))).hasSize(1);
+        List<UUID> round = List.of(fixture.last(other).id());
+        assertThat(fixture.as(member(3), () -> minutesList.ofRounds(round))).isEmpty();
+        assertThat(fixture.as(member(1), () -> minutesList.ofRounds(round))).hasSize(1);
     }
 
     @Test
@@ -376,7 +376,7 @@ class MinutesContentTest extends SessionFixture {
         assertThat(send(
                         201,
                         member(0),
-                        "/api/minutes/votes/" + scene.last(council).id(),
+                        "/api/minutes/votes/" + fixture.last(council).id(),
                         "{}"))
                 .doesNotContain("Nuevo nombre");
     }
@@ -385,7 +385,7 @@ class MinutesContentTest extends SessionFixture {
         for (UUID voter : voters) {
             client.ok(
                     voter,
-                    put("/api/rounds/" + scene.last(item).id() + "/ballot"),
+                    put("/api/rounds/" + fixture.last(item).id() + "/ballot"),
                     "{\"data\":{\"vote\":\"APPROVE\",\"grounds\":\"%s\"}}".formatted(grounds));
         }
     }
@@ -424,7 +424,7 @@ class MinutesContentTest extends SessionFixture {
 
     private void vote(Vote vote, UUID... voters) {
         for (UUID voter : voters) {
-            scene.run(voter, () -> scene.cast(scene.last(council).id(), vote));
+            fixture.run(voter, () -> fixture.cast(fixture.last(council).id(), vote));
         }
     }
 

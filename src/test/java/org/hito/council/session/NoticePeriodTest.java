@@ -8,8 +8,8 @@ import com.jayway.jsonpath.JsonPath;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.HeadCount;
 import org.hito.council.rule.Rules;
@@ -28,7 +28,7 @@ class NoticePeriodTest {
     private static final Instant MONDAY = Instant.parse("2027-05-03T15:00:00Z");
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     SessionClient client;
@@ -54,8 +54,8 @@ class NoticePeriodTest {
     @Test
     void a_past_day_is_refused_and_a_past_hour_and_too_few_seats_are_warnings() {
         clock.moveTo(MONDAY);
-        Before council = scene.council(3, Rules.notice(0), List.of());
-        scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3, Rules.notice(0), List.of());
+        fixture.secretary(council);
         ObjectNode data = client.filled(council.chair(), council.body());
         assertThat(data.path("date").asString()).isEqualTo("2027-05-03");
         String warnings = "/api/sessions/warnings?body=" + council.body();
@@ -70,7 +70,8 @@ class NoticePeriodTest {
         assertThat(JsonPath.<List<String>>read(refused, "$.errors[*].field")).containsExactly("date");
         client.convened(council.chair(), data.put("date", "2027-05-03"));
 
-        Before few = scene.council(3, new CouncilRule("simple", new HeadCount(4), Share.HALF, false, 5), List.of());
+        SubmittedMilestone few =
+                fixture.council(3, new CouncilRule("simple", new HeadCount(4), Share.HALF, false, 5), List.of());
         assertThat(told(few.chair(), "/api/sessions/warnings?body=" + few.body()))
                 .containsExactly(
                         "La regla exige 4 puestos para el quórum y hay 3 ocupados: la sesión no podría decidir nada.");

@@ -13,8 +13,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.rule.Vote;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
@@ -36,7 +36,7 @@ class PassedByTest {
     private static final String EARLY = "¿Comenzarla antes de la hora?";
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     SessionClient client;
@@ -64,20 +64,20 @@ class PassedByTest {
 
     @Test
     void ballotsCarriedOverFromASessionMatchTheAuditLog() {
-        Before council = scene.council(5);
-        UUID secretary = scene.secretary(council);
-        scene.vote(council, 1, Vote.REJECT);
-        scene.vote(council, 1, Vote.APPROVE);
-        scene.vote(council, 2, Vote.APPROVE);
-        scene.run(
+        SubmittedMilestone council = fixture.council(5);
+        UUID secretary = fixture.secretary(council);
+        fixture.vote(council, 1, Vote.REJECT);
+        fixture.vote(council, 1, Vote.APPROVE);
+        fixture.vote(council, 2, Vote.APPROVE);
+        fixture.run(
                 council.members().get(3),
-                () -> councils.recuse(scene.last(council).id(), "Es de su empresa"));
+                () -> councils.recuse(fixture.last(council).id(), "Es de su empresa"));
         passedBy(council, secretary);
         passedBy(council, secretary);
-        scene.vote(council, 2, Vote.RETURN);
+        fixture.vote(council, 2, Vote.RETURN);
 
-        UUID round = scene.last(council).id();
-        assertThat(scene.last(council).tally().cast()).isEqualTo(2);
+        UUID round = fixture.last(council).id();
+        assertThat(fixture.last(council).tally().cast()).isEqualTo(2);
         assertThat(differences(council)).isEmpty();
         assertThat(page(council.director(), "/initiatives/" + council.initiative() + "/history"))
                 .contains("con los votos ya emitidos: 2");
@@ -92,8 +92,8 @@ class PassedByTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aClosedInitiativeLeavesTheAgenda(boolean begun) {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         String session = client.convened(secretary, council.body());
         if (begun) {
             client.ok(secretary, post(session + "/attendance"), client.attendance(3, "0", "1", "2"));
@@ -113,9 +113,9 @@ class PassedByTest {
 
     @Test
     void closingWaitsForASessionBeforeItLocksTheRounds() {
-        Before council = scene.council(3);
-        String session = client.convened(scene.secretary(council), council.body());
-        UUID round = scene.last(council).id();
+        SubmittedMilestone council = fixture.council(3);
+        String session = client.convened(fixture.secretary(council), council.body());
+        UUID round = fixture.last(council).id();
 
         CompletableFuture<Void> closing = transaction.execute(status -> {
             jdbc.sql("SELECT id FROM council_session WHERE id = ?::uuid FOR UPDATE")
@@ -140,8 +140,8 @@ class PassedByTest {
 
     @Test
     void confirmationsNameTheSession() {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         String session = "/sessions/" + client.id(client.convened(secretary, council.body()));
 
         for (String action : List.of("/cancel", "/close")) {
@@ -155,8 +155,8 @@ class PassedByTest {
 
     @Test
     void thePointOfAnInitiativeOnHoldSaysWhyItCannotBeOpened() {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         String session = client.convened(secretary, council.body());
         client.ok(secretary, post(session + "/attendance"), client.attendance(3, "0", "1", "2"));
 
@@ -172,8 +172,8 @@ class PassedByTest {
 
     @Test
     void sessionRemindersDisappearOnceTheyNoLongerApply() {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         String session = client.convened(secretary, council.body());
         assertThat(page(council.chair(), "/inbox")).contains(": sesión el ");
         assertThat(page(secretary, "/sessions/" + client.id(session))).contains(EARLY);
@@ -187,8 +187,9 @@ class PassedByTest {
 
     @Test
     void anExpiredDeadlineToResumeIsShownAsExpired() {
-        Before council = scene.council(3);
-        scene.run(council.chair(), () -> councils.adjourn(scene.last(council).id(), "Falta un estudio", null));
+        SubmittedMilestone council = fixture.council(3);
+        fixture.run(
+                council.chair(), () -> councils.adjourn(fixture.last(council).id(), "Falta un estudio", null));
         assertThat(page(council.chair(), "/")).contains("a más tardar el").doesNotContain("El plazo para retomarlo");
 
         clock.advance(Duration.ofDays(20));
@@ -197,7 +198,7 @@ class PassedByTest {
     }
 
     /** Holds a session that has the matter on its agenda but ends without discussing it. */
-    private void passedBy(Before council, UUID secretary) {
+    private void passedBy(SubmittedMilestone council, UUID secretary) {
         String session = client.convened(secretary, council.body());
         client.ok(secretary, post(session + "/attendance"), client.attendance(5, "0", "1", "2", "3", "4"));
         client.ok(secretary, post(session + "/close"), "{}");
@@ -209,7 +210,7 @@ class PassedByTest {
                 .update();
     }
 
-    private List<Difference> differences(Before council) {
+    private List<Difference> differences(SubmittedMilestone council) {
         return records.compare().stream()
                 .filter(it -> it.stream().equals("initiative:" + council.initiative()))
                 .toList();

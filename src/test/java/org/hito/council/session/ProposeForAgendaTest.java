@@ -7,8 +7,8 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.rule.Rules;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
@@ -31,7 +31,7 @@ class ProposeForAgendaTest {
     private static final String AHEAD = "/cockpit/council";
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     SessionClient client;
@@ -44,8 +44,8 @@ class ProposeForAgendaTest {
 
     @Test
     void theSecretaryAddsTheDirectorsProposalToTheAgenda() throws Exception {
-        Before council = scene.council(3, Rules.notice(0), List.of());
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3, Rules.notice(0), List.of());
+        UUID secretary = fixture.secretary(council);
         String propose = AHEAD + "/" + council.item() + "/propose";
         assertThat(page(council.director(), AHEAD))
                 .contains("action=\"" + propose + "\"", "No hay sesión convocada", "esa votación se detiene");
@@ -55,7 +55,7 @@ class ProposeForAgendaTest {
                 .isEqualTo(AHEAD);
 
         assertThat(page(council.director(), AHEAD)).contains("Lo propuso").doesNotContain(propose);
-        assertThat(scene.trail(council)).contains("council.item-proposed");
+        assertThat(fixture.auditEvents(council)).contains("council.item-proposed");
         assertThat(page(secretary, "/"))
                 .contains("Asuntos propuestos para el próximo orden del día: 1", "/bodies/" + council.body());
         assertThat(page(secretary, "/bodies/" + council.body() + "/sessions/new"))
@@ -82,9 +82,9 @@ class ProposeForAgendaTest {
 
     @Test
     void an_item_that_waits_for_its_session_is_not_called_adjourned() throws Exception {
-        Before council = scene.council(3, Rules.notice(0), List.of());
-        UUID secretary = scene.secretary(council);
-        String round = "/rounds/" + scene.last(council).id();
+        SubmittedMilestone council = fixture.council(3, Rules.notice(0), List.of());
+        UUID secretary = fixture.secretary(council);
+        String round = "/rounds/" + fixture.last(council).id();
         String session = "/sessions/" + client.id(client.convened(secretary, withoutIt(secretary, council)));
 
         answer(
@@ -104,9 +104,9 @@ class ProposeForAgendaTest {
 
     @Test
     void the_ballot_does_not_call_its_reasons_optional() throws Exception {
-        Before council = scene.council(3);
+        SubmittedMilestone council = fixture.council(3);
 
-        String ballot = page(council.chair(), "/rounds/" + scene.last(council).id());
+        String ballot = page(council.chair(), "/rounds/" + fixture.last(council).id());
         int label = ballot.indexOf("for=\"f-grounds\"");
 
         assertThat(ballot.substring(label, ballot.indexOf("</textarea>", label)))
@@ -116,11 +116,11 @@ class ProposeForAgendaTest {
 
     @Test
     void only_the_team_proposes_and_only_once() {
-        Before council = scene.council(3);
+        SubmittedMilestone council = fixture.council(3);
         String propose = "/api/items/" + council.item() + "/propose";
 
         assertThat(client.refused(403, council.chair(), post(propose), null)).contains("su dirección y su profesional");
-        client.refused(404, scene.person("stranger", "DIRECTOR"), post(propose), null);
+        client.refused(404, fixture.person("stranger", "DIRECTOR"), post(propose), null);
         client.refused(404, council.director(), post("/api/items/" + UUID.randomUUID() + "/propose"), null);
         client.refused(204, council.director(), post(propose), null);
         assertThat(client.refused(409, council.director(), post(propose), null)).contains("ya está propuesto");
@@ -128,7 +128,7 @@ class ProposeForAgendaTest {
 
     @Test
     void theProposerCanWithdrawAProposal() throws Exception {
-        Before council = scene.council(3);
+        SubmittedMilestone council = fixture.council(3);
         String withdraw = "/api/items/" + council.item() + "/propose";
         client.refused(409, council.director(), delete(withdraw), null);
         client.refused(204, council.director(), post(withdraw), null);
@@ -139,11 +139,11 @@ class ProposeForAgendaTest {
         assertThat(page(council.director(), AHEAD))
                 .contains("action=\"" + AHEAD + "/" + council.item() + "/propose\"")
                 .doesNotContain("Lo propuso");
-        assertThat(scene.trail(council)).contains("council.proposal-withdrawn");
+        assertThat(fixture.auditEvents(council)).contains("council.proposal-withdrawn");
     }
 
     /** Returns the form data for a session with a different agenda. */
-    private ObjectNode withoutIt(UUID secretary, Before council) {
+    private ObjectNode withoutIt(UUID secretary, SubmittedMilestone council) {
         ObjectNode data = client.filled(secretary, council.body());
         data.remove("items");
         data.putArray("others").addObject().put("title", "Elección").put("text", "Se elige la vicepresidencia.");

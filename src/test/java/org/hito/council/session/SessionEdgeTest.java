@@ -19,8 +19,8 @@ import java.util.concurrent.Future;
 import org.hito.command.Commands;
 import org.hito.command.Target;
 import org.hito.council.body.Bodies;
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.round.EndedBy;
 import org.hito.council.round.RoundStatus;
 import org.hito.council.rule.Rules;
@@ -40,7 +40,7 @@ import tools.jackson.databind.node.ObjectNode;
 class SessionEdgeTest {
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     SessionClient client;
@@ -68,11 +68,11 @@ class SessionEdgeTest {
 
     @Test
     void theNoticePeriodIsEnforcedAndTheErrorNamesTheEarliestDate() {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         ObjectNode data = client.filled(secretary, council.body());
         assertThat(client.ok(secretary, get("/api/forms/convene-session?body=" + council.body()), null))
-                .contains("exige " + scene.last(council).rule().noticeDays() + " días hábiles completos");
+                .contains("exige " + fixture.last(council).rule().noticeDays() + " días hábiles completos");
         LocalDate first = earliestDay(council);
         data.put("date", first.minusDays(1).toString());
         String refused = client.refused(422, secretary, post("/api/sessions"), "{\"data\":" + data + "}");
@@ -87,8 +87,8 @@ class SessionEdgeTest {
 
     @Test
     void theChairCanShortenTheNoticePeriodWithAReasonIfTheRuleAllows() {
-        Before council = scene.council(3, Rules.shortNotice(), List.of());
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3, Rules.shortNotice(), List.of());
+        UUID secretary = fixture.secretary(council);
         ObjectNode data = client.filled(council.chair(), council.body());
         data.put("date", earliestDay(council).minusDays(1).toString());
         for (UUID by : List.of(secretary, council.chair())) {
@@ -103,8 +103,8 @@ class SessionEdgeTest {
 
     @Test
     void agendaItemsCanBeAddedWithinTheNoticeRuleAndRemovedBeforeTheSession() {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         ObjectNode data = client.filled(secretary, council.body());
         LocalDate day = LocalDate.parse(data.path("date").asString()).plusDays(7);
         String session = client.convened(secretary, data.put("date", day.toString()));
@@ -117,7 +117,7 @@ class SessionEdgeTest {
         String grown = client.ok(secretary, post(session + "/items"), more);
         assertThat(JsonPath.<List<String>>read(grown, "$.agenda[*].title"))
                 .containsExactly("M1 Actores movilizados", "Sede de la feria", "Sede de la feria");
-        scene.run(council.members().get(2), () -> assertThat(inAppNotifications.mine(10))
+        fixture.run(council.members().get(2), () -> assertThat(inAppNotifications.mine(10))
                 .extracting(InAppNotifications.InAppNotification::event)
                 .contains("council.session-agenda-changed"));
         for (int point : List.of(3, 1)) {
@@ -126,7 +126,7 @@ class SessionEdgeTest {
                     post(session + "/items/" + point + "/leave-out"),
                     "{\"data\":{\"grounds\":\"Falta un estudio\"}}");
         }
-        assertThat(scene.last(council).open()).as("asked in writing again").isTrue();
+        assertThat(fixture.last(council).open()).as("asked in writing again").isTrue();
         client.refused(409, secretary, post(session + "/items/2/leave-out"), "{\"data\":{\"grounds\":\"Falta\"}}");
         assertThat(client.text(secretary, get(session + "/calendar")))
                 .contains("SEQUENCE:4", "2. Sede de la feria")
@@ -142,18 +142,18 @@ class SessionEdgeTest {
 
     @Test
     void theChairCannotAlsoBeTheSessionSecretary() {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         ObjectNode data = client.filled(secretary, council.body());
         UUID chair = bodies.seats(council.body()).get(0).id();
-        scene.run(council.admin(), () -> councils.giveSeat(chair, secretary, calendar.today(), null));
+        fixture.run(council.admin(), () -> councils.giveSeat(chair, secretary, calendar.today(), null));
 
         String refused = client.refused(422, secretary, post("/api/sessions"), "{\"data\":" + data + "}");
 
         assertThat(JsonPath.<List<String>>read(refused, "$.errors[*].field")).containsExactly("secretary");
         assertThat(JsonPath.<List<String>>read(refused, "$.errors[*].message").get(0))
                 .contains("el acta la firman dos personas");
-        scene.secretary(council);
+        fixture.secretary(council);
         assertThat(client.filled(secretary, council.body()).path("secretary").asString())
                 .as("the form names one who may")
                 .isNotEqualTo(data.path("secretary").asString());
@@ -161,15 +161,15 @@ class SessionEdgeTest {
 
     @Test
     void onlyChairAndSecretaryConveneAndOnlyTheBodyAndAuditorsSeeTheSession() {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         String form = "/api/forms/convene-session?body=" + council.body();
         for (UUID other :
                 List.of(council.director(), council.admin(), council.members().get(1))) {
             client.refused(403, other, get(form), null);
         }
         String session = client.convened(secretary, council.body());
-        for (UUID blind : List.of(council.director(), council.admin(), scene.person("stranger", null))) {
+        for (UUID blind : List.of(council.director(), council.admin(), fixture.person("stranger", null))) {
             client.refused(404, blind, get(session), null);
             client.refused(404, blind, post(session + "/attendance"), client.attendance(3, "0"));
             client.refused(404, blind, post(session + "/close"), "{}");
@@ -178,7 +178,7 @@ class SessionEdgeTest {
                             client.ok(blind, get("/api/sessions?body=" + council.body()), null), "$.items"))
                     .isEmpty();
         }
-        UUID auditor = scene.person("auditor", "AUDITOR");
+        UUID auditor = fixture.person("auditor", "AUDITOR");
         for (UUID seeing : List.of(council.chair(), council.members().get(2), auditor)) {
             client.ok(seeing, get(session), null);
             assertThat(JsonPath.<List<Object>>read(
@@ -194,8 +194,8 @@ class SessionEdgeTest {
 
     @Test
     void aSessionStartsBeforeItsDateOnlyIfAllMembersAttend() {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         String session = client.convened(secretary, council.body());
         client.refused(409, secretary, post(session + "/attendance"), client.attendance(3, "0", "1"));
         client.ok(secretary, post(session + "/attendance"), client.attendance(3, "0", "1", "2"));
@@ -203,68 +203,71 @@ class SessionEdgeTest {
 
     @Test
     void cancelledAndUnreachedItemsReturnToAWrittenVoteAndDeferredOnesWait() {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         String cancelled = client.convened(secretary, council.body());
-        assertThat(scene.last(council).end().status()).isEqualTo(RoundStatus.HELD);
+        assertThat(fixture.last(council).end().status()).isEqualTo(RoundStatus.HELD);
         client.refused(422, secretary, post(cancelled + "/cancel"), "{}");
         client.ok(secretary, post(cancelled + "/cancel"), "{\"grounds\":\"La sala no está libre\"}");
-        assertThat(scene.last(council).open()).isTrue();
-        assertThat(scene.last(council).call().inSession()).isFalse();
+        assertThat(fixture.last(council).open()).isTrue();
+        assertThat(fixture.last(council).call().inSession()).isFalse();
         client.refused(409, secretary, post(cancelled + "/attendance"), client.attendance(3, "0", "1", "2"));
 
         String session = begun(council, secretary, "Sede de la feria");
         client.refused(
-                409, council.chair(), post("/api/rounds/" + scene.last(council).id() + "/resume"), null);
+                409,
+                council.chair(),
+                post("/api/rounds/" + fixture.last(council).id() + "/resume"),
+                null);
         client.ok(
                 secretary,
                 post(session + "/items/1/leave-out"),
                 "{\"data\":{\"grounds\":\"Falta un estudio\",\"then\":\"ANOTHER_SESSION\"}}");
-        assertThat(scene.last(council).held()).isTrue();
+        assertThat(fixture.last(council).held()).isTrue();
         client.ok(secretary, post(session + "/close"), "{}");
         UUID other = UUID.fromString(JsonPath.read(client.ok(secretary, get(session), null), "$.agenda[1].item"));
-        assertThat(scene.last(other).open()).isTrue();
-        assertThat(scene.last(other).call().inSession()).isFalse();
+        assertThat(fixture.last(other).open()).isTrue();
+        assertThat(fixture.last(other).call().inSession()).isFalse();
         ObjectNode next = client.filled(secretary, council.body());
         assertThat(next.path("items").size()).isEqualTo(2);
     }
 
     @Test
     void a_strategic_item_of_the_agenda_is_decided_and_the_chair_ends_a_vote_early() {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         String session = begun(council, secretary, "Sede de la feria");
         client.ok(secretary, post(session + "/items/2/open"), null);
         UUID item = UUID.fromString(JsonPath.read(client.ok(secretary, get(session), null), "$.agenda[1].item"));
-        scene.run(council.chair(), () -> scene.cast(scene.last(item).id(), Vote.APPROVE));
+        fixture.run(council.chair(), () -> fixture.cast(fixture.last(item).id(), Vote.APPROVE));
         client.refused(403, secretary, post(session + "/items/2/count"), null);
         client.refused(403, secretary, post(session + "/close"), "{}");
         client.ok(council.chair(), post(session + "/items/2/count"), null);
-        assertThat(scene.last(item).end().status()).isEqualTo(RoundStatus.HELD);
-        assertThat(scene.last(item).end().by()).isEqualTo(EndedBy.SESSION);
-        assertThat(scene.last(item).isFollowedBySecondCall()).isTrue();
+        assertThat(fixture.last(item).end().status()).isEqualTo(RoundStatus.HELD);
+        assertThat(fixture.last(item).end().by()).isEqualTo(EndedBy.SESSION);
+        assertThat(fixture.last(item).isFollowedBySecondCall()).isTrue();
     }
 
     @Test
     void onlyOneOfTwoConcurrentOpenOrCloseCommandsSucceeds() {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         UUID session = client.id(begun(council, secretary, "Sede de la feria"));
         List<Throwable> opening = race(List.of(
-                () -> scene.run(
+                () -> fixture.run(
                         secretary,
                         () -> commands.run(
                                 OpenPoint.class, Target.of(session).with("number", 1), SessionTextRequest.NONE)),
-                () -> scene.run(
+                () -> fixture.run(
                         council.chair(),
                         () -> commands.run(
                                 OpenPoint.class, Target.of(session).with("number", 2), SessionTextRequest.NONE))));
         assertThat(opening).singleElement().isInstanceOf(StateConflict.class);
         List<Throwable> closing = race(List.of(
-                () -> scene.run(
+                () -> fixture.run(
                         council.chair(),
                         () -> commands.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE)),
-                () -> scene.run(
+                () -> fixture.run(
                         council.chair(),
                         () -> commands.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE))));
         assertThat(closing).singleElement().isInstanceOf(StateConflict.class);
@@ -273,17 +276,17 @@ class SessionEdgeTest {
 
     @Test
     void a_point_opened_while_the_session_is_closed_is_counted_or_refused() {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         String path = begun(council, secretary, "Sede de la feria");
         UUID session = client.id(path);
 
         List<Throwable> refused = race(List.of(
-                () -> scene.run(
+                () -> fixture.run(
                         secretary,
                         () -> commands.run(
                                 OpenPoint.class, Target.of(session).with("number", 2), SessionTextRequest.NONE)),
-                () -> scene.run(
+                () -> fixture.run(
                         council.chair(),
                         () -> commands.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE))));
 
@@ -297,24 +300,24 @@ class SessionEdgeTest {
 
     @Test
     void a_ballot_cast_while_the_session_is_closed_counts_or_is_refused() {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         String path = begun(council, secretary, "Sede de la feria");
         UUID session = client.id(path);
-        scene.run(
+        fixture.run(
                 secretary,
                 () -> commands.run(OpenPoint.class, Target.of(session).with("number", 1), SessionTextRequest.NONE));
-        UUID round = scene.last(council).id();
-        scene.run(council.chair(), () -> scene.cast(round, Vote.APPROVE));
+        UUID round = fixture.last(council).id();
+        fixture.run(council.chair(), () -> fixture.cast(round, Vote.APPROVE));
 
         List<Throwable> refused = race(List.of(
-                () -> scene.run(council.members().get(1), () -> scene.cast(round, Vote.APPROVE)),
-                () -> scene.run(
+                () -> fixture.run(council.members().get(1), () -> fixture.cast(round, Vote.APPROVE)),
+                () -> fixture.run(
                         council.chair(),
                         () -> commands.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE))));
 
         assertThat(refused).hasSizeLessThan(2).hasOnlyElementsOfType(StateConflict.class);
-        boolean counted = scene.rounds(council).stream()
+        boolean counted = fixture.rounds(council).stream()
                 .filter(it -> it.id().equals(round))
                 .findFirst()
                 .orElseThrow()
@@ -328,16 +331,16 @@ class SessionEdgeTest {
 
     @Test
     void two_sessions_that_close_at_once_get_consecutive_numbers() {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         UUID first = client.id(begun(council, secretary, "Sede de la feria"));
         UUID second = client.id(begun(council, secretary, "Nueva sede"));
 
         List<Throwable> refused = race(List.of(
-                () -> scene.run(
+                () -> fixture.run(
                         council.chair(),
                         () -> commands.run(CloseSession.class, Target.of(first), SessionTextRequest.NONE)),
-                () -> scene.run(
+                () -> fixture.run(
                         secretary,
                         () -> commands.run(CloseSession.class, Target.of(second), SessionTextRequest.NONE))));
 
@@ -345,14 +348,14 @@ class SessionEdgeTest {
         assertThat(numbers(council)).containsExactly(1, 2);
     }
 
-    private List<Integer> numbers(Before council) {
+    private List<Integer> numbers(SubmittedMilestone council) {
         List<Integer> numbers = JsonPath.read(
                 client.ok(council.chair(), get("/api/minutes?body=" + council.body()), null), "$.items[*].number");
         return numbers.stream().sorted().toList();
     }
 
     /** Begins a session on the milestone and a strategic matter, with all members present. */
-    private String begun(Before council, UUID secretary, String other) {
+    private String begun(SubmittedMilestone council, UUID secretary, String other) {
         ObjectNode data = client.filled(secretary, council.body());
         data.putArray("others").addObject().put("title", other).put("text", "Se pide decidirlo");
         String session = client.convened(secretary, data);
@@ -391,7 +394,7 @@ class SessionEdgeTest {
     }
 
     /** The form proposes a working day, which is later than this if the notice period ends before a weekend or holiday. */
-    private LocalDate earliestDay(Before council) {
+    private LocalDate earliestDay(SubmittedMilestone council) {
         return noticePeriod.earliest(bodies.get(council.body()).rule());
     }
 }

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.rule.CouncilRule;
 import org.hito.identity.People;
 import org.hito.platform.CommunityCalendar;
@@ -35,7 +35,7 @@ abstract class SessionFixture {
     private static final String PASSWORD = "correct horse battery";
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     SessionClient client;
@@ -64,14 +64,14 @@ abstract class SessionFixture {
     @Autowired
     As as;
 
-    Before council;
+    SubmittedMilestone council;
     UUID secretary;
     String session;
     Instant planned;
 
     void convene(CouncilRule rule) {
-        council = scene.council(5, rule, List.of());
-        secretary = scene.secretary(council);
+        council = fixture.council(5, rule, List.of());
+        secretary = fixture.secretary(council);
         session = client.convened(secretary, council.body());
         planned = client.planned(session, secretary);
     }
@@ -99,7 +99,7 @@ abstract class SessionFixture {
     /** Returns the path of the round. */
     String openPoint(UUID by) {
         send(200, by, session + "/items/1/open", "{}");
-        return "/api/rounds/" + scene.last(council).id();
+        return "/api/rounds/" + fixture.last(council).id();
     }
 
     /** Returns the path of the minutes. */

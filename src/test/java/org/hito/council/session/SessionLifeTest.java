@@ -13,8 +13,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.round.Condition;
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.round.EndedBy;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundStatus;
@@ -36,7 +36,7 @@ class SessionLifeTest {
     private static final String APPROVE = "{\"data\":{\"vote\":\"APPROVE\"}}";
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     SessionClient client;
@@ -52,18 +52,18 @@ class SessionLifeTest {
 
     @Test
     void three_milestones_are_decided_returned_and_left_without_a_quorum() {
-        Before first = scene.council(7, Rules.withSubstitutes(), List.of());
-        Before second = scene.beside(first);
-        Before third = scene.beside(first);
-        UUID secretary = scene.secretary(first);
-        UUID substitute = scene.person("substitute", null);
-        scene.run(
+        SubmittedMilestone first = fixture.council(7, Rules.withSubstitutes(), List.of());
+        SubmittedMilestone second = fixture.submitForAnotherInitiative(first);
+        SubmittedMilestone third = fixture.submitForAnotherInitiative(first);
+        UUID secretary = fixture.secretary(first);
+        UUID substitute = fixture.person("substitute", null);
+        fixture.run(
                 first.admin(),
                 () -> councils.giveSubstitute(first.seats().get(2), substitute, LocalDate.of(2024, 1, 1), null));
 
         String session = client.convened(secretary, first.body());
-        assertThat(scene.last(first).end().status()).isEqualTo(RoundStatus.HELD);
-        assertThat(scene.last(first).end().grounds()).contains("Sala 3");
+        assertThat(fixture.last(first).end().status()).isEqualTo(RoundStatus.HELD);
+        assertThat(fixture.last(first).end().grounds()).contains("Sala 3");
         assertThat(client.tasks(secretary)).containsExactly("record-attendance");
         client.refused(409, first.chair(), post(session + "/attendance"), client.attendance(7, "0", "1"));
         clock.moveTo(client.planned(session, secretary));
@@ -108,13 +108,14 @@ class SessionLifeTest {
                         "council.session-closed");
     }
 
-    private void approvedWithTwoConditions(Before council, String session, UUID secretary, UUID substitute) {
+    private void approvedWithTwoConditions(
+            SubmittedMilestone council, String session, UUID secretary, UUID substitute) {
         String open = client.ok(secretary, post(session + "/items/1/open"), null);
         assertThat(JsonPath.<Integer>read(open, "$.agenda[0].present")).isEqualTo(6);
         assertThat(JsonPath.<Integer>read(open, "$.agenda[0].needed")).isEqualTo(4);
         client.refused(409, secretary, post(session + "/items/2/open"), null);
-        String round = "/api/rounds/" + scene.last(council).id();
-        assertThat(scene.last(council).call().inSession()).isTrue();
+        String round = "/api/rounds/" + fixture.last(council).id();
+        assertThat(fixture.last(council).call().inSession()).isTrue();
         client.ok(council.members().get(1), post(round + "/recusals"), "{\"grounds\":\"Mi empresa es parte\"}");
         client.refused(403, council.members().get(1), get(round + "/papers"), null);
         client.refused(409, council.members().get(3), put(round + "/ballot"), APPROVE);
@@ -127,7 +128,7 @@ class SessionLifeTest {
         String seen = client.ok(council.members().get(4), get(session), null);
         assertThat(JsonPath.<List<String>>read(seen, "$.agenda[0].may")).contains("vote");
         client.ok(council.members().get(4), put(round + "/ballot"), conditional("Nombrar director"));
-        Round decided = scene.last(council);
+        Round decided = fixture.last(council);
         assertThat(decided.end().outcome()).isEqualTo(Outcome.APPROVED_WITH_CONDITIONS);
         assertThat(decided.conditions())
                 .extracting(Condition::text)
@@ -135,15 +136,15 @@ class SessionLifeTest {
         assertThat(client.tasks(secretary)).containsExactly("open-session-item");
     }
 
-    private void returnedByHands(Before council, String session, UUID secretary) {
+    private void returnedByHands(SubmittedMilestone council, String session, UUID secretary) {
         client.ok(secretary, post(session + "/items/2/open"), null);
-        String round = "/api/rounds/" + scene.last(council).id();
+        String round = "/api/rounds/" + fixture.last(council).id();
         client.ok(council.members().get(3), put(round + "/ballot"), APPROVE);
         client.refused(403, council.members().get(1), post(session + "/items/2/show-of-hands"), hands(6, "RETURN"));
         client.refused(422, secretary, post(session + "/items/2/show-of-hands"), hands(6, "RETURN", null));
         client.ok(secretary, post(session + "/items/2/show-of-hands"), hands(6, "RETURN"));
-        assertThat(scene.last(council).open()).isTrue();
-        assertThat(scene.last(council).tally().settled()).isTrue();
+        assertThat(fixture.last(council).open()).isTrue();
+        assertThat(fixture.last(council).tally().settled()).isTrue();
         UUID member = council.members().get(4);
         String mine = client.ok(member, get(session), null);
         assertThat(JsonPath.<List<String>>read(mine, "$.agenda[1].hands[?(@.mine==true)].vote"))
@@ -155,12 +156,12 @@ class SessionLifeTest {
         client.ok(member, put(round + "/ballot"), APPROVE);
         client.refused(422, secretary, post(session + "/items/2/show-of-hands"), hands(6, "REJECT"));
         client.ok(secretary, post(session + "/items/2/count"), null);
-        assertThat(scene.last(council).end().outcome()).isEqualTo(Outcome.RETURNED);
-        assertThat(scene.last(council).end().by()).isEqualTo(EndedBy.SESSION);
+        assertThat(fixture.last(council).end().outcome()).isEqualTo(Outcome.RETURNED);
+        assertThat(fixture.last(council).end().by()).isEqualTo(EndedBy.SESSION);
         client.refused(409, member, post(session + "/items/2/objections"), "{\"grounds\":\"Tarde\"}");
     }
 
-    private void leftWithoutQuorum(Before council, String session, UUID secretary) {
+    private void leftWithoutQuorum(SubmittedMilestone council, String session, UUID secretary) {
         client.ok(secretary, post(session + "/attendance"), attendance("P", "A", "S", "P", "A", "A", "A"));
         String left = client.ok(secretary, post(session + "/items/3/open"), null);
         assertThat(JsonPath.<String>read(left, "$.agenda[2].status")).isEqualTo("NO_QUORUM");
@@ -168,8 +169,8 @@ class SessionLifeTest {
         assertThat(JsonPath.<List<String>>read(left, "$.agenda[2].possible"))
                 .containsExactly(
                         "Sin quórum: asistieron 3 de los 7 miembros habilitados y se requerían 4. El asunto sigue a consideración del consejo.");
-        assertThat(scene.last(council).end().status()).isEqualTo(RoundStatus.HELD);
-        assertThat(scene.tokens(council)).containsExactlyInAnyOrder("Gateway_RoundHeld");
+        assertThat(fixture.last(council).end().status()).isEqualTo(RoundStatus.HELD);
+        assertThat(fixture.tokens(council)).containsExactlyInAnyOrder("Gateway_RoundHeld");
     }
 
     private static String conditional(String text) {

@@ -9,8 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.platform.MovableClock;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
@@ -65,7 +65,7 @@ class SessionMayTest {
     }
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     SessionClient client;
@@ -82,14 +82,14 @@ class SessionMayTest {
     @ParameterizedTest
     @EnumSource
     void actionsListedInMaySucceedAndAllOthersAreRejected(State state) {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         String session = inState(state, council, secretary);
         Map<String, UUID> people = new LinkedHashMap<>();
         people.put("chair", council.chair());
         people.put("secretary", secretary);
         people.put("member", council.members().get(1));
-        people.put("auditor", scene.person("auditor", "AUDITOR"));
+        people.put("auditor", fixture.person("auditor", "AUDITOR"));
         people.put("director", council.director());
         people.forEach((role, person) -> {
             String token = client.token(person);
@@ -130,7 +130,7 @@ class SessionMayTest {
         return client.read(token, get(session));
     }
 
-    private String inState(State state, Before council, UUID secretary) {
+    private String inState(State state, SubmittedMilestone council, UUID secretary) {
         var data = client.filled(secretary, council.body());
         data.putArray("others").addObject().put("title", "Sede de la feria").put("text", "Se pide decidirlo");
         String session = client.convened(secretary, data);
@@ -159,7 +159,7 @@ class SessionMayTest {
                             : hands(null, "APPROVE", null));
         }
         if (state == State.INITIATIVE_ON_HOLD) {
-            scene.status(council.initiative(), org.hito.initiative.InitiativeStatus.ON_HOLD);
+            fixture.status(council.initiative(), org.hito.initiative.InitiativeStatus.ON_HOLD);
         }
         return session;
     }

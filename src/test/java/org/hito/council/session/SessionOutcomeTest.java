@@ -11,8 +11,8 @@ import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.UUID;
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.round.EndedBy;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundStatus;
@@ -34,7 +34,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 class SessionOutcomeTest {
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     SessionClient client;
@@ -53,18 +53,18 @@ class SessionOutcomeTest {
 
     @Test
     void nothing_is_decided_once_the_quorum_has_left_the_room() {
-        Before council = scene.council(7);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(7);
+        UUID secretary = fixture.secretary(council);
         String session = voting(council, secretary, "0", "1", "2", "3");
-        scene.vote(council, 0, Vote.APPROVE);
-        scene.vote(council, 1, Vote.APPROVE);
-        scene.vote(council, 2, Vote.RETURN);
-        scene.vote(council, 3, Vote.APPROVE);
-        assertThat(scene.last(council).tally().quorum()).isTrue();
+        fixture.vote(council, 0, Vote.APPROVE);
+        fixture.vote(council, 1, Vote.APPROVE);
+        fixture.vote(council, 2, Vote.RETURN);
+        fixture.vote(council, 3, Vote.APPROVE);
+        assertThat(fixture.last(council).tally().quorum()).isTrue();
         client.ok(secretary, post(session + "/attendance"), client.attendance(7, "0", "1"));
         client.ok(council.chair(), post(session + "/items/1/count"), null);
 
-        Round left = scene.last(council);
+        Round left = fixture.last(council);
         assertThat(left.end().status()).isEqualTo(RoundStatus.HELD);
         assertThat(left.end().by()).isEqualTo(EndedBy.SESSION);
         assertThat(left.tally().cast()).as("ballots stay on record").isEqualTo(4);
@@ -75,37 +75,37 @@ class SessionOutcomeTest {
 
     @Test
     void a_vote_is_settled_early_only_while_the_quorum_is_there_and_counts_those_who_left() {
-        Before council = scene.council(7);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(7);
+        UUID secretary = fixture.secretary(council);
         String session = voting(council, secretary, "0", "1", "2", "3");
         for (int member : List.of(0, 1, 2)) {
-            scene.vote(council, member, Vote.APPROVE);
+            fixture.vote(council, member, Vote.APPROVE);
         }
         client.ok(secretary, post(session + "/attendance"), client.attendance(7, "0", "3"));
-        scene.vote(council, 3, Vote.APPROVE);
-        assertThat(scene.last(council).open())
+        fixture.vote(council, 3, Vote.APPROVE);
+        assertThat(fixture.last(council).open())
                 .as("four of seven approve, two are there")
                 .isTrue();
 
         client.ok(secretary, post(session + "/attendance"), client.attendance(7, "0", "3", "4", "5"));
-        assertThat(scene.last(council).end().outcome()).isEqualTo(Outcome.APPROVED);
-        assertThat(scene.last(council).tally().cast()).isEqualTo(4);
+        assertThat(fixture.last(council).end().outcome()).isEqualTo(Outcome.APPROVED);
+        assertThat(fixture.last(council).tally().cast()).isEqualTo(4);
     }
 
     @Test
     void minutes_print_the_numbers_of_the_rule_at_the_count() {
-        Before council = scene.council(7);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(7);
+        UUID secretary = fixture.secretary(council);
         String session = voting(council, secretary, "0", "1", "2", "3", "4");
         for (int member : List.of(3, 4)) {
-            scene.run(
+            fixture.run(
                     council.members().get(member),
-                    () -> councils.recuse(scene.last(council).id(), "Somos proveedores"));
+                    () -> councils.recuse(fixture.last(council).id(), "Somos proveedores"));
         }
         for (int member : List.of(0, 1, 2)) {
-            scene.vote(council, member, Vote.APPROVE);
+            fixture.vote(council, member, Vote.APPROVE);
         }
-        assertThat(scene.last(council).end().outcome()).isEqualTo(Outcome.APPROVED);
+        assertThat(fixture.last(council).end().outcome()).isEqualTo(Outcome.APPROVED);
         String seen = client.ok(secretary, get(session), null);
         assertThat(JsonPath.<Integer>read(seen, "$.agenda[0].present")).isEqualTo(3);
         assertThat(JsonPath.<Integer>read(seen, "$.agenda[0].needed")).isEqualTo(3);
@@ -124,31 +124,31 @@ class SessionOutcomeTest {
 
     @Test
     void cancellingResumesAWrittenVoteWithItsBallotsAndOpensNoElection() {
-        Before council = scene.council(5);
-        UUID secretary = scene.secretary(council);
-        scene.vote(council, 1, Vote.APPROVE);
+        SubmittedMilestone council = fixture.council(5);
+        UUID secretary = fixture.secretary(council);
+        fixture.vote(council, 1, Vote.APPROVE);
         client.ok(
                 secretary,
-                post("/api/rounds/" + scene.last(council).id() + "/phoned-votes"),
+                post("/api/rounds/" + fixture.last(council).id() + "/phoned-votes"),
                 "{\"seat\":\"" + council.seats().get(2) + "\",\"vote\":\"APPROVE\"}");
-        Round put = scene.last(council);
+        Round put = fixture.last(council);
         UUID before = put.id();
         clock.advance(Duration.ofHours(30));
         String session = client.convened(secretary, withElection(secretary, council));
         UUID election = item(session, secretary, 1);
         client.ok(secretary, post(session + "/cancel"), "{\"grounds\":\"La sala no está libre\"}");
 
-        Round goesOn = scene.last(council);
+        Round goesOn = fixture.last(council);
         assertThat(goesOn.open()).isTrue();
         assertThat(goesOn.id()).isNotEqualTo(before);
         assertThat(goesOn.call().inSession()).isFalse();
         assertThat(goesOn.tally().cast()).isOne();
         assertThat(goesOn.deadline()).as("the day that it had").isEqualTo(put.deadline());
         assertThat(goesOn.openedAt()).isCloseTo(put.openedAt(), within(1, ChronoUnit.SECONDS));
-        assertThat(scene.dueOfTasks(council)).containsOnly(put.deadline());
+        assertThat(fixture.taskDueDates(council)).containsOnly(put.deadline());
         assertThat(client.ok(secretary, get("/api/rounds/" + goesOn.id() + "/phoned-votes"), null))
                 .contains(council.seats().get(2).toString());
-        assertThat(scene.openTasks(council))
+        assertThat(fixture.openTasks(council))
                 .as("who has voted is not asked again")
                 .isEqualTo(4);
         assertThat(rounds(election)).isZero();
@@ -162,22 +162,22 @@ class SessionOutcomeTest {
 
     @Test
     void closingStartsWrittenVotesAndDefersAnElectionToTheNextSession() {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         String session = client.convened(secretary, withElection(secretary, council));
         clock.moveTo(client.planned(session, secretary));
         client.ok(secretary, post(session + "/attendance"), client.attendance(3, "0", "1", "2"));
         UUID election = item(session, secretary, 1);
         client.ok(secretary, post(session + "/close"), "{}");
-        assertThat(scene.last(council).open()).isTrue();
+        assertThat(fixture.last(council).open()).isTrue();
         assertThat(rounds(election)).isZero();
         assertThat(awaited(secretary)).hasSize(1);
     }
 
     @Test
     void a_session_is_moved_with_its_agenda_and_its_invitations_follow() {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         String session = client.convened(secretary, council.body());
         LocalDate day = LocalDate.ofInstant(client.planned(session, secretary), TestClock.ZONE);
         client.refused(403, council.members().get(1), post(session + "/move"), to(day.plusDays(7)));
@@ -191,15 +191,15 @@ class SessionOutcomeTest {
         assertThat(JsonPath.<List<String>>read(moved, "$.agenda[*].title")).containsExactly("M1 Actores movilizados");
         assertThat(JsonPath.<String>read(moved, "$.notice")).endsWith("y se reprogramó.");
         assertThat(client.text(secretary, get(session + "/calendar"))).contains("SEQUENCE:1");
-        assertThat(scene.last(council).end().grounds())
+        assertThat(fixture.last(council).end().grounds())
                 .contains(String.valueOf(day.plusDays(7).getDayOfMonth()));
         assertThat(client.auditLogOf(council.body())).contains("council.session-moved");
     }
 
     @Test
     void eachMoveEmitsOneEventEvenIfDateAndPlaceBothChange(@Autowired EventFeed feed) {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         String session = client.convened(secretary, council.body());
         long start = feed.head();
 
@@ -215,7 +215,7 @@ class SessionOutcomeTest {
         return "{\"date\":\"" + day + "\"}";
     }
 
-    private tools.jackson.databind.node.ObjectNode withElection(UUID secretary, Before council) {
+    private tools.jackson.databind.node.ObjectNode withElection(UUID secretary, SubmittedMilestone council) {
         var data = client.filled(secretary, council.body());
         data.putArray("others")
                 .addObject()
@@ -237,13 +237,13 @@ class SessionOutcomeTest {
     }
 
     private List<PendingAction> awaited(UUID person) {
-        return scene.as(person, pendingActionCollector::mine).stream()
+        return fixture.as(person, pendingActionCollector::mine).stream()
                 .filter(it -> it.key().equals("council.session.points-awaited"))
                 .toList();
     }
 
     /** Opens the vote on the milestone in a session, with these members present. */
-    private String voting(Before council, UUID secretary, String... present) {
+    private String voting(SubmittedMilestone council, UUID secretary, String... present) {
         String session = client.convened(secretary, council.body());
         clock.moveTo(client.planned(session, secretary).plus(Duration.ofMinutes(2)));
         client.ok(

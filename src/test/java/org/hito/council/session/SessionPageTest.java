@@ -7,8 +7,8 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.rule.Rules;
 import org.hito.platform.MovableClock;
 import org.hito.testing.As;
@@ -27,7 +27,7 @@ class SessionPageTest {
     private static final String WARNING = "Las 09:00 de hoy ya pasaron.";
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     SessionClient client;
@@ -44,8 +44,8 @@ class SessionPageTest {
     @Test
     void conveningNeedsWarningsConfirmedAndThePageReschedulesTheSession() throws Exception {
         clock.moveTo(Instant.parse("2027-05-03T15:00:00Z"));
-        Before council = scene.council(3, Rules.notice(0), List.of());
-        scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3, Rules.notice(0), List.of());
+        fixture.secretary(council);
         ObjectNode data = client.filled(council.chair(), council.body());
         String form = "/bodies/" + council.body() + "/sessions/new";
 
@@ -72,11 +72,11 @@ class SessionPageTest {
 
     @Test
     void closingNamesEachUntreatedPointAndWhatHappensToIt() throws Exception {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         String session = client.convened(secretary, council.body());
         client.ok(secretary, post(session + "/attendance"), client.attendance(3, "0", "1", "2"));
-        String sentence = "«" + scene.last(council).item().title() + "» pasa a votación por escrito.";
+        String sentence = "«" + fixture.last(council).item().title() + "» pasa a votación por escrito.";
 
         assertThat(answer(200, secretary, get("/sessions/" + client.id(session)))
                         .getContentAsString())
@@ -86,8 +86,8 @@ class SessionPageTest {
     @Test
     void theConveningFormShowsAllErrorsAtOnceAndAcceptsTwelveHourTimes() throws Exception {
         clock.moveTo(Instant.parse("2027-05-03T15:00:00Z"));
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         ObjectNode data = client.filled(secretary, council.body());
         String form = "/bodies/" + council.body() + "/sessions/new";
         String day = data.path("date").asString();

@@ -36,7 +36,7 @@ class SessionSeatUpdaterTest extends SessionFixture {
         assertThat(read("$.agenda[0].present")).isEqualTo(2);
         attend(secretary, "0", "1", "2");
         send(200, secretary, session + "/items/1/show-of-hands", "{'data':{'everybody':'APPROVE'}}");
-        assertThat(scene.last(council).roll().get(2).voter()).isEqualTo(successor);
+        assertThat(fixture.last(council).roll().get(2).voter()).isEqualTo(successor);
         assertThat(read("$.attendance[2].stays[*].who.person"))
                 .isEqualTo(List.of(username(member(2)), username(successor)));
         approveAndSign(close(secretary), council.chair(), secretary);
@@ -54,16 +54,16 @@ class SessionSeatUpdaterTest extends SessionFixture {
         send(200, secretary, session + "/items/1/show-of-hands", "{'data':{'everybody':'APPROVE'}}");
         close(secretary);
 
-        assertThat(scene.last(council).roll().get(2).voter()).isEqualTo(member(2));
+        assertThat(fixture.last(council).roll().get(2).voter()).isEqualTo(member(2));
         assertThat(read("$.agenda[0].outcome")).isEqualTo("APPROVED");
     }
 
     @Test
     void the_substitute_of_the_chair_presides_until_the_substitution_ends() {
         convene(RulePack.COMMERCIAL_CODE_BOARDS.rule());
-        UUID substitute = scene.person("substitute", null);
+        UUID substitute = fixture.person("substitute", null);
         UUID seat = council.seats().get(0);
-        scene.run(council.admin(), () -> councils.giveSubstitute(seat, substitute, calendar.today(), null));
+        fixture.run(council.admin(), () -> councils.giveSubstitute(seat, substitute, calendar.today(), null));
         clock.moveTo(planned);
         send(
                 200,
@@ -72,7 +72,7 @@ class SessionSeatUpdaterTest extends SessionFixture {
                 client.attendance(5, "1", "2", "3").replaceFirst("ABSENT", "SUBSTITUTE"));
         openPoint(substitute);
 
-        scene.run(council.admin(), () -> councils.endSubstitute(seat));
+        fixture.run(council.admin(), () -> councils.endSubstitute(seat));
 
         assertThat(read("$.present")).isEqualTo(3);
         send(404, substitute, session + "/close", "{}");
@@ -83,7 +83,7 @@ class SessionSeatUpdaterTest extends SessionFixture {
     void a_session_ends_with_signed_minutes_although_the_chair_is_vacated() {
         begin("0", "1", "2", "3");
 
-        scene.run(council.admin(), () -> councils.vacate(council.seats().get(0)));
+        fixture.run(council.admin(), () -> councils.vacate(council.seats().get(0)));
 
         send(404, council.chair(), session + "/close", "{}");
         approveAndSign(close(secretary), member(1), secretary);
@@ -135,8 +135,8 @@ class SessionSeatUpdaterTest extends SessionFixture {
     @Test
     void a_seat_that_is_filled_during_the_session_leaves_the_opening_quorum_as_it_was() {
         convene(CouncilRule.SIMPLE);
-        scene.run(council.admin(), () -> councils.vacate(council.seats().get(3)));
-        scene.run(council.admin(), () -> councils.vacate(council.seats().get(4)));
+        fixture.run(council.admin(), () -> councils.vacate(council.seats().get(3)));
+        fixture.run(council.admin(), () -> councils.vacate(council.seats().get(4)));
         clock.moveTo(planned);
         send(200, secretary, session + "/attendance", client.attendance(3, "0", "1"));
         replace(3);
@@ -151,7 +151,7 @@ class SessionSeatUpdaterTest extends SessionFixture {
     void the_successor_of_a_chair_who_has_voted_rules_at_the_session() {
         begin("0", "1", "2", "3", "4");
         String round = openPoint(secretary);
-        scene.vote(council, 0, Vote.APPROVE);
+        fixture.vote(council, 0, Vote.APPROVE);
         UUID successor = replace(0);
         attend(secretary, "0", "1", "2", "3", "4");
         send(
@@ -160,17 +160,17 @@ class SessionSeatUpdaterTest extends SessionFixture {
                 round + "/recusals",
                 "{'seat':'%s','grounds':'Es proveedor'}"
                         .formatted(council.seats().get(2)));
-        UUID claim = scene.last(council).roll().get(2).claims().get(0).id();
+        UUID claim = fixture.last(council).roll().get(2).claims().get(0).id();
 
         send(200, successor, round + "/recusals/" + claim + "/ruling", "{'ruling':'UPHELD','grounds':'Lo es'}");
 
-        assertThat(scene.last(council).roll().get(2).recused()).isTrue();
+        assertThat(fixture.last(council).roll().get(2).recused()).isTrue();
     }
 
     @Test
     void a_convener_who_no_longer_works_for_the_body_gets_no_mail() {
-        council = scene.council(5);
-        secretary = scene.secretary(council);
+        council = fixture.council(5);
+        secretary = fixture.secretary(council);
         session = client.convened(council.chair(), council.body());
 
         replace(0);
@@ -179,16 +179,16 @@ class SessionSeatUpdaterTest extends SessionFixture {
     }
 
     private UUID replace(int seat) {
-        UUID successor = scene.person("successor", null);
-        scene.run(council.admin(), () -> councils.giveSeat(council.seats().get(seat), successor, calendar.today()));
+        UUID successor = fixture.person("successor", null);
+        fixture.run(council.admin(), () -> councils.giveSeat(council.seats().get(seat), successor, calendar.today()));
         return successor;
     }
 
     @Test
     void the_minutes_name_the_substitute_who_attended_for_a_recused_holder() {
         convene(Rules.withSubstitutes());
-        UUID substitute = scene.person("elena", null);
-        scene.run(
+        UUID substitute = fixture.person("elena", null);
+        fixture.run(
                 council.admin(),
                 () -> councils.giveSubstitute(council.seats().get(1), substitute, calendar.today(), null));
         clock.moveTo(planned);

@@ -107,7 +107,7 @@ class SessionTimeAndPlaceTest extends SessionFixture {
     }
 
     private List<PendingAction> reminders() {
-        return scene.as(council.chair(), () -> pendingActions.stream()
+        return fixture.as(council.chair(), () -> pendingActions.stream()
                 .flatMap(it -> it.mine().stream())
                 .filter(it -> it.key().startsWith("portfolio.left.CHAIR"))
                 .toList());

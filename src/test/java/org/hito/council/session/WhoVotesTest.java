@@ -9,8 +9,8 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import com.jayway.jsonpath.JsonPath;
 import java.util.List;
 import java.util.UUID;
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Rules;
 import org.hito.council.rule.Vote;
@@ -29,7 +29,7 @@ import org.springframework.test.web.servlet.MockMvc;
 class WhoVotesTest {
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     SessionClient client;
@@ -51,8 +51,8 @@ class WhoVotesTest {
 
     @Test
     void aDirectorAttendingAsSubstituteHasNoVoteOnTheirOwnMilestone() {
-        Before council = scene.council(5, Rules.withSubstitutes(), List.of());
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(5, Rules.withSubstitutes(), List.of());
+        UUID secretary = fixture.secretary(council);
         String seat =
                 "/api/bodies/" + council.body() + "/seats/" + council.seats().get(4);
         client.ok(
@@ -75,7 +75,7 @@ class WhoVotesTest {
         String hands = client.ok(secretary, get(session + "/items/1/show-of-hands"), null);
         assertThat(JsonPath.<List<String>>read(hands, "$.data.hands[*].name")).hasSize(4);
 
-        scene.vote(council, 1, Vote.RETURN);
+        fixture.vote(council, 1, Vote.RETURN);
         String page = session.substring("/api".length()) + "/items/1/hands";
         var typed = post(page).param("everybody", "APPROVE").param("hands[1].vote", "REJECT");
         for (int row = 0; row < 4; row++) {
@@ -90,14 +90,14 @@ class WhoVotesTest {
                 "{\"data\":{\"everybody\":\"APPROVE\",\"hands\":[{},{},{}]}}");
         client.ok(secretary, post(session + "/items/1/count"), null);
 
-        assertThat(scene.last(council).end().outcome()).isEqualTo(Outcome.APPROVED);
-        assertThat(scene.last(council).tally().cast()).isEqualTo(4);
+        assertThat(fixture.last(council).end().outcome()).isEqualTo(Outcome.APPROVED);
+        assertThat(fixture.last(council).tally().cast()).isEqualTo(4);
     }
 
     @Test
     void theSessionSecretaryKeepsAccessToAnItemMovedToAWrittenVote() {
-        Before council = scene.council(3);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
         var agenda = client.filled(secretary, council.body());
         agenda.put("place", "Sala 3, meet.google.com/abc-defg").put("time", "9.30 a. m.");
         agenda.putArray("others").addObject().put("title", "Logo nuevo").put("text", "Cuál se usa");
@@ -114,7 +114,7 @@ class WhoVotesTest {
                 post(session + "/items/2/leave-out"),
                 "{\"grounds\":\"Falta un boceto\",\"closes\":\"" + last + "\"}");
         UUID item = UUID.fromString(JsonPath.read(left, "$.agenda[1].item"));
-        String round = "/api/rounds/" + scene.last(item).id();
+        String round = "/api/rounds/" + fixture.last(item).id();
         assertThat(JsonPath.<String>read(client.ok(secretary, get(round), null), "$.deadline"))
                 .startsWith(last);
         assertThat(client.ok(secretary, get("/api/rounds?body=" + council.body()), null))
@@ -127,13 +127,13 @@ class WhoVotesTest {
 
     @Test
     void aScheduledItemAcceptsQuestionsAndIsMarkedWhenItLacksAQuorum() {
-        Before council = scene.council(5);
-        UUID secretary = scene.secretary(council);
+        SubmittedMilestone council = fixture.council(5);
+        UUID secretary = fixture.secretary(council);
         String session = client.convened(secretary, council.body());
-        String round = "/api/rounds/" + scene.last(council).id();
+        String round = "/api/rounds/" + fixture.last(council).id();
         client.ok(council.members().get(1), post(round + "/questions"), "{\"text\":\"¿Cuántas empresas firmaron?\"}");
         client.refused(403, council.director(), post(round + "/questions"), "{\"text\":\"¿Y yo?\"}");
-        assertThat(scene.as(council.director(), pendingActionCollector::mine))
+        assertThat(fixture.as(council.director(), pendingActionCollector::mine))
                 .anyMatch(it -> it.key().equals("council.question.awaited"));
 
         clock.moveTo(client.planned(session, secretary));
@@ -141,10 +141,10 @@ class WhoVotesTest {
         client.ok(secretary, post(session + "/items/1/open"), null);
 
         assertThat(Answer.of(
-                        mvc, 200, get("/rounds/" + scene.last(council).id()).with(as.visitor(secretary))))
+                        mvc, 200, get("/rounds/" + fixture.last(council).id()).with(as.visitor(secretary))))
                 .contains("<span class=\"state\">Sin quórum</span></p>");
         client.ok(secretary, post(session + "/close"), "{}");
-        assertThat(scene.as(council.chair(), pendingActionCollector::mine))
+        assertThat(fixture.as(council.chair(), pendingActionCollector::mine))
                 .anyMatch(it -> it.key().equals("portfolio.left.CHAIR.no-quorum"));
     }
 }

@@ -18,8 +18,8 @@ import org.hito.audit.RecordCheck;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Position;
 import org.hito.council.round.Round;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.identity.People;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
@@ -50,7 +50,7 @@ class DirectionTest {
     As as;
 
     @Autowired
-    CreationScene creation;
+    CreationFixture creation;
 
     @Autowired
     MyTasks tasks;
@@ -163,7 +163,7 @@ class DirectionTest {
 
     @Test
     void aCouncilMemberWhoBecomesActingDirectorIsRecusedFromTheOpenVote() throws Exception {
-        creation.workUntilNothingWaits(stage);
+        creation.completeAllSteps(stage);
         Round round = creation.openRound(stage);
         UUID member = round.roll().get(1).holder();
 

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.SessionClient;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.identity.AccountProvisioning;
 import org.hito.identity.People;
 import org.hito.identity.Role;
@@ -38,7 +38,7 @@ class TeamChangesTest extends AuditedCommandsCheck {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     People people;
@@ -66,8 +66,8 @@ class TeamChangesTest extends AuditedCommandsCheck {
     @BeforeEach
     void connect() {
         api = new Api(mvc, as);
-        admin = scene.person("admin", "ADMINISTRATOR");
-        stage = scene.registered();
+        admin = fixture.person("admin", "ADMINISTRATOR");
+        stage = fixture.registered();
         initiative = "/api/initiatives/" + stage.initiative();
     }
 
@@ -110,17 +110,17 @@ class TeamChangesTest extends AuditedCommandsCheck {
     void onlyTheDirectorAndAdministratorsChangeTheTeamAndNotEverybodyCanJoin() {
         String add = "POST " + initiative + "/team";
         UUID professional = joined("PROFESSIONAL");
-        Map<String, String> newcomer = member(scene.person("new", "PROFESSIONAL"), "PROFESSIONAL");
+        Map<String, String> newcomer = member(fixture.person("new", "PROFESSIONAL"), "PROFESSIONAL");
         api.call(403, professional, add, newcomer);
-        api.call(403, scene.chair(stage), add, newcomer);
-        api.call(404, scene.person("other", "DIRECTOR"), add, newcomer);
+        api.call(403, fixture.chair(stage), add, newcomer);
+        api.call(404, fixture.person("other", "DIRECTOR"), add, newcomer);
 
         roles(admin, "ADMINISTRATOR", "SECRETARY");
         api.call(403, admin, add, member(admin, "SECRETARY"));
-        UUID adviser = scene.adviser(stage);
+        UUID adviser = fixture.adviser(stage);
         roles(adviser, "PROFESSIONAL");
         api.call(409, admin, add, member(adviser, "PROFESSIONAL"));
-        api.call(409, admin, add, member(scene.person("auditor", "AUDITOR"), "PROFESSIONAL"));
+        api.call(409, admin, add, member(fixture.person("auditor", "AUDITOR"), "PROFESSIONAL"));
         api.call(409, admin, add, member(professional, "SECRETARY"));
         api.call(409, admin, add, member(professional, "PROFESSIONAL"));
         api.call(422, admin, add, member(professional, "DIRECTOR"));
@@ -143,7 +143,7 @@ class TeamChangesTest extends AuditedCommandsCheck {
         roles(secretary);
         api.call(200, admin, "PATCH /api/people/" + disabled, Map.of("enabled", false));
         api.call(200, admin, "PATCH /api/people/" + disabled, Map.of("enabled", true));
-        scene.inTransaction(() -> provisioning.syncRoles(byRule, Map.of(Role.PROFESSIONAL, "staff"), Map.of()));
+        fixture.inTransaction(() -> provisioning.syncRoles(byRule, Map.of(Role.PROFESSIONAL, "staff"), Map.of()));
 
         for (UUID former : List.of(secretary, disabled, byRule)) {
             api.call(404, former, "GET " + initiative + "/contributions", null);
@@ -156,11 +156,11 @@ class TeamChangesTest extends AuditedCommandsCheck {
     @ValueSource(booleans = {true, false})
     void aSecretaryWhoLeavesLosesTheSessionThatSheConvened(boolean byRole) {
         UUID secretary = joined("SECRETARY");
-        scene.workUntilNothingWaits(stage);
+        fixture.completeAllSteps(stage);
         String round = "/api/rounds/"
                 + api.get(secretary, "/api/rounds").at("/items/0/id").asString();
         ObjectNode form =
-                sessions.filled(secretary, scene.initiative(stage).body()).put("secretary", username(secretary));
+                sessions.filled(secretary, fixture.initiative(stage).body()).put("secretary", username(secretary));
         form.putArray("others").addObject().put("title", "Informe").put("text", "Aprobar el informe de gestión");
         form.putArray("items").add(api.get(secretary, round).at("/item/id"));
         String session = sessions.convened(secretary, form);
@@ -177,27 +177,27 @@ class TeamChangesTest extends AuditedCommandsCheck {
         assertThat(api.get(secretary, "/api/sessions").path("items")).isEmpty();
         assertThat(sessions.tasks(secretary)).isEmpty();
         assertThat(api.page(secretary, "/inbox")).contains("Usted ya no hace parte del equipo");
-        assertThat(api.page(scene.chair(stage), session.replace("/api", ""))).contains("ya no ejerce la secretaría");
-        assertThat(api.page(scene.chair(stage), "/inbox")).contains("quedó sin secretaría");
+        assertThat(api.page(fixture.chair(stage), session.replace("/api", ""))).contains("ya no ejerce la secretaría");
+        assertThat(api.page(fixture.chair(stage), "/inbox")).contains("quedó sin secretaría");
     }
 
     @Test
     void aFormerChairReadsTheirVoteWithoutLinksToTheInitiative() {
-        UUID chair = scene.chair(stage);
-        scene.workUntilNothingWaits(stage);
-        scene.council(stage, Vote.APPROVE);
+        UUID chair = fixture.chair(stage);
+        fixture.completeAllSteps(stage);
+        fixture.council(stage, Vote.APPROVE);
         String round =
                 "/rounds/" + api.get(chair, "/api/rounds").at("/items/0/id").asString();
         String page = "/initiatives/" + stage.initiative();
         assertThat(api.page(chair, round)).contains(page + "/dossier");
-        String body = "/api/bodies/" + scene.initiative(stage).body();
+        String body = "/api/bodies/" + fixture.initiative(stage).body();
 
         api.call(
                 200,
                 admin,
                 "PUT " + body + "/seats/"
                         + api.get(admin, body).at("/seats/0/seat").asString() + "/holder",
-                Map.of("person", username(scene.person("successor", null))));
+                Map.of("person", username(fixture.person("successor", null))));
 
         assertThat(api.page(chair, round))
                 .contains("no tiene acceso a este documento")
@@ -215,9 +215,9 @@ class TeamChangesTest extends AuditedCommandsCheck {
 
         api.call(404, stage.director(), "GET " + initiative, null);
         assertThat(api.page(professional, page)).contains("Nadie dirige");
-        assertThat(api.page(admin, "/inbox")).contains(scene.initiative(stage).name());
+        assertThat(api.page(admin, "/inbox")).contains(fixture.initiative(stage).name());
 
-        UUID successor = scene.person("successor", "DIRECTOR");
+        UUID successor = fixture.person("successor", "DIRECTOR");
         api.call(
                 200,
                 admin,
@@ -260,13 +260,13 @@ class TeamChangesTest extends AuditedCommandsCheck {
                 Map.of("data", Map.of("kind", "SUCCESSOR", "person", director, "grounds", "Se quitó por error")));
 
         assertThat(team()).contains(director + " DIRECTOR");
-        assertThat(scene.waiting(stage)).isNotEmpty();
+        assertThat(fixture.openSteps(stage)).isNotEmpty();
         assertThat(mailbox.of(stage.director())).anyMatch(it -> it.kind().equals("DIRECTION"));
     }
 
     @Test
     void aDirectorWhoLeavesWhileAwayDoesNotComeBack() {
-        UUID standIn = scene.person("stand-in", "DIRECTOR");
+        UUID standIn = fixture.person("stand-in", "DIRECTOR");
         api.call(
                 200,
                 admin,
@@ -290,14 +290,14 @@ class TeamChangesTest extends AuditedCommandsCheck {
         roles(standIn);
 
         assertThat(team()).noneMatch(it -> it.contains(" DIRECTOR"));
-        assertThat(scene.initiative(stage).standIn()).isNull();
+        assertThat(fixture.initiative(stage).standIn()).isNull();
     }
 
     @Test
     void aMismatchFromAnEarlierReleaseIsListedUntilItIsRemoved() {
         UUID secretary = joined("SECRETARY");
         jdbc.sql("DELETE FROM person_role WHERE person = ?").param(secretary).update();
-        String line = "Revise el equipo de «" + scene.initiative(stage).name();
+        String line = "Revise el equipo de «" + fixture.initiative(stage).name();
         assertThat(api.page(admin, "/inbox")).contains(line);
 
         api.call(204, admin, "DELETE " + initiative + "/team/" + username(secretary), null);
@@ -306,7 +306,7 @@ class TeamChangesTest extends AuditedCommandsCheck {
     }
 
     private UUID joined(String role) {
-        UUID person = scene.person("zz-member", role);
+        UUID person = fixture.person("zz-member", role);
         api.call(201, admin, "POST " + initiative + "/team", member(person, role));
         return person;
     }
@@ -318,7 +318,7 @@ class TeamChangesTest extends AuditedCommandsCheck {
     private void roles(UUID person, String... roles) {
         api.call(
                 200,
-                scene.person("other-admin", "ADMINISTRATOR"),
+                fixture.person("other-admin", "ADMINISTRATOR"),
                 "PATCH /api/people/" + person,
                 Map.of("roles", roles));
     }

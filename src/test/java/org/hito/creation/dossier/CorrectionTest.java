@@ -12,8 +12,8 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import org.hito.audit.RecordCheck;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.hito.testing.TestClock;
@@ -34,7 +34,7 @@ class CorrectionTest {
     private static final String RIGHT = "Lo que de verdad se quería decir de la región";
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     MockMvc mvc;
@@ -55,12 +55,12 @@ class CorrectionTest {
 
     @BeforeEach
     void aDirectorHasRegistered() {
-        stage = scene.registered();
+        stage = fixture.registered();
     }
 
     @Test
     void correctingAFinishedStepNeedsAReasonAndLogsOldAndNewValues() {
-        scene.workUntil(stage, "assess-environment");
+        fixture.workUntil(stage, "assess-environment");
         assertThat(may("formulate-hypothesis")).containsExactly("correct");
         String form = "formulate-hypothesis";
         ObjectNode data = standing(form);
@@ -84,7 +84,7 @@ class CorrectionTest {
 
     @Test
     void aCorrectionRejectsAFuturePublicationDate() {
-        scene.workUntil(stage, "assess-environment");
+        fixture.workUntil(stage, "assess-environment");
 
         String refused = correct(422, "formulate-hypothesis", it -> ((ObjectNode)
                         it.path("analyses").get(0))
@@ -95,7 +95,7 @@ class CorrectionTest {
 
     @Test
     void theHistoryShowsACorrectionWithTheFormsLabels() {
-        scene.workUntil(stage, "identify-actors");
+        fixture.workUntil(stage, "identify-actors");
         correct(200, "formulate-hypothesis", it -> it.put("hypothesis", RIGHT));
         String record = by(200, stage.director(), get("/api" + initiative() + "/history?limit=200"), null);
         int entry = JsonPath.<List<Integer>>read(record, "$.items[?(@.event=='task.corrected')].seq")
@@ -116,12 +116,12 @@ class CorrectionTest {
 
     @Test
     void onlyUsersWhoMayDoAStepCanCorrectIt() {
-        scene.workUntil(stage, "assess-environment");
+        fixture.workUntil(stage, "assess-environment");
         String form = path("formulate-hypothesis");
         by(200, member("PROFESSIONAL"), get(form), null);
         by(403, member("SECRETARY"), get(form), null);
-        by(403, scene.chair(stage), get(form), null);
-        by(404, scene.person("stranger", "DIRECTOR"), get(form), null);
+        by(403, fixture.chair(stage), get(form), null);
+        by(404, fixture.person("stranger", "DIRECTOR"), get(form), null);
         by(403, member("PROFESSIONAL"), get(path("register-initiative")), null);
         by(404, stage.director(), get(path("plan-actions")), null);
         by(404, stage.director(), get(path("nothing")), null);
@@ -129,17 +129,17 @@ class CorrectionTest {
 
     @Test
     void aSubmittedDossierCannotBeCorrectedUntilItIsReturned() {
-        scene.workUntilNothingWaits(stage);
+        fixture.completeAllSteps(stage);
         assertThat(may("formulate-hypothesis")).isEmpty();
         by(409, stage.director(), get(path("formulate-hypothesis")), null);
         by(409, stage.director(), get(path("register-initiative")), null);
-        scene.council(stage, Vote.RETURN);
+        fixture.council(stage, Vote.RETURN);
         correct(200, "formulate-hypothesis", it -> it.put("hypothesis", RIGHT));
     }
 
     @Test
     void anAnswerThatDecidedAGatewayCannotBeChanged() {
-        scene.workUntil(stage, "submit-milestone");
+        fixture.workUntil(stage, "submit-milestone");
         String refused = correct(409, "assess-environment", it -> it.put("politicalWill", "NONE"));
         assertThat(JsonPath.<String>read(refused, "$.detail")).contains("revisión del método", "voluntad política");
         assertThat(standing("assess-environment").path("politicalWill").asString())
@@ -149,8 +149,8 @@ class CorrectionTest {
 
     @Test
     void correctionsUpdatePledgesButCannotGoBelowTheAmountReceived() {
-        scene.workUntil(stage, "record-commitments");
-        scene.work(stage, data -> {
+        fixture.workUntil(stage, "record-commitments");
+        fixture.work(stage, data -> {
             ArrayNode rows = data.putArray("commitments");
             rows.add(money("Empresa Cumplida", 5_000_000));
             rows.add(money("Empresa Pendiente", 2_000_000));
@@ -182,8 +182,8 @@ class CorrectionTest {
         String wrong = "Constructora Cordilera " + UUID.randomUUID();
         String right = wrong.replace("Cordilera", "Cordillera");
         identify(wrong);
-        scene.workUntil(stage, "record-commitments");
-        scene.work(stage, data -> data.putArray("commitments").add(money(wrong, 5_000_000)));
+        fixture.workUntil(stage, "record-commitments");
+        fixture.work(stage, data -> data.putArray("commitments").add(money(wrong, 5_000_000)));
 
         correct(200, "identify-actors", it -> row(it, wrong).put("name", right).put("municipality", "Jericó"));
         assertThat(actors()).contains(right, "Jericó").doesNotContain(wrong);
@@ -204,8 +204,8 @@ class CorrectionTest {
                 post("/api/actors"),
                 json.createObjectNode().put("name", other).put("kind", "FIRM"));
         identify(typed);
-        scene.workUntil(stage, "record-commitments");
-        scene.work(stage, data -> data.putArray("commitments").add(money(typed, 5_000_000)));
+        fixture.workUntil(stage, "record-commitments");
+        fixture.work(stage, data -> data.putArray("commitments").add(money(typed, 5_000_000)));
 
         assertThat(told(typed, other)).singleElement().asString().contains(typed, other, "No se puede deshacer");
         assertThat(told(typed, "Una que nadie conoce " + UUID.randomUUID()))
@@ -217,7 +217,7 @@ class CorrectionTest {
     private List<String> told(String was, String now) {
         ObjectNode data = standing("identify-actors");
         row(data, was).put("name", now);
-        return scene.as(
+        return fixture.as(
                 stage.director(), () -> dossierCorrections.warnings(stage.initiative(), "identify-actors", data));
     }
 
@@ -245,8 +245,8 @@ class CorrectionTest {
         String idle = "Nadie " + UUID.randomUUID();
         String committed = "Quien se comprometió " + UUID.randomUUID();
         identify(idle, committed);
-        scene.workUntil(stage, "record-commitments");
-        scene.work(stage, data -> data.putArray("commitments").add(money(committed, 5_000_000)));
+        fixture.workUntil(stage, "record-commitments");
+        fixture.work(stage, data -> data.putArray("commitments").add(money(committed, 5_000_000)));
 
         correct(200, "identify-actors", it -> {
             ArrayNode rows = (ArrayNode) it.path("actors");
@@ -260,8 +260,8 @@ class CorrectionTest {
 
     /** Completes the step, adding these names to the participants. */
     private void identify(String... names) {
-        scene.workUntil(stage, "identify-actors");
-        scene.work(stage, data -> {
+        fixture.workUntil(stage, "identify-actors");
+        fixture.work(stage, data -> {
             ArrayNode rows = (ArrayNode) data.path("actors");
             for (String name : names) {
                 rows.add(((ObjectNode) rows.get(0)).deepCopy().put("name", name));
@@ -294,7 +294,7 @@ class CorrectionTest {
 
     @Test
     void theCorrectionPageIsPrefilledAndKeepsInputAfterAnError() {
-        scene.workUntil(stage, "identify-actors");
+        fixture.workUntil(stage, "identify-actors");
         String page = initiative() + "/dossier/formulate-hypothesis/correction";
         assertThat(visit(200, get(initiative() + "/dossier"))).contains(page);
         assertThat(visit(200, get(page)))
@@ -357,7 +357,7 @@ class CorrectionTest {
     }
 
     private UUID member(String role) {
-        return scene.member(stage, role);
+        return fixture.member(stage, role);
     }
 
     private String initiative() {

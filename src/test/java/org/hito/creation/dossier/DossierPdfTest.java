@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.council.minutes.MinutesPdfText;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.identity.Tokens;
 import org.hito.initiative.Phase;
 import org.hito.testing.Answer;
@@ -28,7 +28,7 @@ import org.springframework.test.web.servlet.MockMvc;
 class DossierPdfTest {
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     JdbcClient jdbc;
@@ -44,40 +44,40 @@ class DossierPdfTest {
 
     @Test
     void aSubmissionHasAReproduciblePdfWithItsFingerprintForItsReaders() throws Exception {
-        Stage stage = scene.registered();
-        UUID chair = scene.chair(stage);
+        Stage stage = fixture.registered();
+        UUID chair = fixture.chair(stage);
         String path = "/initiatives/" + stage.initiative() + "/dossier";
         print(404, chair, path + ".pdf", "es");
         print(404, stage.director(), path + ".pdf", "es");
-        scene.work(stage);
+        fixture.work(stage);
         assertThat(page(stage.director(), path)).doesNotContain("dossier.pdf");
-        scene.workUntilNothingWaits(stage);
+        fixture.completeAllSteps(stage);
 
         byte[] paper = print(200, chair, path + ".pdf?phase=MOBILISATION&round=1", "es");
         String words = MinutesPdfText.text(paper);
         assertThat(words)
                 .contains("Expediente · I. Movilización", "Formular la hipótesis", "Texto verosímil")
                 .contains("Comprobación Huella verificada", "Viabilidad del entorno");
-        assertThat(MinutesPdfText.tight(words)).contains(hash(stage, Phase.MOBILISATION));
+        assertThat(MinutesPdfText.removeWhitespace(words)).contains(hash(stage, Phase.MOBILISATION));
         assertThat(print(200, stage.director(), path + ".pdf", "es")).isEqualTo(paper);
         assertThat(MinutesPdfText.text(print(200, chair, path + ".pdf", "en")))
                 .contains("Dossier", "Fingerprint verified");
         print(404, chair, path + ".pdf?phase=MOBILISATION&round=2", "es");
         print(404, chair, path + ".pdf?phase=STRATEGY", "es");
         print(400, chair, path + ".pdf?phase=SOMETHING", "es");
-        print(404, scene.person("stranger", null), path + ".pdf", "es");
+        print(404, fixture.person("stranger", null), path + ".pdf", "es");
         assertThat(page(chair, path)).contains(path + ".pdf?phase=MOBILISATION&amp;round=1");
     }
 
     @Test
     void pdfsOfLaterSubmissionsIncludeEarlierRemarksAndThePhasesSteps() throws Exception {
-        Stage stage = scene.registered();
-        scene.advisers(stage, 2);
-        scene.workUntilNothingWaits(stage);
-        scene.council(stage, Vote.RETURN);
-        scene.workUntilNothingWaits(stage);
-        scene.council(stage, Vote.APPROVE);
-        scene.workUntilNothingWaits(stage);
+        Stage stage = fixture.registered();
+        fixture.advisers(stage, 2);
+        fixture.completeAllSteps(stage);
+        fixture.council(stage, Vote.RETURN);
+        fixture.completeAllSteps(stage);
+        fixture.council(stage, Vote.APPROVE);
+        fixture.completeAllSteps(stage);
 
         assertThat(paper(stage, "MOBILISATION"))
                 .contains("Observaciones de la presentación anterior", "Presentación 2");

@@ -20,8 +20,8 @@ import org.hito.council.body.FirmPost;
 import org.hito.council.rule.Vote;
 import org.hito.creation.dossier.FrozenDossier;
 import org.hito.creation.dossier.FrozenDossiers;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.identity.Tokens;
 import org.hito.initiative.Phase;
 import org.hito.platform.BadInput;
@@ -49,7 +49,7 @@ class AdvisoryOpinionTest {
     private static final String GROUNDS = "{\"grounds\":\"El consejo se reúne mañana\"}";
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     Consultations consultations;
@@ -86,8 +86,8 @@ class AdvisoryOpinionTest {
 
     @Test
     void onlyTheAdviserCanGiveTheirOpinionAndTheSummaryNamesWhoGaveNone() {
-        Stage stage = scene.registered();
-        List<UUID> advisers = scene.advisers(stage, 3);
+        Stage stage = fixture.registered();
+        List<UUID> advisers = fixture.advisers(stage, 3);
         OpinionRequest request = planned(stage);
         assertThat(request.advisers()).hasSize(3);
         assertThat(request.text()).contains("Acciones\n• ");
@@ -96,21 +96,21 @@ class AdvisoryOpinionTest {
 
         nobodyElseGetsIn(stage, advisers.get(1), task);
         nobodyElseGetsIn(stage, stage.director(), task);
-        nobodyElseGetsIn(stage, scene.person("admin", "ADMINISTRATOR"), task);
-        nobodyElseGetsIn(stage, scene.person("substitute", null), task);
+        nobodyElseGetsIn(stage, fixture.person("admin", "ADMINISTRATOR"), task);
+        nobodyElseGetsIn(stage, fixture.person("substitute", null), task);
         send(200, advisers.get(0), post("/api/tasks/" + task + "/complete"), ANSWER);
         send(409, advisers.get(0), post("/api/tasks/" + task + "/complete"), ANSWER);
         String mine = send(200, advisers.get(1), get("/api/opinions/" + request.id()), null);
         assertThat(mine).doesNotContain("Faltan plazos");
         assertThat(JsonPath.<Integer>read(mine, "$.asked")).isEqualTo(3);
         send(403, advisers.get(1), post("/api/opinions/" + request.id() + "/close"), GROUNDS);
-        send(404, scene.chair(stage), get("/api/opinions/" + request.id()), null);
+        send(404, fixture.chair(stage), get("/api/opinions/" + request.id()), null);
         String history = "/api/initiatives/" + stage.initiative() + "/history?limit=200";
         assertThat(send(200, stage.director(), get(history), null)).contains("Faltan plazos", "Acciones");
-        assertThat(send(200, scene.chair(stage), get(history), null))
+        assertThat(send(200, fixture.chair(stage), get(history), null))
                 .contains("council.opinion-given")
                 .doesNotContain("Faltan plazos", "Acciones");
-        send(404, scene.person("stranger", null), get("/api/opinions/" + request.id()), null);
+        send(404, fixture.person("stranger", null), get("/api/opinions/" + request.id()), null);
         send(422, stage.director(), post("/api/opinions/" + request.id() + "/close"), "{}");
 
         String closed = send(200, stage.director(), post("/api/opinions/" + request.id() + "/close"), GROUNDS);
@@ -120,14 +120,14 @@ class AdvisoryOpinionTest {
         send(409, stage.director(), post("/api/opinions/" + request.id() + "/close"), GROUNDS);
         assertThat(send(200, advisers.get(1), get("/api/opinions?initiative=" + stage.initiative()), null))
                 .contains("Faltan plazos");
-        scene.workUntilNothingWaits(stage);
+        fixture.completeAllSteps(stage);
         String dossier = frozen.find(stage.initiative(), Phase.STRUCTURING, 1)
                 .map(FrozenDossier::content)
                 .orElseThrow();
         assertThat(dossier).contains("FAVOURABLE_WITH_REMARKS", "Faltan plazos", "Empresa asesora 3");
-        assertThat(page(scene.chair(stage), "/initiatives/" + stage.initiative() + "/dossier?phase=STRUCTURING"))
+        assertThat(page(fixture.chair(stage), "/initiatives/" + stage.initiative() + "/dossier?phase=STRUCTURING"))
                 .contains("Conceptos del Consejo Asesor", "No dieron concepto: member1 (Empresa asesora 2)");
-        assertThat(scene.trail(stage))
+        assertThat(fixture.auditEvents(stage))
                 .contains(
                         "council.opinions-asked",
                         "council.opinion-given",
@@ -137,8 +137,8 @@ class AdvisoryOpinionTest {
 
     @Test
     void theConsultationEndsWithTheLastAnswer() {
-        Stage stage = scene.registered();
-        List<UUID> advisers = scene.advisers(stage, 2);
+        Stage stage = fixture.registered();
+        List<UUID> advisers = fixture.advisers(stage, 2);
         OpinionRequest request = planned(stage);
 
         for (UUID adviser : advisers) {
@@ -148,13 +148,13 @@ class AdvisoryOpinionTest {
         }
 
         assertThat(how(request)).isEqualTo(ConsultationEnd.ALL_ANSWERED);
-        assertThat(scene.waiting(stage)).isNotEmpty();
+        assertThat(fixture.openSteps(stage)).isNotEmpty();
     }
 
     @Test
     void theConsultationEndsWhenTheDateHasPassed() {
-        Stage stage = scene.registered();
-        UUID adviser = scene.advisers(stage, 2).get(0);
+        Stage stage = fixture.registered();
+        UUID adviser = fixture.advisers(stage, 2).get(0);
         OpinionRequest request = planned(stage);
         String process = jdbc.sql("SELECT proc_inst_id_ FROM act_ru_task WHERE id_ = ?")
                 .param(taskOf(stage, adviser))
@@ -170,13 +170,13 @@ class AdvisoryOpinionTest {
         management.executeJob(timer.getId());
 
         assertThat(how(request)).isEqualTo(ConsultationEnd.DEADLINE);
-        assertThat(scene.waiting(stage)).isNotEmpty();
+        assertThat(fixture.openSteps(stage)).isNotEmpty();
     }
 
     @Test
     void anOpinionAfterTheDateIsRefusedThoughTheConsultationIsStillOpen() {
-        Stage stage = scene.registered();
-        List<UUID> advisers = scene.advisers(stage, 2);
+        Stage stage = fixture.registered();
+        List<UUID> advisers = fixture.advisers(stage, 2);
         OpinionRequest request = planned(stage);
         String task = taskOf(stage, advisers.get(0));
         jdbc.sql("UPDATE council_opinion_request SET deadline = asked_at WHERE id = ?")
@@ -190,12 +190,12 @@ class AdvisoryOpinionTest {
 
     @Test
     void aRecusedMemberDoesNotReadWhatTheAdvisersSaid() {
-        Stage stage = scene.registered();
-        scene.advisers(stage, 1);
+        Stage stage = fixture.registered();
+        fixture.advisers(stage, 1);
         OpinionRequest request = planned(stage);
         send(200, stage.director(), post("/api/opinions/" + request.id() + "/close"), GROUNDS);
-        scene.workUntilNothingWaits(stage);
-        UUID chair = scene.chair(stage);
+        fixture.completeAllSteps(stage);
+        UUID chair = fixture.chair(stage);
         send(200, chair, get("/api/opinions/" + request.id()), null);
         jdbc.sql(
                         """
@@ -214,11 +214,11 @@ class AdvisoryOpinionTest {
 
     @Test
     void formerAdvisersAndOtherAssigneesCannotGiveAnOpinion() {
-        Stage stage = scene.registered();
-        List<UUID> advisers = scene.advisers(stage, 2);
+        Stage stage = fixture.registered();
+        List<UUID> advisers = fixture.advisers(stage, 2);
         planned(stage);
         String task = taskOf(stage, advisers.get(0));
-        UUID other = scene.person("other", null);
+        UUID other = fixture.person("other", null);
         jdbc.sql("UPDATE inbox_task SET assignee = ? WHERE id = ?")
                 .params(other, task)
                 .update();
@@ -237,19 +237,19 @@ class AdvisoryOpinionTest {
 
     @Test
     void withoutAnAdvisoryCouncilNobodyIsWaitedFor() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         structuring(stage);
-        scene.workUntil(stage, "plan-actions");
+        fixture.workUntil(stage, "plan-actions");
 
-        scene.work(stage);
+        fixture.work(stage);
 
-        assertThat(scene.waiting(stage)).isNotEmpty();
-        assertThat(scene.trail(stage)).doesNotContain("council.opinions-asked");
+        assertThat(fixture.openSteps(stage)).isNotEmpty();
+        assertThat(fixture.auditEvents(stage)).doesNotContain("council.opinions-asked");
     }
 
     @Test
     void seatingAnAdviserRequiresTheirPostInTheFirm() {
-        Community.Council council = community.advisers(scene.registered().initiative(), 1);
+        Community.Council council = community.advisers(fixture.registered().initiative(), 1);
         UUID next = community.person("next", null);
         UUID seat = council.seats().get(0);
 
@@ -264,17 +264,17 @@ class AdvisoryOpinionTest {
     /** Completes the plan and submits it to the advisers, which leaves the director without tasks. */
     private OpinionRequest planned(Stage stage) {
         structuring(stage);
-        scene.workUntil(stage, "plan-actions");
-        scene.work(stage);
-        assertThat(scene.waiting(stage)).isEmpty();
-        return scene.as(
+        fixture.workUntil(stage, "plan-actions");
+        fixture.work(stage);
+        assertThat(fixture.openSteps(stage)).isEmpty();
+        return fixture.as(
                 stage.director(), () -> consultations.in(stage.initiative()).get(0));
     }
 
     private void structuring(Stage stage) {
         for (int milestone = 1; milestone <= 2; milestone++) {
-            scene.workUntilNothingWaits(stage);
-            scene.council(stage, Vote.APPROVE);
+            fixture.completeAllSteps(stage);
+            fixture.council(stage, Vote.APPROVE);
         }
     }
 
@@ -303,7 +303,7 @@ class AdvisoryOpinionTest {
     }
 
     private String taskOf(Stage stage, UUID person) {
-        return scene.as(person, () -> tasks.page(stage.initiative(), MyTasks.Scope.BOTH, null, 5).items().stream()
+        return fixture.as(person, () -> tasks.page(stage.initiative(), MyTasks.Scope.BOTH, null, 5).items().stream()
                 .filter(it -> it.definition().equals("give-opinion"))
                 .findFirst()
                 .orElseThrow()

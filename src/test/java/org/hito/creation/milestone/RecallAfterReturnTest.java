@@ -11,8 +11,8 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.history.InitiativeHistory;
 import org.hito.testing.Api;
 import org.hito.testing.As;
@@ -30,7 +30,7 @@ class RecallAfterReturnTest {
     private static final String GROUNDS = "Faltaba el convenio con Telares";
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     MockMvc mvc;
@@ -44,21 +44,21 @@ class RecallAfterReturnTest {
     @BeforeEach
     void aSubmittedMilestone() {
         api = new Api(mvc, as);
-        stage = scene.registered();
-        scene.workUntilNothingWaits(stage);
+        stage = fixture.registered();
+        fixture.completeAllSteps(stage);
     }
 
     @Test
     void theNextSubmissionKeepsTheRemarksAndIsComparedWithTheDecidedOne() {
-        scene.council(stage, Vote.RETURN);
-        scene.workOn(stage, "answer-remarks", data -> data.path("remarks")
+        fixture.council(stage, Vote.RETURN);
+        fixture.workOn(stage, "answer-remarks", data -> data.path("remarks")
                 .forEach(it -> ((ObjectNode) it).put("answer", "Ya hay cifras")));
-        scene.workUntil(stage, "submit-milestone");
-        scene.workOn(stage, "submit-milestone", data -> data.put("summary", "Resumen del segundo envío"));
+        fixture.workUntil(stage, "submit-milestone");
+        fixture.workOn(stage, "submit-milestone", data -> data.put("summary", "Resumen del segundo envío"));
         recall();
-        scene.workUntil(stage, "submit-milestone");
+        fixture.workUntil(stage, "submit-milestone");
 
-        scene.workOn(stage, "submit-milestone", data -> data.put("summary", "Resumen del tercer envío"));
+        fixture.workOn(stage, "submit-milestone", data -> data.put("summary", "Resumen del tercer envío"));
 
         assertThat(api.get(
                                 stage.director(),
@@ -67,14 +67,14 @@ class RecallAfterReturnTest {
                 .extracting(it -> it.path("remark").asString(), it -> it.path("answer")
                         .asString())
                 .containsOnly(tuple("Por estas razones", "Ya hay cifras"));
-        assertThat(api.page(scene.chair(stage), round()))
+        assertThat(api.page(fixture.chair(stage), round()))
                 .contains("Ya hay cifras", "Resumen del tercer envío")
                 .doesNotContain("Resumen del segundo envío");
     }
 
     @Test
     void aRecusedMemberDoesNotReadTheReasons() {
-        UUID member = scene.chair(stage);
+        UUID member = fixture.chair(stage);
         String round = round();
         api.call(200, member, "POST /api" + round + "/recusals", Map.of("grounds", "Soy socia de Telares"));
 
@@ -92,12 +92,12 @@ class RecallAfterReturnTest {
     @Test
     void aMembersProofIsRedactedWithoutASignedInUser(
             @Autowired InitiativeHistory readable, @Autowired History history) {
-        UUID member = scene.chair(stage);
+        UUID member = fixture.chair(stage);
         api.call(200, member, "POST /api" + round() + "/recusals", Map.of("grounds", "Soy socia de Telares"));
         recall();
         AuditStream stream = AuditStream.initiative(stage.initiative());
 
-        Predicate<HistoryEntry> disclosed = scene.as(member, () -> readable.fullyReadableTest(stage.initiative()));
+        Predicate<HistoryEntry> disclosed = fixture.as(member, () -> readable.fullyReadableTest(stage.initiative()));
 
         assertThat(disclosed)
                 .rejects(history.entry(stream, history.last(stream, MilestoneRecords.RECALLED))
@@ -105,7 +105,7 @@ class RecallAfterReturnTest {
     }
 
     private String round() {
-        return "/rounds/" + scene.openRound(stage).id();
+        return "/rounds/" + fixture.openRound(stage).id();
     }
 
     private void recall() {

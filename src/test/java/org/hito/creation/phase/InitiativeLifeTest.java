@@ -25,7 +25,7 @@ import org.hito.creation.dossier.DossierVerifier;
 import org.hito.creation.dossier.Dossiers;
 import org.hito.creation.dossier.FrozenDossier;
 import org.hito.creation.dossier.FrozenDossiers;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.MilestoneStatus;
 import org.hito.initiative.Phase;
@@ -56,7 +56,7 @@ class InitiativeLifeTest {
     DossierVerifier dossierVerifier;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     Commands commands;
@@ -90,30 +90,30 @@ class InitiativeLifeTest {
 
     @Test
     void registering_opens_the_first_step_of_the_mobilisation() {
-        Stage stage = scene.registered();
-        assertThat(scene.waiting(stage)).containsExactly("formulate-hypothesis");
-        assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.IN_CREATION);
-        assertThat(scene.initiative(stage).phase()).isEqualTo(Phase.MOBILISATION);
+        Stage stage = fixture.registered();
+        assertThat(fixture.openSteps(stage)).containsExactly("formulate-hypothesis");
+        assertThat(fixture.initiative(stage).status()).isEqualTo(InitiativeStatus.IN_CREATION);
+        assertThat(fixture.initiative(stage).phase()).isEqualTo(Phase.MOBILISATION);
     }
 
     @Test
     void four_approved_milestones_and_the_launch_lead_to_operation() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         for (Phase phase : Phase.values()) {
             if (phase == Phase.IMPLEMENTATION) {
-                assertThat(scene.waiting(stage)).contains("record-launch").doesNotContain("promote-initiative");
-                assertThat(scene.initiative(stage).phase()).isEqualTo(Phase.STRUCTURING);
-                scene.workOn(stage, "record-launch");
+                assertThat(fixture.openSteps(stage)).contains("record-launch").doesNotContain("promote-initiative");
+                assertThat(fixture.initiative(stage).phase()).isEqualTo(Phase.STRUCTURING);
+                fixture.workOn(stage, "record-launch");
             }
-            assertThat(scene.initiative(stage).phase()).isEqualTo(phase);
-            scene.workUntilNothingWaits(stage);
+            assertThat(fixture.initiative(stage).phase()).isEqualTo(phase);
+            fixture.completeAllSteps(stage);
             assertThat(milestone(stage, phase)).isEqualTo(MilestoneStatus.SUBMITTED);
-            scene.council(stage, phase == Phase.STRATEGY ? Vote.APPROVE_WITH_CONDITIONS : Vote.APPROVE);
+            fixture.council(stage, phase == Phase.STRATEGY ? Vote.APPROVE_WITH_CONDITIONS : Vote.APPROVE);
         }
-        assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.OPERATING);
-        assertThat(scene.initiative(stage).phase()).isNull();
+        assertThat(fixture.initiative(stage).status()).isEqualTo(InitiativeStatus.OPERATING);
+        assertThat(fixture.initiative(stage).phase()).isNull();
         assertThat(milestone(stage, Phase.STRATEGY)).isEqualTo(MilestoneStatus.APPROVED_WITH_CONDITIONS);
-        assertThat(scene.trail(stage)).contains("initiative.launched", "initiative.operating");
+        assertThat(fixture.auditEvents(stage)).contains("initiative.launched", "initiative.operating");
         assertThat(frozen.of(stage.initiative())).hasSize(4).allMatch(dossierVerifier::intact);
 
         act(
@@ -122,40 +122,40 @@ class InitiativeLifeTest {
                         HoldInitiative.class,
                         Target.of(stage.initiative()),
                         ReasonAndDateRequest.of("Cambia la administración", null)));
-        assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.ON_HOLD);
+        assertThat(fixture.initiative(stage).status()).isEqualTo(InitiativeStatus.ON_HOLD);
         act(
                 stage,
                 () -> commands.run(
                         ResumeInitiative.class,
                         Target.of(stage.initiative()),
                         ReasonAndDateRequest.of("Sigue la nueva administración", null)));
-        assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.OPERATING);
+        assertThat(fixture.initiative(stage).status()).isEqualTo(InitiativeStatus.OPERATING);
         act(
                 stage,
                 () -> commands.run(
                         WithdrawInitiative.class,
                         Target.of(stage.initiative()),
                         ReasonAndDateRequest.of("Las empresas siguen por su cuenta", null)));
-        assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.CLOSED);
+        assertThat(fixture.initiative(stage).status()).isEqualTo(InitiativeStatus.CLOSED);
     }
 
     @Test
     void a_returned_milestone_comes_back_with_remarks_and_is_approved_in_round_two() {
-        Stage stage = scene.registered();
-        scene.workUntilNothingWaits(stage);
-        scene.council(stage, Vote.RETURN);
+        Stage stage = fixture.registered();
+        fixture.completeAllSteps(stage);
+        fixture.council(stage, Vote.RETURN);
         assertThat(milestone(stage, Phase.MOBILISATION)).isEqualTo(MilestoneStatus.RETURNED);
-        assertThat(scene.initiative(stage).milestone(Phase.MOBILISATION).decided())
+        assertThat(fixture.initiative(stage).milestone(Phase.MOBILISATION).decided())
                 .isNotNull();
-        assertThat(scene.trail(stage)).doesNotContain("initiative.phase-left");
-        assertThat(scene.waiting(stage)).containsExactly("answer-remarks");
+        assertThat(fixture.auditEvents(stage)).doesNotContain("initiative.phase-left");
+        assertThat(fixture.openSteps(stage)).containsExactly("answer-remarks");
 
-        scene.work(stage, data -> {
+        fixture.work(stage, data -> {
             assertThat(data.path("remarks")).isNotEmpty();
             reopen(data, "identify-actors", "record-commitments");
         });
-        assertThat(scene.waiting(stage)).containsExactly("rework-step", "rework-step");
-        assertThat(scene.as(
+        assertThat(fixture.openSteps(stage)).containsExactly("rework-step", "rework-step");
+        assertThat(fixture.as(
                         stage.director(),
                         () -> tasks.page(stage.initiative(), MyTasks.Scope.BOTH, null, 10).items().stream()
                                 .map(MyTasks.TaskView::name)
@@ -163,8 +163,8 @@ class InitiativeLifeTest {
                 .containsExactlyInAnyOrder(
                         "Corregir el paso reabierto: Identificar los actores clave",
                         "Corregir el paso reabierto: Registrar los compromisos");
-        scene.workUntilNothingWaits(stage);
-        assertThat(scene.initiative(stage).milestone(Phase.MOBILISATION)).satisfies(it -> {
+        fixture.completeAllSteps(stage);
+        assertThat(fixture.initiative(stage).milestone(Phase.MOBILISATION)).satisfies(it -> {
             assertThat(it.round()).isEqualTo(2);
             assertThat(it.decided()).as("before the second decision").isNull();
         });
@@ -177,15 +177,15 @@ class InitiativeLifeTest {
                 .singleElement()
                 .satisfies(it -> assertThat(it.earlier()).hasSize(1));
 
-        scene.council(stage, Vote.APPROVE);
+        fixture.council(stage, Vote.APPROVE);
         assertThat(milestone(stage, Phase.MOBILISATION)).isEqualTo(MilestoneStatus.APPROVED);
-        assertThat(scene.waiting(stage)).containsExactly("describe-background");
+        assertThat(fixture.openSteps(stage)).containsExactly("describe-background");
     }
 
     @Test
     void aDiagramMarksOnlyTheFlowThatAGatewayTook() {
-        Stage stage = scene.registered();
-        scene.workUntilNothingWaits(stage);
+        Stage stage = fixture.registered();
+        fixture.completeAllSteps(stage);
         ProcessNode phase = processes
                 .tree("initiative-lifecycle", stage.initiative().toString())
                 .get(0)
@@ -199,25 +199,25 @@ class InitiativeLifeTest {
 
     @Test
     void a_return_may_be_answered_without_reopening_a_step() {
-        Stage stage = scene.registered();
-        scene.workUntilNothingWaits(stage);
-        scene.council(stage, Vote.RETURN);
-        scene.work(stage, data -> reopen(data));
-        assertThat(scene.waiting(stage)).doesNotContain("rework-step");
-        scene.workUntilNothingWaits(stage);
-        assertThat(scene.initiative(stage).milestone(Phase.MOBILISATION).round())
+        Stage stage = fixture.registered();
+        fixture.completeAllSteps(stage);
+        fixture.council(stage, Vote.RETURN);
+        fixture.work(stage, data -> reopen(data));
+        assertThat(fixture.openSteps(stage)).doesNotContain("rework-step");
+        fixture.completeAllSteps(stage);
+        assertThat(fixture.initiative(stage).milestone(Phase.MOBILISATION).round())
                 .isEqualTo(2);
     }
 
     @Test
     void a_rejected_milestone_closes_the_initiative() {
-        Stage stage = scene.registered();
-        scene.workUntilNothingWaits(stage);
-        scene.council(stage, Vote.REJECT);
-        assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.CLOSED);
+        Stage stage = fixture.registered();
+        fixture.completeAllSteps(stage);
+        fixture.council(stage, Vote.REJECT);
+        assertThat(fixture.initiative(stage).status()).isEqualTo(InitiativeStatus.CLOSED);
         assertThat(milestone(stage, Phase.MOBILISATION)).isEqualTo(MilestoneStatus.REJECTED);
-        assertThat(scene.waiting(stage)).isEmpty();
-        assertThat(scene.trail(stage))
+        assertThat(fixture.openSteps(stage)).isEmpty();
+        assertThat(fixture.auditEvents(stage))
                 .containsSubsequence(
                         "council.round-closed",
                         "initiative.milestone-decided",
@@ -227,32 +227,32 @@ class InitiativeLifeTest {
 
     @Test
     void an_activity_that_is_not_validated_goes_back_to_its_characterisation() {
-        Stage stage = scene.registered();
-        scene.workUntilNothingWaits(stage);
-        scene.council(stage, Vote.APPROVE);
-        scene.workUntil(stage, "validate-activity");
-        scene.work(
+        Stage stage = fixture.registered();
+        fixture.completeAllSteps(stage);
+        fixture.council(stage, Vote.APPROVE);
+        fixture.workUntil(stage, "validate-activity");
+        fixture.work(
                 stage, data -> data.put("activityValidated", "NO").put("whatToChange", "Hay que mirar otra actividad"));
-        assertThat(scene.waiting(stage)).containsExactly("characterise-cluster");
+        assertThat(fixture.openSteps(stage)).containsExactly("characterise-cluster");
 
-        scene.workUntil(stage, "validate-activity");
-        scene.work(stage, data -> assertThat(data.has("whatToChange")).isFalse());
-        assertThat(scene.waiting(stage))
+        fixture.workUntil(stage, "validate-activity");
+        fixture.work(stage, data -> assertThat(data.has("whatToChange")).isFalse());
+        assertThat(fixture.openSteps(stage))
                 .as("the earlier no is not proposed again")
                 .containsExactly("map-cluster");
     }
 
     @Test
     void tasksCannotBeCompletedOnHoldUntilTheDirectorResumes() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         act(
                 stage,
                 () -> commands.run(
                         HoldInitiative.class,
                         Target.of(stage.initiative()),
                         ReasonAndDateRequest.of("Se espera la decisión de un socio", null)));
-        assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.ON_HOLD);
-        assertThatThrownBy(() -> scene.work(stage)).isInstanceOf(RuntimeException.class);
+        assertThat(fixture.initiative(stage).status()).isEqualTo(InitiativeStatus.ON_HOLD);
+        assertThatThrownBy(() -> fixture.work(stage)).isInstanceOf(RuntimeException.class);
         assertThatThrownBy(() -> act(
                         stage,
                         () -> commands.run(
@@ -266,16 +266,16 @@ class InitiativeLifeTest {
                         ResumeInitiative.class,
                         Target.of(stage.initiative()),
                         ReasonAndDateRequest.of("El socio decidió", null)));
-        assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.IN_CREATION);
-        assertThat(scene.work(stage)).isEqualTo("formulate-hypothesis");
-        assertThat(scene.trail(stage)).contains("initiative.held", "initiative.resumed");
+        assertThat(fixture.initiative(stage).status()).isEqualTo(InitiativeStatus.IN_CREATION);
+        assertThat(fixture.work(stage)).isEqualTo("formulate-hypothesis");
+        assertThat(fixture.auditEvents(stage)).contains("initiative.held", "initiative.resumed");
     }
 
     @Test
     void a_hold_ends_on_its_day_and_open_votes_get_the_time_back() {
-        Stage stage = scene.registered();
-        scene.workUntilNothingWaits(stage);
-        Round before = scene.openRound(stage);
+        Stage stage = fixture.registered();
+        fixture.completeAllSteps(stage);
+        Round before = fixture.openRound(stage);
         Instant now = clock.instant();
         LocalDate until = LocalDate.ofInstant(now.plus(Duration.ofDays(30)), TestClock.ZONE);
         act(
@@ -297,31 +297,32 @@ class InitiativeLifeTest {
                 .orElseThrow();
         management.executeJob(timer.getId());
 
-        assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.IN_CREATION);
-        assertThat(scene.openRound(stage).deadline()).isAfter(before.deadline().plus(Duration.ofDays(30)));
+        assertThat(fixture.initiative(stage).status()).isEqualTo(InitiativeStatus.IN_CREATION);
+        assertThat(fixture.openRound(stage).deadline())
+                .isAfter(before.deadline().plus(Duration.ofDays(30)));
         fitsItsHistory(stage);
-        scene.council(stage, Vote.APPROVE);
+        fixture.council(stage, Vote.APPROVE);
         assertThat(milestone(stage, Phase.MOBILISATION)).isEqualTo(MilestoneStatus.APPROVED);
     }
 
     @Test
     void withdrawing_closes_the_initiative_its_tasks_and_its_rounds() {
-        Stage stage = scene.registered();
-        scene.workUntilNothingWaits(stage);
-        Round round = scene.openRound(stage);
+        Stage stage = fixture.registered();
+        fixture.completeAllSteps(stage);
+        Round round = fixture.openRound(stage);
         act(
                 stage,
                 () -> commands.run(
                         WithdrawInitiative.class,
                         Target.of(stage.initiative()),
                         ReasonAndDateRequest.of("Los socios se retiraron", null)));
-        assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.CLOSED);
+        assertThat(fixture.initiative(stage).status()).isEqualTo(InitiativeStatus.CLOSED);
         assertThat(jdbc.sql("SELECT status FROM council_round WHERE id = ?")
                         .param(round.id())
                         .query(String.class)
                         .single())
                 .isEqualTo(RoundStatus.WITHDRAWN.name());
-        assertThat(scene.trail(stage))
+        assertThat(fixture.auditEvents(stage))
                 .containsSubsequence("initiative.withdrawn", "initiative.phase-left", "initiative.closed");
         assertThat(openTasks(stage)).isZero();
         fitsItsHistory(stage);
@@ -336,7 +337,7 @@ class InitiativeLifeTest {
 
     @Test
     void an_initiative_on_hold_can_be_withdrawn() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         act(
                 stage,
                 () -> commands.run(
@@ -349,24 +350,24 @@ class InitiativeLifeTest {
                         WithdrawInitiative.class,
                         Target.of(stage.initiative()),
                         ReasonAndDateRequest.of("El socio no llegó", null)));
-        assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.CLOSED);
+        assertThat(fixture.initiative(stage).status()).isEqualTo(InitiativeStatus.CLOSED);
         assertThat(openTasks(stage)).isZero();
     }
 
     @Test
     void anOverduePhaseNotifiesDirectorAndChairOnceAndBlocksNoTask() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         Job reminder = reminder(stage);
         management.executeJob(reminder.getId());
         assertThat(notices(stage, stage.director())).isEqualTo(1);
-        assertThat(notices(stage, scene.chair(stage))).isEqualTo(1);
-        assertThat(scene.trail(stage)).contains("initiative.delayed");
-        assertThat(scene.work(stage)).isEqualTo("formulate-hypothesis");
+        assertThat(notices(stage, fixture.chair(stage))).isEqualTo(1);
+        assertThat(fixture.auditEvents(stage)).contains("initiative.delayed");
+        assertThat(fixture.work(stage)).isEqualTo("formulate-hypothesis");
     }
 
     @Test
     void replanning_moves_the_reminder_and_stays_on_record() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         LocalDate later = TestClock.today().plusMonths(4);
         act(
                 stage,
@@ -375,31 +376,31 @@ class InitiativeLifeTest {
                         Target.of(stage.initiative()),
                         new ReplanMilestoneRequest(
                                 Phase.MOBILISATION.name(), later.toString(), "Faltan reuniones", true, null)));
-        assertThat(scene.initiative(stage).milestone(Phase.MOBILISATION).planned())
+        assertThat(fixture.initiative(stage).milestone(Phase.MOBILISATION).planned())
                 .isEqualTo(later);
         assertThat(reminder(stage).getDuedate().toInstant())
                 .isAfter(later.atStartOfDay().toInstant(ZoneOffset.UTC));
-        assertThat(scene.trail(stage)).contains("initiative.replanned");
+        assertThat(fixture.auditEvents(stage)).contains("initiative.replanned");
     }
 
     @Test
     void a_submitted_dossier_keeps_its_hash_and_refuses_any_change() {
-        Stage stage = scene.registered();
-        scene.workUntilNothingWaits(stage);
+        Stage stage = fixture.registered();
+        fixture.completeAllSteps(stage);
         FrozenDossier dossier = frozen.of(stage.initiative()).get(0);
         assertThat(dossierVerifier.intact(dossier)).isTrue();
         assertThat(dossier.content()).contains("formulate-hypothesis", "justify-gaps", "ENVIRONMENT", "evidence");
-        assertThat(scene.openRound(stage).item().parties()).isNotEmpty();
-        assertThat(scene.openRound(stage).item().papers()).singleElement().satisfies(it -> assertThat(it.sha256())
+        assertThat(fixture.openRound(stage).item().parties()).isNotEmpty();
+        assertThat(fixture.openRound(stage).item().papers()).singleElement().satisfies(it -> assertThat(it.sha256())
                 .isEqualTo(dossier.sha256()));
-        assertThat(scene.openRound(stage).text().lines().count()).isLessThanOrEqualTo(10);
+        assertThat(fixture.openRound(stage).text().lines().count()).isLessThanOrEqualTo(10);
         assertThatThrownBy(() -> jdbc.sql("UPDATE creation_dossier SET content = '{}' WHERE id = ?")
                         .param(dossier.id())
                         .update())
                 .isInstanceOf(DataAccessException.class);
-        scene.council(stage, Vote.RETURN);
-        scene.work(stage, data -> reopen(data, "formulate-hypothesis"));
-        scene.work(stage);
+        fixture.council(stage, Vote.RETURN);
+        fixture.work(stage, data -> reopen(data, "formulate-hypothesis"));
+        fixture.work(stage);
         assertThat(frozen.of(stage.initiative()).get(0).sha256()).isEqualTo(dossier.sha256());
     }
 
@@ -416,11 +417,11 @@ class InitiativeLifeTest {
     }
 
     private MilestoneStatus milestone(Stage stage, Phase phase) {
-        return scene.initiative(stage).milestone(phase).status();
+        return fixture.initiative(stage).milestone(phase).status();
     }
 
     private void act(Stage stage, Runnable act) {
-        scene.as(stage.director(), () -> {
+        fixture.as(stage.director(), () -> {
             act.run();
             return stage;
         });
@@ -443,7 +444,7 @@ class InitiativeLifeTest {
     }
 
     private long notices(Stage stage, java.util.UUID person) {
-        return scene.as(person, () -> inAppNotifications.mine(100).stream()
+        return fixture.as(person, () -> inAppNotifications.mine(100).stream()
                 .filter(it -> stage.initiative().equals(it.initiative()))
                 .count());
     }

@@ -16,8 +16,8 @@ import org.hito.council.rule.Vote;
 import org.hito.council.session.ConveneSession;
 import org.hito.council.session.SessionMode;
 import org.hito.creation.dossier.FrozenDossiers;
-import org.hito.creation.phase.CreationScene.Stage;
-import org.hito.finance.MoneyScene;
+import org.hito.creation.phase.CreationFixture.Stage;
+import org.hito.finance.MoneyFixture;
 import org.hito.initiative.MilestoneStatus;
 import org.hito.initiative.Phase;
 import org.hito.platform.MovableClock;
@@ -51,7 +51,7 @@ class InitiativeMistakesTest {
     ApplicationContext context;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     RecordCheck records;
@@ -68,7 +68,7 @@ class InitiativeMistakesTest {
     @Autowired
     MovableClock clock;
 
-    private MoneyScene money;
+    private MoneyFixture money;
     private Api api;
     private Stage stage;
     private UUID director;
@@ -77,7 +77,7 @@ class InitiativeMistakesTest {
 
     @BeforeEach
     void anInitiative() {
-        money = new MoneyScene(context);
+        money = new MoneyFixture(context);
         api = money.api;
         stage = money.stage;
         director = stage.director();
@@ -95,8 +95,8 @@ class InitiativeMistakesTest {
     @Test
     void theNameIsCorrectedAfterTheFirstMilestone() {
         String before = name();
-        scene.workUntilNothingWaits(stage);
-        scene.council(stage, Vote.APPROVE);
+        fixture.completeAllSteps(stage);
+        fixture.council(stage, Vote.APPROVE);
         LocalDate earlier = nextDay();
         String name = "Cacao " + UUID.randomUUID();
 
@@ -120,9 +120,9 @@ class InitiativeMistakesTest {
 
     @Test
     void aRecalledMilestoneIsCorrectedAndSubmittedAgain() {
-        scene.workUntilNothingWaits(stage);
+        fixture.completeAllSteps(stage);
         String round = openRound();
-        UUID chair = scene.chair(stage);
+        UUID chair = fixture.chair(stage);
         assertThat(api.page(director, round)).contains(round + "/recall");
         assertThat(api.page(chair, round)).doesNotContain(round + "/recall");
         recall(403, chair, round);
@@ -130,7 +130,7 @@ class InitiativeMistakesTest {
         assertThat(recall(200, director, round).path("status").asString()).isEqualTo("WITHDRAWN");
 
         recall(409, director, round);
-        assertThat(scene.initiative(stage).milestone(Phase.MOBILISATION).status())
+        assertThat(fixture.initiative(stage).milestone(Phase.MOBILISATION).status())
                 .isEqualTo(MilestoneStatus.PENDING);
         assertThat(api.get(chair, "/api/notices").toString()).contains(round, "Ya no hace falta votar");
         assertThat(api.page(director, page + "/history")).contains("retiró el envío 1");
@@ -142,16 +142,16 @@ class InitiativeMistakesTest {
 
     @Test
     void aMilestoneIsRecalledFromAnAgenda() {
-        scene.workUntilNothingWaits(stage);
+        fixture.completeAllSteps(stage);
         String round = openRound();
         UUID session = convene();
 
         recall(200, director, round);
 
         assertThat(api.get(director, "/api" + round).path("status").asString()).isEqualTo("WITHDRAWN");
-        assertThat(api.get(scene.chair(stage), "/api/sessions/" + session).toString())
+        assertThat(api.get(fixture.chair(stage), "/api/sessions/" + session).toString())
                 .contains("LEFT_OUT");
-        api.page(scene.chair(stage), "/sessions/" + session);
+        api.page(fixture.chair(stage), "/sessions/" + session);
         assertThat(records.on("/sessions/" + session)).isEmpty();
         nothingDiffersFromTheAuditLog();
         submitAgainAndApprove();
@@ -159,26 +159,26 @@ class InitiativeMistakesTest {
 
     @Test
     void anAdjournedMilestoneIsRecalled() {
-        scene.workUntilNothingWaits(stage);
+        fixture.completeAllSteps(stage);
         String round = openRound();
         api.call(
                 200,
-                scene.chair(stage),
+                fixture.chair(stage),
                 "POST /api" + round + "/adjourn",
                 Map.of("grounds", "Falta un estudio.", "until", money.today.plusDays(20)));
 
         recall(200, director, round);
 
-        assertThat(scene.waiting(stage)).containsExactly("answer-remarks");
+        assertThat(fixture.openSteps(stage)).containsExactly("answer-remarks");
     }
 
     @Test
     void aSubmissionIsNotRecalledOnceSomebodyHasVoted() {
-        scene.workUntilNothingWaits(stage);
-        UUID id = scene.openRound(stage).id();
+        fixture.completeAllSteps(stage);
+        UUID id = fixture.openRound(stage).id();
         String round = openRound();
-        scene.as(scene.chair(stage), () -> {
-            context.getBean(CastBallot.class).execute(id, Community.said(Vote.APPROVE));
+        fixture.as(fixture.chair(stage), () -> {
+            context.getBean(CastBallot.class).execute(id, Community.ballot(Vote.APPROVE));
             return id;
         });
 
@@ -189,59 +189,59 @@ class InitiativeMistakesTest {
     @Test
     void aYearlyPlanIsRecalled() {
         for (int phase = 0; phase < Phase.values().length; phase++) {
-            scene.workUntilNothingWaits(stage);
-            scene.council(stage, Vote.APPROVE);
+            fixture.completeAllSteps(stage);
+            fixture.council(stage, Vote.APPROVE);
         }
-        scene.workOn(stage, "plan-year");
+        fixture.workOn(stage, "plan-year");
 
         recall(200, director, openRound());
 
-        scene.workOn(stage, "plan-year");
-        assertThat(scene.openRound(stage).item().submission()).isEqualTo(2);
+        fixture.workOn(stage, "plan-year");
+        assertThat(fixture.openRound(stage).item().submission()).isEqualTo(2);
     }
 
     @Test
     void aRecalledYearlyReportIsSubmittedAgainInTheSameYear() {
         for (int phase = 0; phase < Phase.values().length; phase++) {
-            scene.workUntilNothingWaits(stage);
-            scene.council(stage, Vote.APPROVE);
+            fixture.completeAllSteps(stage);
+            fixture.council(stage, Vote.APPROVE);
         }
-        scene.workOn(stage, "plan-year");
-        scene.council(stage, Vote.APPROVE);
-        scene.workUntil(stage, "report-year");
-        scene.workOn(stage, "report-year", data -> data.put("summary", "Un resumen apresurado"));
+        fixture.workOn(stage, "plan-year");
+        fixture.council(stage, Vote.APPROVE);
+        fixture.workUntil(stage, "report-year");
+        fixture.workOn(stage, "report-year", data -> data.put("summary", "Un resumen apresurado"));
         String round = openRound();
 
         recall(200, director, round);
 
-        assertThat(scene.waiting(stage)).contains("report-year").doesNotContain("plan-year");
-        assertThat(api.get(scene.chair(stage), "/api/tasks").toString())
+        assertThat(fixture.openSteps(stage)).contains("report-year").doesNotContain("plan-year");
+        assertThat(api.get(fixture.chair(stage), "/api/tasks").toString())
                 .doesNotContain(stage.initiative().toString());
         assertThat(api.page(director, page + "/history")).contains("retiró el envío del informe");
         assertThat(api.page(director, page + "/years/" + money.today.getYear())).doesNotContain("apresurado");
         nothingDiffersFromTheAuditLog();
-        scene.workOn(
+        fixture.workOn(
                 stage, "report-year", data -> assertThat(data.path("summary").asString())
                         .contains("apresurado"));
-        assertThat(scene.openRound(stage).item().submission()).isEqualTo(2);
-        scene.council(stage, Vote.APPROVE);
-        assertThat(scene.waiting(stage)).contains("plan-year");
+        assertThat(fixture.openRound(stage).item().submission()).isEqualTo(2);
+        fixture.council(stage, Vote.APPROVE);
+        assertThat(fixture.openSteps(stage)).contains("plan-year");
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aRecalledProjectIsFormulatedAgainWithoutRepeatingAGate(boolean adjourned) {
         for (int phase = 0; phase < Phase.values().length; phase++) {
-            scene.workUntilNothingWaits(stage);
-            scene.council(stage, Vote.APPROVE);
+            fixture.completeAllSteps(stage);
+            fixture.council(stage, Vote.APPROVE);
         }
         String project = proposeMacroProject();
         for (String step : List.of("decide-gate", "screen-project", "decide-gate", "formulate-project")) {
-            scene.workOn(stage, step);
+            fixture.workOn(stage, step);
         }
         String round = openRound();
         if (adjourned) {
-            api.call(200, scene.chair(stage), "POST /api" + round + "/adjourn", GROUNDS);
+            api.call(200, fixture.chair(stage), "POST /api" + round + "/adjourn", GROUNDS);
         }
 
         recall(200, director, round);
@@ -253,17 +253,17 @@ class InitiativeMistakesTest {
         api.page(director, project);
         api.page(director, project + "/diagram");
         nothingDiffersFromTheAuditLog();
-        scene.workOn(stage, "formulate-project");
-        assertThat(scene.openRound(stage).item().submission()).isEqualTo(2);
-        api.page(scene.chair(stage), openRound());
-        scene.council(stage, Vote.APPROVE);
+        fixture.workOn(stage, "formulate-project");
+        assertThat(fixture.openRound(stage).item().submission()).isEqualTo(2);
+        api.page(fixture.chair(stage), openRound());
+        fixture.council(stage, Vote.APPROVE);
         assertThat(api.get(director, "/api" + project).path("gate").asString()).isEqualTo("G3");
     }
 
     @Test
     void anInitiativeIsAnnulledOnceItHasNoMoney() {
         String id = stage.initiative().toString();
-        UUID auditor = scene.person("auditor", "AUDITOR");
+        UUID auditor = fixture.person("auditor", "AUDITOR");
         String pledge = money.pledge(1_000_000);
         assertThat(api.page(director, record + "/annul"))
                 .contains("con decisiones o dinero", "/contributions/" + pledge)
@@ -276,7 +276,7 @@ class InitiativeMistakesTest {
 
         api.call(200, director, "POST /api" + record + "/annul", GROUNDS);
 
-        assertThat(scene.waiting(stage)).isEmpty();
+        assertThat(fixture.openSteps(stage)).isEmpty();
         assertThat(jdbc.sql("SELECT id_ FROM act_ru_execution WHERE business_key_ = ?")
                         .param(id)
                         .query()
@@ -306,9 +306,9 @@ class InitiativeMistakesTest {
 
     @Test
     void aTrialWithADecisionIsClosedAndLeavesTheReports() {
-        scene.workUntilNothingWaits(stage);
+        fixture.completeAllSteps(stage);
         String round = openRound();
-        scene.council(stage, Vote.APPROVE);
+        fixture.council(stage, Vote.APPROVE);
         JsonNode refused = api.call(409, director, "POST /api" + record + "/annul", GROUNDS);
         assertThat(refused.at("/records/0/path").asString()).isEqualTo(round);
         assertThat(refused.path("detail").asString()).contains("márquela como prueba");
@@ -321,9 +321,9 @@ class InitiativeMistakesTest {
         assertThat(marked.path("trial").asBoolean()).isTrue();
         assertThat(api.page(director, "/initiatives")).contains(name(), "De prueba");
         assertThat(api.page(director, page)).doesNotContain(page + "/trial");
-        assertThat(api.get(scene.chair(stage), "/api/notices").toString()).contains("«" + name() + "» como prueba");
+        assertThat(api.get(fixture.chair(stage), "/api/notices").toString()).contains("«" + name() + "» como prueba");
         assertIsInNoReport(director);
-        assertIsInNoReport(scene.person("auditor", "AUDITOR"));
+        assertIsInNoReport(fixture.person("auditor", "AUDITOR"));
     }
 
     @Test
@@ -345,24 +345,24 @@ class InitiativeMistakesTest {
     }
 
     private void submitAgainAndApprove() {
-        assertThat(scene.waiting(stage)).containsExactly("answer-remarks");
-        assertThat(api.page(director, "/tasks/" + scene.open(stage).get(0).id()))
+        assertThat(fixture.openSteps(stage)).containsExactly("answer-remarks");
+        assertThat(api.page(director, "/tasks/" + fixture.open(stage).get(0).id()))
                 .contains("El envío se retiró", "El envío del hito se retiró")
                 .doesNotContain("devolvió");
-        scene.work(stage, data -> data.putArray("reopen").add("formulate-hypothesis"));
-        scene.workUntilNothingWaits(stage);
-        assertThat(scene.openRound(stage).item().submission()).isEqualTo(2);
-        scene.council(stage, Vote.APPROVE);
-        assertThat(scene.initiative(stage).phase()).isEqualTo(Phase.STRATEGY);
+        fixture.work(stage, data -> data.putArray("reopen").add("formulate-hypothesis"));
+        fixture.completeAllSteps(stage);
+        assertThat(fixture.openRound(stage).item().submission()).isEqualTo(2);
+        fixture.council(stage, Vote.APPROVE);
+        assertThat(fixture.initiative(stage).phase()).isEqualTo(Phase.STRATEGY);
     }
 
     /** Returns its page. */
     private String proposeMacroProject() {
         FormCommands commands = context.getBean(FormCommands.class);
         return "/projects/"
-                + scene.as(director, () -> {
+                + fixture.as(director, () -> {
                     TaskForms.PreparedForm form =
-                            scene.inTransaction(() -> commands.form(ProposeProjectStart.class, stage.initiative()));
+                            fixture.inTransaction(() -> commands.form(ProposeProjectStart.class, stage.initiative()));
                     ObjectNode data = stage.client()
                             .answer(form.schema(), form.initial())
                             .put("executionEstimate", 2_000_000_000L);
@@ -372,7 +372,7 @@ class InitiativeMistakesTest {
     }
 
     private UUID convene() {
-        Item item = scene.openRound(stage).item();
+        Item item = fixture.openRound(stage).item();
         ConveneSession.Plan plan = new ConveneSession.Plan(
                 item.body(),
                 money.member("SECRETARY"),
@@ -383,8 +383,8 @@ class InitiativeMistakesTest {
                 "Correo",
                 List.of(item.id()),
                 List.of());
-        return scene.as(
-                scene.chair(stage), () -> context.getBean(ConveneSession.class).execute(plan));
+        return fixture.as(fixture.chair(stage), () -> context.getBean(ConveneSession.class)
+                .execute(plan));
     }
 
     /** Moves the clock, and returns the day that has ended. */
@@ -394,11 +394,11 @@ class InitiativeMistakesTest {
     }
 
     private String name() {
-        return scene.initiative(stage).name();
+        return fixture.initiative(stage).name();
     }
 
     private String openRound() {
-        return "/rounds/" + scene.openRound(stage).id();
+        return "/rounds/" + fixture.openRound(stage).id();
     }
 
     private JsonNode recall(int status, UUID user, String round) {

@@ -6,7 +6,7 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import org.hito.annulment.RecordSample;
 import org.hito.creation.registration.RegisterInitiativeCommand;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 import org.hito.form.SchemaClient;
 import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.TaskForms;
@@ -24,10 +24,10 @@ class InitiativeSample implements RecordSample {
     }
 
     @Override
-    public Mistake prepare(MoneyScene scene) {
-        FormCommands commands = scene.bean(FormCommands.class);
-        CreationScene creation = scene.bean(CreationScene.class);
-        Supplier<String> enter = () -> creation.as(scene.stage.director(), () -> {
+    public Mistake prepare(MoneyFixture fixture) {
+        FormCommands commands = fixture.bean(FormCommands.class);
+        CreationFixture creation = fixture.bean(CreationFixture.class);
+        Supplier<String> enter = () -> creation.as(fixture.stage.director(), () -> {
             TaskForms.PreparedForm form =
                     creation.inTransaction(() -> commands.form(RegisterInitiativeCommand.class, null));
             ObjectNode data =
@@ -41,7 +41,7 @@ class InitiativeSample implements RecordSample {
     }
 
     @Override
-    public List<String> unchanged(MoneyScene scene) {
+    public List<String> unchanged(MoneyFixture fixture) {
         return List.of("/api/initiatives");
     }
 }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import org.hito.command.Commands;
 import org.hito.command.ReasonAndDateRequest;
 import org.hito.command.Target;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
 import org.hito.platform.MovableClock;
@@ -35,7 +35,7 @@ class MilestoneDatesTest {
             List.of(M1, LocalDate.of(2031, 4, 1), LocalDate.of(2031, 7, 1), LocalDate.of(2031, 10, 1));
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     NotifyDelay notifyDelay;
@@ -104,7 +104,7 @@ class MilestoneDatesTest {
 
     @Test
     void aSimulationAcceptsAnyPositiveDaysAndShowsTheExistingDelaySeparately() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
 
         for (int days : List.of(1, 7, 400)) {
             String page = simulated(stage, String.valueOf(days));
@@ -147,7 +147,7 @@ class MilestoneDatesTest {
     @Test
     void ordinaryNotificationsExpireButDelayNotificationsDoNot() {
         Stage stage = delayed();
-        scene.as(stage.director(), () -> {
+        fixture.as(stage.director(), () -> {
             inAppNotifications.put(
                     List.of(InAppNotifications.key("director", stage.initiative())),
                     "results.baseline-change-adopted",
@@ -179,7 +179,7 @@ class MilestoneDatesTest {
     }
 
     private List<String> events(Stage stage) {
-        return scene.as(stage.director(), () -> inAppNotifications.mine(20)).stream()
+        return fixture.as(stage.director(), () -> inAppNotifications.mine(20)).stream()
                 .map(InAppNotifications.InAppNotification::event)
                 .toList();
     }
@@ -188,9 +188,9 @@ class MilestoneDatesTest {
     void aDelayNotificationIsRemovedWhenTheMilestoneIsSubmitted() {
         Stage stage = delayed();
 
-        scene.workUntilNothingWaits(stage);
+        fixture.completeAllSteps(stage);
 
-        assertThat(scene.trail(stage)).contains("initiative.milestone-submitted");
+        assertThat(fixture.auditEvents(stage)).contains("initiative.milestone-submitted");
         assertThat(delays(stage)).isZero();
     }
 
@@ -198,7 +198,7 @@ class MilestoneDatesTest {
     void anInitiativeOnHoldIsNotLateAndItsDatesShiftOnResuming() {
         Stage stage = planned();
         clock.moveTo(M1.minusDays(10).atStartOfDay(java.time.ZoneOffset.UTC).toInstant());
-        scene.as(stage.director(), () -> {
+        fixture.as(stage.director(), () -> {
             commands.run(
                     HoldInitiative.class,
                     Target.of(stage.initiative()),
@@ -207,27 +207,27 @@ class MilestoneDatesTest {
         });
         clock.advance(Duration.ofDays(30));
 
-        Initiative resting = scene.initiative(stage);
+        Initiative resting = fixture.initiative(stage);
         assertThat(resting.late(M1.plusDays(20))).isFalse();
         assertThat(page(stage)).doesNotContain("Con retraso");
 
-        scene.as(stage.director(), () -> {
+        fixture.as(stage.director(), () -> {
             commands.run(
                     ResumeInitiative.class,
                     Target.of(stage.initiative()),
                     ReasonAndDateRequest.of("El socio decidió", null));
             return stage;
         });
-        assertThat(scene.initiative(stage).late(M1.plusDays(20))).isFalse();
+        assertThat(fixture.initiative(stage).late(M1.plusDays(20))).isFalse();
         assertThat(days(stage)).isNotEmpty().isSorted().doesNotContainAnyElementsOf(PLAN);
     }
 
     /** Creates a planned initiative whose director and chair have been notified that the first milestone is late. */
     private Stage delayed() {
         Stage stage = planned();
-        scene.as(
+        fixture.as(
                 stage.director(),
-                () -> scene.inTransaction(() -> {
+                () -> fixture.inTransaction(() -> {
                     notifyDelay.execute(stage.initiative(), Phase.MOBILISATION);
                     return stage;
                 }));
@@ -237,7 +237,7 @@ class MilestoneDatesTest {
 
     /** An initiative whose milestones are planned as above. */
     private Stage planned() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         for (int i = PLAN.size() - 1; i >= 0; i--) {
             move(stage, Phase.values()[i], PLAN.get(i));
         }
@@ -245,7 +245,7 @@ class MilestoneDatesTest {
     }
 
     private void move(Stage stage, Phase phase, LocalDate day) {
-        scene.as(stage.director(), () -> {
+        fixture.as(stage.director(), () -> {
             commands.run(
                     ReplanMilestone.class,
                     Target.of(stage.initiative()),
@@ -255,13 +255,13 @@ class MilestoneDatesTest {
     }
 
     private List<LocalDate> days(Stage stage) {
-        return scene.initiative(stage).milestones().stream()
+        return fixture.initiative(stage).milestones().stream()
                 .map(it -> it.planned())
                 .toList();
     }
 
     private long delays(Stage stage) {
-        return scene.as(stage.director(), () -> inAppNotifications.mine(20)).stream()
+        return fixture.as(stage.director(), () -> inAppNotifications.mine(20)).stream()
                 .filter(it -> it.event().equals("initiative.delayed"))
                 .count();
     }

@@ -12,7 +12,7 @@ import org.camunda.bpm.engine.repository.DeploymentBuilder;
 import org.hito.creation.dossier.FrozenDossier;
 import org.hito.creation.dossier.FrozenDossiers;
 import org.hito.creation.dossier.ReadDossier;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.initiative.Phase;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
@@ -51,7 +51,7 @@ class NewStepWithoutCodeIT {
             "sourceRef=\"UserTask_RecordCommitments\" targetRef=\"ServiceTask_CheckMobilisation\"";
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     RepositoryService repository;
@@ -86,11 +86,11 @@ class NewStepWithoutCodeIT {
 
     @Test
     void aNewStepAppearsInTasksDossierAndAuditLog() {
-        Stage stage = scene.registered();
-        scene.workUntil(stage, "ask-neighbours");
-        assertThat(scene.open(stage).get(0).name()).isEqualTo("Preguntar a los vecinos");
-        scene.work(stage);
-        assertThat(scene.inTransaction(() -> read.live(scene.initiative(stage), Phase.MOBILISATION))
+        Stage stage = fixture.registered();
+        fixture.workUntil(stage, "ask-neighbours");
+        assertThat(fixture.open(stage).get(0).name()).isEqualTo("Preguntar a los vecinos");
+        fixture.work(stage);
+        assertThat(fixture.inTransaction(() -> read.live(fixture.initiative(stage), Phase.MOBILISATION))
                         .sections())
                 .filteredOn(it -> it.form().equals("ask-neighbours"))
                 .singleElement()
@@ -99,7 +99,7 @@ class NewStepWithoutCodeIT {
                     assertThat(it.values()).extracting("label").contains("Qué opinan los vecinos", "Evidencia");
                 });
 
-        scene.workUntilNothingWaits(stage);
+        fixture.completeAllSteps(stage);
         FrozenDossier dossier = frozen.of(stage.initiative()).get(0);
         assertThat(dossier.content()).contains("ask-neighbours", "evidence");
         assertThat(read.frozen(dossier).sections()).extracting("form").contains("ask-neighbours");

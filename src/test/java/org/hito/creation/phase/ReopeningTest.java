@@ -13,7 +13,7 @@ import org.hito.command.ReasonAndDateRequest;
 import org.hito.command.Target;
 import org.hito.council.rule.Vote;
 import org.hito.creation.dossier.FrozenDossiers;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Milestone;
@@ -31,7 +31,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 class ReopeningTest {
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     Initiatives initiatives;
@@ -65,17 +65,17 @@ class ReopeningTest {
         Stage stage = lapsed();
         assertThat(milestone(stage).status()).isEqualTo(MilestoneStatus.SUBMITTED);
         assertThat(milestone(stage).round()).isEqualTo(2);
-        assertThat(scene.initiative(stage).phase()).isEqualTo(Phase.STRATEGY);
+        assertThat(fixture.initiative(stage).phase()).isEqualTo(Phase.STRATEGY);
         assertThat(frozen.find(stage.initiative(), Phase.MOBILISATION, 2)).isPresent();
-        scene.work(stage);
+        fixture.work(stage);
         assertThatThrownBy(() -> submit(stage)).isInstanceOf(StateConflict.class);
 
-        scene.council(stage, Vote.RETURN);
+        fixture.council(stage, Vote.RETURN);
         assertThat(milestone(stage).status()).isEqualTo(MilestoneStatus.RETURNED);
-        assertThat(scene.waiting(stage)).contains("answer-lapse");
+        assertThat(fixture.openSteps(stage)).contains("answer-lapse");
         assertThatThrownBy(() -> submit(stage)).isInstanceOf(StateConflict.class);
 
-        scene.workOn(stage, "answer-lapse");
+        fixture.workOn(stage, "answer-lapse");
         assertThat(milestone(stage).round()).isEqualTo(3);
         assertThat(jdbc.sql(
                                 """
@@ -87,23 +87,23 @@ class ReopeningTest {
                         .single())
                 .as("both votes point at the approval that they are about")
                 .isEqualTo(2);
-        scene.council(stage, Vote.APPROVE);
+        fixture.council(stage, Vote.APPROVE);
         assertThat(milestone(stage).status()).isEqualTo(MilestoneStatus.APPROVED);
         assertThat(processes(stage)).isZero();
 
-        scene.workUntilNothingWaits(stage);
-        scene.council(stage, Vote.APPROVE);
-        assertThat(scene.initiative(stage).phase()).isEqualTo(Phase.STRUCTURING);
-        assertThat(scene.trail(stage)).contains("council.condition-lapsed", "initiative.milestone-reopened");
+        fixture.completeAllSteps(stage);
+        fixture.council(stage, Vote.APPROVE);
+        assertThat(fixture.initiative(stage).phase()).isEqualTo(Phase.STRUCTURING);
+        assertThat(fixture.auditEvents(stage)).contains("council.condition-lapsed", "initiative.milestone-reopened");
     }
 
     @Test
     void theBriefOfTheNewVoteShowsTheConditionAsLapsed() {
         Stage stage = lapsed();
 
-        Brief brief = scene.as(
-                scene.chair(stage),
-                () -> briefs.of(scene.openRound(stage).item().id()));
+        Brief brief = fixture.as(
+                fixture.chair(stage),
+                () -> briefs.of(fixture.openRound(stage).item().id()));
 
         assertThat(brief.followUp().stream().flatMap(it -> it.lines().stream()))
                 .filteredOn(it -> it.text().equals("Firmar el convenio"))
@@ -115,10 +115,10 @@ class ReopeningTest {
     void aRejectionClosesTheInitiativeAndEndsItsProcessesAndTasks() {
         Stage stage = lapsed();
 
-        scene.council(stage, Vote.REJECT);
+        fixture.council(stage, Vote.REJECT);
 
-        assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.CLOSED);
-        assertThat(scene.waiting(stage)).isEmpty();
+        assertThat(fixture.initiative(stage).status()).isEqualTo(InitiativeStatus.CLOSED);
+        assertThat(fixture.openSteps(stage)).isEmpty();
         assertThat(processes(stage)).isZero();
         assertThat(runtime.createProcessInstanceQuery()
                         .processInstanceBusinessKey(stage.initiative().toString())
@@ -130,7 +130,7 @@ class ReopeningTest {
     void withdrawingTheInitiativeEndsTheNewVote() {
         Stage stage = lapsed();
 
-        scene.as(stage.director(), () -> {
+        fixture.as(stage.director(), () -> {
             commands.run(
                     WithdrawInitiative.class,
                     Target.of(stage.initiative()),
@@ -139,13 +139,13 @@ class ReopeningTest {
         });
 
         assertThat(processes(stage)).isZero();
-        assertThat(scene.waiting(stage)).isEmpty();
+        assertThat(fixture.openSteps(stage)).isEmpty();
     }
 
     private Stage lapsed() {
-        Stage stage = scene.registered();
-        scene.workUntilNothingWaits(stage);
-        scene.council(stage, Vote.APPROVE_WITH_CONDITIONS);
+        Stage stage = fixture.registered();
+        fixture.completeAllSteps(stage);
+        fixture.council(stage, Vote.APPROVE_WITH_CONDITIONS);
         String condition = jdbc.sql(
                         "SELECT c.id::text FROM council_condition c JOIN council_item i ON i.id = c.item WHERE i.initiative = ?")
                 .param(stage.initiative())
@@ -169,7 +169,7 @@ class ReopeningTest {
     }
 
     private Milestone milestone(Stage stage) {
-        return scene.initiative(stage).milestone(Phase.MOBILISATION);
+        return fixture.initiative(stage).milestone(Phase.MOBILISATION);
     }
 
     private void submit(Stage stage) {

@@ -13,8 +13,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.form.SchemaClient;
 import org.hito.identity.Tokens;
 import org.hito.initiative.Phase;
@@ -42,7 +42,7 @@ class CreationWebTest {
     private static final String GROUNDS = "{\"grounds\":\"Se espera a un socio\"}";
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     MockMvc mvc;
@@ -64,7 +64,7 @@ class CreationWebTest {
 
     @Test
     void a_director_registers_by_api_and_reads_it_back() throws Exception {
-        Stage other = scene.registered();
+        Stage other = fixture.registered();
         UUID director = other.director();
         String body = json.createObjectNode()
                 .set("data", registration(director, "Cacao fino " + director))
@@ -87,7 +87,7 @@ class CreationWebTest {
 
     @Test
     void invalidOrUnauthorisedRegistrationsAreRejected() throws Exception {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         ObjectNode data = registration(stage.director(), "Nunca");
         data.put("approved", true).put("plannedM1", "2031-01-01").put("scope", "PLANETARY");
         String refused = api(
@@ -105,13 +105,13 @@ class CreationWebTest {
                 post("/api/initiatives"),
                 json.createObjectNode().set("data", data).toString());
         assertThat(JsonPath.<List<String>>read(order, "$.errors[*].field")).containsExactly("plannedM2");
-        api(403, scene.person("professional", "PROFESSIONAL"), post("/api/initiatives"), "{\"data\":{}}");
+        api(403, fixture.person("professional", "PROFESSIONAL"), post("/api/initiatives"), "{\"data\":{}}");
         api(400, stage.director(), post("/api/initiatives"), "{}");
     }
 
     @Test
     void aPastDateGivesTheSameErrorWhenRegisteringAndReplanning() throws Exception {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String today = TestClock.today().toString();
         String over = TestClock.today().minusDays(2).toString();
         for (String language : List.of("es", "en")) {
@@ -141,12 +141,12 @@ class CreationWebTest {
 
     @Test
     void theDirectorHoldsResumesReplansAndWithdrawsWithAReason() throws Exception {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String path = "/api/initiatives/" + stage.initiative();
         String refused = api(422, stage.director(), post(path + "/hold"), "{\"until\":\"2001-01-01\"}");
         assertThat(JsonPath.<List<String>>read(refused, "$.errors[*].code")).containsExactly("required", "min");
-        api(403, scene.chair(stage), post(path + "/hold"), GROUNDS);
-        api(404, scene.person("stranger", null), post(path + "/hold"), GROUNDS);
+        api(403, fixture.chair(stage), post(path + "/hold"), GROUNDS);
+        api(404, fixture.person("stranger", null), post(path + "/hold"), GROUNDS);
         assertThat(status(api(200, stage.director(), post(path + "/hold"), GROUNDS)))
                 .isEqualTo("ON_HOLD");
         api(409, stage.director(), post(path + "/hold"), GROUNDS);
@@ -165,23 +165,23 @@ class CreationWebTest {
 
     @Test
     void unknownFieldsBesideFormDataOrAReasonAreRejected() throws Exception {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String registration = json.createObjectNode()
                 .put("status", "OPERATING")
                 .set("data", registration(stage.director(), "De contrabando"))
                 .toString();
         unknown(stage.director(), post("/api/initiatives"), registration, "status");
-        api(403, scene.chair(stage), post("/api/initiatives"), registration);
+        api(403, fixture.chair(stage), post("/api/initiatives"), registration);
         assertThat(jdbc.sql("SELECT count(*) FROM initiative WHERE name = 'De contrabando'")
                         .query(Integer.class)
                         .single())
                 .isZero();
 
-        String task = "/api/tasks/" + scene.open(stage).get(0).id();
+        String task = "/api/tasks/" + fixture.open(stage).get(0).id();
         String beside = "{\"data\":{\"hypothesis\":\"x\"},\"assignee\":\"y\",\"completed\":true}";
         unknown(stage.director(), put(task + "/draft"), beside, "assignee", "completed");
         unknown(stage.director(), post(task + "/complete"), beside, "assignee", "completed");
-        api(404, scene.chair(stage), put(task + "/draft"), beside);
+        api(404, fixture.chair(stage), put(task + "/draft"), beside);
         assertThat(api(200, stage.director(), get(task + "/form"), null)).doesNotContain("\"hypothesis\":\"x\"");
 
         String path = "/api/initiatives/" + stage.initiative();
@@ -204,15 +204,15 @@ class CreationWebTest {
 
     @Test
     void theCouncilCanReadADocumentOnlyOnceItIsSubmitted() throws Exception {
-        Stage stage = scene.registered();
-        UUID chair = scene.chair(stage);
-        String draft = scene.upload(stage);
+        Stage stage = fixture.registered();
+        UUID chair = fixture.chair(stage);
+        String draft = fixture.upload(stage);
         api(200, stage.director(), get("/api/documents/" + draft), null);
         api(404, chair, get("/api/documents/" + draft), null);
-        UUID adviser = scene.adviser(stage);
+        UUID adviser = fixture.adviser(stage);
         api(404, adviser, get("/api/documents/" + draft), null);
 
-        scene.workUntilNothingWaits(stage);
+        fixture.completeAllSteps(stage);
         String submitted = jdbc.sql("SELECT id::text FROM document WHERE initiative = ? ORDER BY uploaded_at LIMIT 1")
                 .param(stage.initiative())
                 .query(String.class)
@@ -220,12 +220,12 @@ class CreationWebTest {
         api(200, chair, get("/api/documents/" + submitted), null);
         api(200, adviser, get("/api/documents/" + submitted), null);
         api(404, chair, get("/api/documents/" + draft), null);
-        api(200, scene.person("auditor", "AUDITOR"), get("/api/documents/" + draft), null);
+        api(200, fixture.person("auditor", "AUDITOR"), get("/api/documents/" + draft), null);
     }
 
     @Test
     void a_closed_initiative_takes_no_more_evidence() throws Exception {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         MockMultipartFile file = new MockMultipartFile(
                 "file", "acta.txt", "text/plain", "Acta de la reunión".getBytes(StandardCharsets.UTF_8));
         int before = documents(stage);
@@ -258,18 +258,18 @@ class CreationWebTest {
 
     @Test
     void the_dossier_is_read_by_its_team_live_and_by_the_council_as_submitted() throws Exception {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String path = "/initiatives/" + stage.initiative();
-        UUID chair = scene.chair(stage);
+        UUID chair = fixture.chair(stage);
         Cookie director = as.cookie(stage.director());
         assertThat(page(200, get(path + "/actors").cookie(director))).contains("Aún no hay participantes");
-        scene.work(stage);
+        fixture.work(stage);
         assertThat(page(200, get(path + "/dossier").cookie(director)))
                 .contains("Formular la hipótesis", "Texto verosímil");
         assertThat(page(200, get(path + "/dossier").cookie(as.cookie(chair)))).contains("Aún no hay expediente");
         api(404, chair, get("/api" + path + "/dossier?phase=MOBILISATION"), null);
 
-        scene.workUntilNothingWaits(stage);
+        fixture.completeAllSteps(stage);
         String submitted =
                 page(200, get(path + "/dossier?phase=MOBILISATION&round=1").cookie(as.cookie(chair)));
         assertThat(submitted).contains("Huella verificada", "data-chart=\"radar\"", "Viabilidad del entorno");
@@ -287,15 +287,15 @@ class CreationWebTest {
                 .contains("id=\"list-actors\"", "href=\"/actors/");
         String actors = api(200, chair, get("/api" + path + "/actors"), null);
         assertThat(JsonPath.<Boolean>read(actors, "$.kinds.complete")).isFalse();
-        api(404, scene.person("stranger", null), get("/api" + path + "/dossier"), null);
+        api(404, fixture.person("stranger", null), get("/api" + path + "/dossier"), null);
     }
 
     @Test
     void theDossierPageShowsTheClusterMapAndATable() throws Exception {
-        Stage stage = scene.registered();
-        scene.workUntilNothingWaits(stage);
-        scene.council(stage, Vote.APPROVE);
-        scene.workUntilNothingWaits(stage);
+        Stage stage = fixture.registered();
+        fixture.completeAllSteps(stage);
+        fixture.council(stage, Vote.APPROVE);
+        fixture.completeAllSteps(stage);
         Cookie director = as.cookie(stage.director());
         String path = "/initiatives/" + stage.initiative() + "/dossier?phase=";
         assertThat(page(200, get(path + Phase.STRATEGY).cookie(director)))
@@ -304,7 +304,7 @@ class CreationWebTest {
 
     @Test
     void the_registration_page_keeps_what_was_typed() throws Exception {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         Cookie director = as.cookie(stage.director());
         assertThat(page(200, get("/initiatives/new").cookie(director))).contains("name=\"name\"");
         assertThat(page(
@@ -312,13 +312,13 @@ class CreationWebTest {
                         post("/initiatives/new").cookie(director).with(csrf()).param("name", "Café de origen")))
                 .contains("form-errors", "Café de origen");
         assertThat(page(200, get("/initiatives/new").cookie(director))).contains("Café de origen");
-        page(403, get("/initiatives/new").cookie(as.cookie(scene.chair(stage))));
+        page(403, get("/initiatives/new").cookie(as.cookie(fixture.chair(stage))));
     }
 
     private ObjectNode registration(UUID director, String name) {
-        return scene.as(
+        return fixture.as(
                 director,
-                () -> scene.inTransaction(() -> {
+                () -> fixture.inTransaction(() -> {
                     var preparedForm = commands.form(RegisterInitiativeCommand.class, null);
                     return new SchemaClient("")
                             .answer(preparedForm.schema(), preparedForm.initial())

@@ -20,8 +20,8 @@ import org.hito.council.body.Position;
 import org.hito.council.body.Seat;
 import org.hito.council.body.Sector;
 import org.hito.council.rule.CouncilRule;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.form.FieldError;
 import org.hito.identity.Tokens;
 import org.hito.organisation.merge.OrganisationMerger;
@@ -45,7 +45,7 @@ import tools.jackson.databind.node.ArrayNode;
 class AdviserFirmsTest {
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     Community community;
@@ -82,10 +82,10 @@ class AdviserFirmsTest {
 
     @Test
     void onlyAnEnrolledFirmCanGetASeat() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         tell(stage, "Aisladores del Valle S.A.S.", ActorKind.FIRM);
         tell(stage, "Universidad del Valle", ActorKind.ACADEMIA);
-        UUID admin = scene.person("admin", "ADMINISTRATOR");
+        UUID admin = fixture.person("admin", "ADMINISTRATOR");
         UUID body = council(admin, stage);
 
         for (String stranger : List.of("Universidad del Valle", "Empresa de otra región")) {
@@ -110,10 +110,10 @@ class AdviserFirmsTest {
                     .contains("«" + stranger + "»", "Pida a la dirección que la registre");
         }
         assertThat(bodies.seats(body)).isEmpty();
-        assertThat(scene.as(admin, () -> firms.firmsWithoutSeat(bodies.get(body), List.of())))
+        assertThat(fixture.as(admin, () -> firms.firmsWithoutSeat(bodies.get(body), List.of())))
                 .containsExactly("Aisladores del Valle S.A.S.");
         seat(admin, body, "AISLADORES DEL VALLE SAS");
-        assertThat(scene.as(admin, () -> firms.firmsWithoutSeat(bodies.get(body), bodies.seats(body))))
+        assertThat(fixture.as(admin, () -> firms.firmsWithoutSeat(bodies.get(body), bodies.seats(body))))
                 .isEmpty();
         tell(stage, "Empresa de otra región", ActorKind.FIRM);
         seat(admin, body, "Empresa de otra región");
@@ -122,10 +122,10 @@ class AdviserFirmsTest {
 
     @Test
     void theSeatOfAnOrganisationThatIsNoLongerAFirmIsFlaggedAndCannotBeFilled() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         tell(stage, "Conductores del Valle", ActorKind.FIRM);
         tell(stage, "Mediciones Bello", ActorKind.FIRM);
-        UUID admin = scene.person("admin", "ADMINISTRATOR");
+        UUID admin = fixture.person("admin", "ADMINISTRATOR");
         UUID body = council(admin, stage);
         seat(admin, body, "Conductores del Valle");
         UUID left = seat(admin, body, "Mediciones Bello");
@@ -133,10 +133,10 @@ class AdviserFirmsTest {
 
         assertThat(strangers(admin, body)).isEqualTo(Set.of(left));
         assertThat(strangers(stage.director(), body)).isEqualTo(Set.of(left));
-        assertThat(strangers(scene.person("nobody", "DIRECTOR"), body))
+        assertThat(strangers(fixture.person("nobody", "DIRECTOR"), body))
                 .as("who does not see the initiative learns nothing of its register")
                 .isEmpty();
-        UUID person = scene.person("adviser", null);
+        UUID person = fixture.person("adviser", null);
         String username = "adviser-" + person;
         send(
                 409,
@@ -156,9 +156,9 @@ class AdviserFirmsTest {
 
     @Test
     void a_firm_has_one_seat_however_it_is_spelt() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         tell(stage, "Energías del Nus S.A.", ActorKind.FIRM);
-        UUID admin = scene.person("admin", "ADMINISTRATOR");
+        UUID admin = fixture.person("admin", "ADMINISTRATOR");
         UUID body = council(admin, stage);
         seat(admin, body, "Energías del Nus S.A.");
 
@@ -169,10 +169,10 @@ class AdviserFirmsTest {
 
     @Test
     void plannedSeatsAcceptOnlyClusterFirmsAndPlaceholders() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         tell(stage, "Mediciones Bello", ActorKind.FIRM);
         UUID initiative = stage.initiative();
-        ArrayNode rows = scene.as(stage.director(), () ->
+        ArrayNode rows = fixture.as(stage.director(), () ->
                 (ArrayNode) organisationFormPrefill.of(initiative).data().path("advisorySeats"));
         List<String> names =
                 rows.valueStream().map(it -> it.path("firm").asString()).toList();
@@ -192,10 +192,10 @@ class AdviserFirmsTest {
 
     @Test
     void anAdvisoryCouncilRequiresAnInitiativeAtEveryEntryPoint() {
-        UUID admin = scene.person("admin", "ADMINISTRATOR");
+        UUID admin = fixture.person("admin", "ADMINISTRATOR");
         String name = "Asesores de nadie " + UUID.randomUUID();
 
-        assertThatThrownBy(() -> scene.as(
+        assertThatThrownBy(() -> fixture.as(
                         admin, () -> councils.addBody(BodyKind.ADVISORY_COUNCIL, name, CouncilRule.SIMPLE, null)))
                 .isInstanceOf(BadInput.class)
                 .hasMessageContaining("problem.advisers-of-no-initiative");
@@ -216,8 +216,8 @@ class AdviserFirmsTest {
 
     @Test
     void aLegacyCouncilWithoutAnInitiativeShowsAWarningAndAcceptsNoSeats() {
-        UUID admin = scene.person("admin", "ADMINISTRATOR");
-        UUID body = council(admin, scene.registered());
+        UUID admin = fixture.person("admin", "ADMINISTRATOR");
+        UUID body = council(admin, fixture.registered());
         jdbc.sql("UPDATE council_body SET initiative = NULL WHERE id = ?")
                 .param(body)
                 .update();
@@ -234,21 +234,21 @@ class AdviserFirmsTest {
 
     @Test
     void a_firm_has_one_seat_under_all_its_names() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String mark = UUID.randomUUID().toString().substring(0, 8);
         String before = "Hilanderías " + mark;
         String today = "Textiles " + mark;
         tell(stage, before, ActorKind.FIRM);
         tell(stage, today, ActorKind.FIRM);
         merge(stage, today, before);
-        UUID admin = scene.person("admin", "ADMINISTRATOR");
+        UUID admin = fixture.person("admin", "ADMINISTRATOR");
         UUID body = council(admin, stage);
         UUID seat = seat(admin, body, before);
 
         assertThatThrownBy(() -> seat(admin, body, today))
                 .isInstanceOf(StateConflict.class)
                 .hasMessageContaining("problem.institution-has-seat");
-        assertThat(scene.as(admin, () -> firms.firmsWithoutSeat(bodies.get(body), bodies.seats(body))))
+        assertThat(fixture.as(admin, () -> firms.firmsWithoutSeat(bodies.get(body), bodies.seats(body))))
                 .doesNotContain(today, before);
 
         rename(stage, today, "Confecciones " + mark);
@@ -263,11 +263,11 @@ class AdviserFirmsTest {
 
     @Test
     void seatsOfMergedFirmsAreFlaggedAndOnlyOneCanHaveAHolder() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String mark = UUID.randomUUID().toString().substring(0, 8);
         tell(stage, "Hilanderías " + mark, ActorKind.FIRM);
         tell(stage, "Textiles " + mark, ActorKind.FIRM);
-        UUID admin = scene.person("admin", "ADMINISTRATOR");
+        UUID admin = fixture.person("admin", "ADMINISTRATOR");
         UUID body = council(admin, stage);
         UUID one = seat(admin, body, "Hilanderías " + mark);
         UUID other = seat(admin, body, "Textiles " + mark);
@@ -289,11 +289,11 @@ class AdviserFirmsTest {
                 status,
                 admin,
                 put("/api/bodies/" + body + "/seats/" + seat + "/holder"),
-                "{\"person\":\"adviser-%s\",\"post\":\"MANAGER\"}".formatted(scene.person("adviser", null)));
+                "{\"person\":\"adviser-%s\",\"post\":\"MANAGER\"}".formatted(fixture.person("adviser", null)));
     }
 
     private void merge(Stage stage, String survivor, String merged) {
-        scene.as(
+        fixture.as(
                 stage.director(),
                 () -> merger.execute(organisation(survivor), organisation(merged), Set.of(), null, "Es la misma."));
     }
@@ -319,12 +319,12 @@ class AdviserFirmsTest {
     }
 
     private Set<UUID> twice(UUID reader, UUID body) {
-        return scene.as(reader, () -> firms.warnings(bodies.get(body), bodies.seats(body))
+        return fixture.as(reader, () -> firms.warnings(bodies.get(body), bodies.seats(body))
                 .twice());
     }
 
     private UUID council(UUID admin, Stage stage) {
-        return scene.as(
+        return fixture.as(
                 admin,
                 () -> councils.addBody(
                         BodyKind.ADVISORY_COUNCIL,
@@ -346,15 +346,15 @@ class AdviserFirmsTest {
     }
 
     private UUID seat(UUID admin, UUID body, String institution) {
-        return scene.as(admin, () -> councils.addSeat(body, Position.MEMBER, institution, Sector.PRIVATE));
+        return fixture.as(admin, () -> councils.addSeat(body, Position.MEMBER, institution, Sector.PRIVATE));
     }
 
     private void tell(Stage stage, String name, ActorKind kind) {
-        community.takesPart(stage.initiative(), name, kind);
+        community.addParticipant(stage.initiative(), name, kind);
     }
 
     private Set<UUID> strangers(UUID reader, UUID body) {
-        return scene.as(reader, () -> firms.warnings(bodies.get(body), bodies.seats(body))
+        return fixture.as(reader, () -> firms.warnings(bodies.get(body), bodies.seats(body))
                 .strangers());
     }
 }

@@ -7,8 +7,8 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import java.time.LocalDate;
 import java.util.List;
 import java.util.function.Consumer;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.form.FieldError;
 import org.hito.form.FormInvalid;
 import org.hito.testing.Answer;
@@ -29,7 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
 class AttachedOnceTest {
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     MockMvc mvc;
@@ -41,19 +41,19 @@ class AttachedOnceTest {
 
     @BeforeEach
     void aHypothesisIsToBeFormulated() {
-        stage = scene.registered();
-        scene.workUntil(stage, "formulate-hypothesis");
+        stage = fixture.registered();
+        fixture.workUntil(stage, "formulate-hypothesis");
     }
 
     @Test
     void aFileAttachedToAnAnalysisCountsAsEvidenceAndIsOfferedInTheNextStep() {
-        String study = scene.upload(stage);
-        scene.work(stage, data -> {
+        String study = fixture.upload(stage);
+        fixture.work(stage, data -> {
             data.remove("evidence");
             analysis(data).putArray("document").add(study);
         });
-        scene.workUntil(stage, "assess-environment");
-        String task = scene.open(stage).get(0).id();
+        fixture.workUntil(stage, "assess-environment");
+        String task = fixture.open(stage).get(0).id();
 
         String page = Answer.of(mvc, 200, get("/tasks/" + task).with(as.visitor(stage.director())));
 
@@ -80,7 +80,7 @@ class AttachedOnceTest {
         assertThat(refused(data ->
                         analysis(data).put("published", today.plusDays(2).toString())))
                 .isEqualTo("analyses[0].published max");
-        assertThat(scene.work(stage, data -> analysis(data).put("published", today.toString())))
+        assertThat(fixture.work(stage, data -> analysis(data).put("published", today.toString())))
                 .isEqualTo("formulate-hypothesis");
     }
 
@@ -89,7 +89,7 @@ class AttachedOnceTest {
     }
 
     private String refused(Consumer<ObjectNode> change) {
-        FieldError error = catchThrowableOfType(FormInvalid.class, () -> scene.work(stage, change))
+        FieldError error = catchThrowableOfType(FormInvalid.class, () -> fixture.work(stage, change))
                 .fieldErrors()
                 .get(0);
         return error.field() + " " + error.code();

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.RegisteredParticipant;
@@ -33,7 +33,7 @@ import org.springframework.test.web.servlet.request.MockMultipartHttpServletRequ
 class ParticipantGridTest {
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     ParticipantRegister register;
@@ -49,9 +49,9 @@ class ParticipantGridTest {
 
     @BeforeEach
     void openTheStep() {
-        new Api(mvc, as).setting(scene.person("admin", "ADMINISTRATOR"), "REGION", "Bello\nItagüí");
-        stage = scene.registered();
-        scene.workUntil(stage, "identify-actors");
+        new Api(mvc, as).setting(fixture.person("admin", "ADMINISTRATOR"), "REGION", "Bello\nItagüí");
+        stage = fixture.registered();
+        fixture.workUntil(stage, "identify-actors");
     }
 
     @ParameterizedTest
@@ -88,9 +88,9 @@ class ParticipantGridTest {
     void aLaterFormThatOnlyConfirmsTheLegalStatusAdmitsTheFirm() {
         Answer.of(mvc, 302, row("complete", firm, "Bello", "MACHINERY", "false"));
 
-        scene.as(
+        fixture.as(
                 stage.director(),
-                () -> scene.inTransaction(() -> {
+                () -> fixture.inTransaction(() -> {
                     register.register(
                             stage.initiative(),
                             List.of(new OrganisationFacts(firm, null, null, null, null, null, null, null, true)));
@@ -135,7 +135,7 @@ class ParticipantGridTest {
         String page = Answer.of(mvc, 200, press("complete").param("_pasted.actors", "Uno, Dos y Cía\n" + firm));
 
         assertThat(page).contains("Filas agregadas: 2", "value=\"Uno, Dos y Cía\"");
-        assertThat(scene.waiting(stage)).contains("identify-actors");
+        assertThat(fixture.openSteps(stage)).contains("identify-actors");
     }
 
     @Test
@@ -198,7 +198,7 @@ class ParticipantGridTest {
     }
 
     private MockMultipartHttpServletRequestBuilder press(String action) {
-        return multipart("/tasks/" + scene.open(stage).get(0).id())
+        return multipart("/tasks/" + fixture.open(stage).get(0).id())
                 .param("_action", action)
                 .with(as.visitor(stage.director()))
                 .with(csrf());

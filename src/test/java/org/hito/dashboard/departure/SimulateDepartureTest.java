@@ -14,8 +14,8 @@ import org.hito.command.Commands;
 import org.hito.command.ReasonRequest;
 import org.hito.command.Target;
 import org.hito.council.round.CloseRound;
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.round.RemainingVotes;
 import org.hito.council.round.Round;
 import org.hito.council.round.web.RoundViews;
@@ -59,7 +59,7 @@ class SimulateDepartureTest {
     SimulateDeparture simulateDeparture;
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     Community community;
@@ -90,7 +90,7 @@ class SimulateDepartureTest {
 
     @Test
     void aLostQuorumIsPredictedAndTheVoteLapsesOnceTheSeatIsVacant() {
-        Before council = scene.council(4, FOUR_HEADS, List.of());
+        SubmittedMilestone council = fixture.council(4, FOUR_HEADS, List.of());
 
         DepartureImpact departureImpact = drill(council, "ENTIDAD  3");
 
@@ -107,13 +107,13 @@ class SimulateDepartureTest {
         assertThat(vote.lapses()).isTrue();
 
         leaves(council, 2);
-        List.of(0, 1, 3).forEach(member -> scene.vote(council, member, Vote.APPROVE));
-        Round open = scene.last(council);
+        List.of(0, 1, 3).forEach(member -> fixture.vote(council, member, Vote.APPROVE));
+        Round open = fixture.last(council);
         assertThat(open.tally().cast()).isEqualTo(vote.possible());
-        CloseRound.Ended ended = scene.as(council.chair(), () -> councils.close(open.id(), "Nadie más vota"));
+        CloseRound.Ended ended = fixture.as(council.chair(), () -> councils.close(open.id(), "Nadie más vota"));
 
         assertThat(ended.ending()).isEqualTo(CloseRound.Ending.LAPSED);
-        Round next = scene.last(council);
+        Round next = fixture.last(council);
         assertThat(next.tally().seats()).isEqualTo(body.left());
         assertThat(next.tally().quorumNeeded()).isEqualTo(body.quorum());
         assertThat(next.tally().quorumPossible()).isEqualTo(body.decides()).isFalse();
@@ -121,7 +121,7 @@ class SimulateDepartureTest {
 
     @Test
     void earlierVacanciesCountInAnOpenVoteAndTheChairIsAlerted() {
-        Before council = scene.council(7);
+        SubmittedMilestone council = fixture.council(7);
         for (int member = 1; member <= 4; member++) {
             VoteAtRisk foretold =
                     drill(council, "Entidad " + (member + 1)).votes().get(0);
@@ -129,7 +129,7 @@ class SimulateDepartureTest {
 
             leaves(council, member);
 
-            Round open = scene.last(council);
+            Round open = fixture.last(council);
             assertThat(foretold.possible()).isEqualTo(7 - member);
             assertThat(RemainingVotes.missing(open) != null)
                     .as("after %s seats", member)
@@ -137,9 +137,9 @@ class SimulateDepartureTest {
                     .isEqualTo(member == 4);
         }
         assertThat(awaited(council))
-                .containsExactly("/rounds/" + scene.last(council).id());
-        assertThat(scene.as(
-                        council.director(), () -> views.of(scene.last(council)).possible()))
+                .containsExactly("/rounds/" + fixture.last(council).id());
+        assertThat(fixture.as(council.director(), () -> views.of(fixture.last(council))
+                        .possible()))
                 .singleElement()
                 .asString()
                 .contains("4", "3");
@@ -147,29 +147,29 @@ class SimulateDepartureTest {
 
     @Test
     void anOpenVoteIsSimulatedWithItsOwnRuleAndNotTheNewOne() {
-        Before council = scene.council(4);
-        scene.run(council.admin(), () -> councils.changeRule(council.body(), FOUR_HEADS));
+        SubmittedMilestone council = fixture.council(4);
+        fixture.run(council.admin(), () -> councils.changeRule(council.body(), FOUR_HEADS));
 
         assertThat(drill(council, "Entidad 4").matters())
                 .extracting(BlockedMatter::phase)
                 .containsExactly(Phase.STRATEGY);
         leaves(council, 3);
-        List.of(0, 1, 2).forEach(member -> scene.vote(council, member, Vote.APPROVE));
+        List.of(0, 1, 2).forEach(member -> fixture.vote(council, member, Vote.APPROVE));
 
-        assertThat(scene.last(council).end().outcome()).isEqualTo(Outcome.APPROVED);
+        assertThat(fixture.last(council).end().outcome()).isEqualTo(Outcome.APPROVED);
     }
 
     @Test
     void aSuccessorKeepsTheQuorumOfAnOpenVoteReachable() {
-        Before council = scene.council(4, FOUR_HEADS, List.of());
-        UUID next = scene.person("next", null);
-        scene.run(council.admin(), () -> councils.giveSeat(council.seats().get(2), next, calendar.today()));
+        SubmittedMilestone council = fixture.council(4, FOUR_HEADS, List.of());
+        UUID next = fixture.person("next", null);
+        fixture.run(council.admin(), () -> councils.giveSeat(council.seats().get(2), next, calendar.today()));
 
-        assertThat(RemainingVotes.missing(scene.last(council))).isNull();
+        assertThat(RemainingVotes.missing(fixture.last(council))).isNull();
     }
 
-    private List<String> awaited(Before council) {
-        return scene.as(council.chair(), () -> pendingActions.stream()
+    private List<String> awaited(SubmittedMilestone council) {
+        return fixture.as(council.chair(), () -> pendingActions.stream()
                 .flatMap(it -> it.mine().stream())
                 .filter(it -> it.key().equals("council.round.without-quorum.awaited"))
                 .map(PendingAction::path)
@@ -178,7 +178,7 @@ class SimulateDepartureTest {
 
     @Test
     void aCouncilPredictedToKeepItsQuorumStillDecidesAfterTheDeparture() {
-        Before council = scene.council(3);
+        SubmittedMilestone council = fixture.council(3);
 
         DepartureImpact departureImpact = drill(council, "Entidad 1");
 
@@ -190,20 +190,20 @@ class SimulateDepartureTest {
         assertThat(departureImpact.votes()).singleElement().matches(it -> !it.lapses());
 
         leaves(council, 0);
-        scene.vote(council, 1, Vote.APPROVE);
-        scene.vote(council, 2, Vote.APPROVE);
+        fixture.vote(council, 1, Vote.APPROVE);
+        fixture.vote(council, 2, Vote.APPROVE);
 
-        assertThat(scene.last(council).end().outcome()).isEqualTo(Outcome.APPROVED);
+        assertThat(fixture.last(council).end().outcome()).isEqualTo(Outcome.APPROVED);
     }
 
     @Test
     void thePredictedFundingLossMatchesTheActualWithdrawal() {
-        Before council = scene.council(3);
+        SubmittedMilestone council = fixture.council(3);
         Contribution lost = promised(council, "Entidad 2", 300);
         promised(council, "Entidad 3", 600);
 
         assertThat(drill(council, "Entidad 2").sums()).containsExactly(sum(900, 300));
-        scene.run(
+        fixture.run(
                 council.director(),
                 () -> commands.run(
                         WithdrawContribution.class, Target.of(lost.id()), ReasonRequest.of("La entidad se fue")));
@@ -214,7 +214,7 @@ class SimulateDepartureTest {
 
     @Test
     void theSimulationChangesNoDatabaseRow() {
-        Before council = scene.council(4, FOUR_HEADS, List.of());
+        SubmittedMilestone council = fixture.council(4, FOUR_HEADS, List.of());
         promised(council, "Entidad 2", 300);
         Map<String, String> before = rows();
 
@@ -225,30 +225,31 @@ class SimulateDepartureTest {
 
     @Test
     void requiresAccessToTheInitiativeAndOffersOnlyItsInstitutions() {
-        Before council = scene.council(3);
-        UUID stranger = scene.person("stranger", "DIRECTOR");
+        SubmittedMilestone council = fixture.council(3);
+        UUID stranger = fixture.person("stranger", "DIRECTOR");
 
-        assertThatThrownBy(() -> scene.as(stranger, () -> simulateDeparture.execute(council.initiative(), "Entidad 1")))
+        assertThatThrownBy(
+                        () -> fixture.as(stranger, () -> simulateDeparture.execute(council.initiative(), "Entidad 1")))
                 .isInstanceOf(NotFound.class);
         SimulateDeparture.Answer answer =
-                scene.as(council.members().get(1), () -> simulateDeparture.execute(council.initiative(), "Nadie"));
+                fixture.as(council.members().get(1), () -> simulateDeparture.execute(council.initiative(), "Nadie"));
         assertThat(answer.drill()).isNull();
         assertThat(answer.institutions()).containsExactly("Entidad 1", "Entidad 2", "Entidad 3");
     }
 
-    private DepartureImpact drill(Before council, String institution) {
+    private DepartureImpact drill(SubmittedMilestone council, String institution) {
         return Objects.requireNonNull(
-                scene.as(council.director(), () -> simulateDeparture.execute(council.initiative(), institution))
+                fixture.as(council.director(), () -> simulateDeparture.execute(council.initiative(), institution))
                         .drill());
     }
 
-    private void leaves(Before council, int member) {
-        scene.run(council.admin(), () -> councils.vacate(council.seats().get(member)));
+    private void leaves(SubmittedMilestone council, int member) {
+        fixture.run(council.admin(), () -> councils.vacate(council.seats().get(member)));
     }
 
-    private Contribution promised(Before council, String institution, int amount) {
-        community.takesPart(council.initiative(), institution, ActorKind.PUBLIC_LOCAL);
-        return scene.as(
+    private Contribution promised(SubmittedMilestone council, String institution, int amount) {
+        community.addParticipant(council.initiative(), institution, ActorKind.PUBLIC_LOCAL);
+        return fixture.as(
                 council.director(),
                 () -> community.inTransaction(() -> {
                     UUID organisation = Objects.requireNonNull(

@@ -6,8 +6,8 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ import org.springframework.test.web.servlet.MockMvc;
 class DirectorChecklistTest {
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     MockMvc mvc;
@@ -28,15 +28,15 @@ class DirectorChecklistTest {
 
     @Test
     void aNewDirectorIsAskedToRegisterAnInitiative() throws Exception {
-        assertThat(nextStep(scene.person("director", "DIRECTOR"))).contains("/initiatives/new");
+        assertThat(nextStep(fixture.person("director", "DIRECTOR"))).contains("/initiatives/new");
     }
 
     @Test
     void theChecklistFollowsTheWorkAndEndsWithTheFirstMilestone() throws Exception {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         assertThat(nextStep(stage.director())).contains("/inbox");
 
-        scene.workUntilNothingWaits(stage);
+        fixture.completeAllSteps(stage);
 
         assertThat(nextStep(stage.director())).isEmpty();
     }

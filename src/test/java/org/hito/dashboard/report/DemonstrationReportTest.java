@@ -81,7 +81,7 @@ class DemonstrationReportTest {
     void theChartsAreAccessibleAndHaveTheirTables() throws Exception {
         byte[] paper = report("?q=energia");
 
-        PdfUa.mustHold(paper);
+        PdfUa.assertConforms(paper);
         assertThat(PdfText.withinPages(paper))
                 .contains("Comentario de la dirección", "Línea continua", "Fecha Dato Valor");
     }

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
-import org.hito.creation.phase.CreationScene;
-import org.hito.finance.MoneyScene;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.finance.MoneyFixture;
 import org.hito.journey.DownloadedText;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,25 +29,25 @@ class ReportAchievementsTest {
     ApplicationContext context;
 
     @Autowired
-    CreationScene creation;
+    CreationFixture creation;
 
-    private MoneyScene scene;
+    private MoneyFixture fixture;
 
     @BeforeEach
     void registerAnInitiative() {
-        scene = new MoneyScene(context);
+        fixture = new MoneyFixture(context);
     }
 
     @Test
     void salesCountInTheirPeriodAndCurrencyUntilTheyAreAnnulled() throws Exception {
-        sell(1_000, "COP", scene.today);
-        sell(20_000, "COP", scene.today.minusDays(2));
-        sell(300, "USD", scene.today);
-        scene.annul(200, "deal", sell(7, "COP", scene.today));
+        sell(1_000, "COP", fixture.today);
+        sell(20_000, "COP", fixture.today.minusDays(2));
+        sell(300, "USD", fixture.today);
+        fixture.annul(200, "deal", sell(7, "COP", fixture.today));
 
-        assertThat(scene.get(API).at("/total/sales/COP").asInt()).isEqualTo(21_000);
-        assertThat(scene.get(API).at("/total/sales/USD").asInt()).isEqualTo(300);
-        assertThat(scene.get(API + days(2, 1)).at("/total/sales/COP").asInt()).isEqualTo(20_000);
+        assertThat(fixture.get(API).at("/total/sales/COP").asInt()).isEqualTo(21_000);
+        assertThat(fixture.get(API).at("/total/sales/USD").asInt()).isEqualTo(300);
+        assertThat(fixture.get(API + days(2, 1)).at("/total/sales/COP").asInt()).isEqualTo(20_000);
         assertThat(outputs(days(2, 0)))
                 .hasSize(3)
                 .allSatisfy(it -> assertThat(it).containsPattern("21\\.?000").doesNotContain("Telares"));
@@ -59,55 +59,57 @@ class ReportAchievementsTest {
 
     @Test
     void aCouncilSeesOnlyTotalsOfFiveFirmsAndWholeMonths() {
-        UUID chair = creation.chair(scene.stage);
-        IntStream.range(0, 4).forEach(it -> sell(100, "COP", scene.today));
-        assertThat(scene.api.get(chair, API).findValues("sales")).isNotEmpty().allMatch(JsonNode::isEmpty);
-        assertThat(scene.api.page(chair, "/reports")).contains("Por confidencialidad");
+        UUID chair = creation.chair(fixture.stage);
+        IntStream.range(0, 4).forEach(it -> sell(100, "COP", fixture.today));
+        assertThat(fixture.api.get(chair, API).findValues("sales")).isNotEmpty().allMatch(JsonNode::isEmpty);
+        assertThat(fixture.api.page(chair, "/reports")).contains("Por confidencialidad");
 
-        sell(100, "COP", scene.today);
+        sell(100, "COP", fixture.today);
 
-        assertThat(scene.api.get(chair, API).at("/total/sales/COP").asInt()).isEqualTo(500);
-        String partMonth = "?periodFrom=" + scene.today.minusMonths(1).withDayOfMonth(2) + "&periodTo=" + scene.today;
-        assertThat(scene.api.get(chair, API + partMonth).at("/total/sales")).isEmpty();
+        assertThat(fixture.api.get(chair, API).at("/total/sales/COP").asInt()).isEqualTo(500);
+        String partMonth =
+                "?periodFrom=" + fixture.today.minusMonths(1).withDayOfMonth(2) + "&periodTo=" + fixture.today;
+        assertThat(fixture.api.get(chair, API + partMonth).at("/total/sales")).isEmpty();
     }
 
     @Test
     void aFirmThatTwoInitiativesServedCountsOnce() {
-        MoneyScene other = new MoneyScene(context);
-        String firm = scene.firm("Telares");
-        serve(scene, firm);
+        MoneyFixture other = new MoneyFixture(context);
+        String firm = fixture.firm("Telares");
+        serve(fixture, firm);
         serve(other, firm);
         UUID auditor = creation.person("auditor", "AUDITOR");
 
-        JsonNode all = scene.api.get(auditor, API);
+        JsonNode all = fixture.api.get(auditor, API);
 
         assertThat(all.path("initiatives").findValues("firmsServed").stream()
                         .mapToInt(JsonNode::asInt)
                         .sum())
                 .isEqualTo(2);
         assertThat(all.at("/total/firmsServed").asInt()).isEqualTo(1);
-        assertThat(scene.api.page(auditor, "/reports"))
+        assertThat(fixture.api.page(auditor, "/reports"))
                 .containsSubsequence("Menos empresas repetidas", ">-1<", "Total");
     }
 
     @Test
     void theReportShowsTheDirectorsLatestCommentOfThePeriod() throws Exception {
-        String path = scene.path() + "/report-comments";
-        scene.send(302, path.replace("/api", "") + "/new", "day", scene.today.minusDays(3), "text", "Primer balance");
-        Map<String, Object> data = Map.of("day", scene.today, "text", "Borrador");
-        scene.api.call(403, scene.member("PROFESSIONAL"), "POST " + path, Map.of("data", data));
-        JsonNode comment = scene.submit(201, path, data);
-        scene.submit(422, path, data);
-        scene.correct(200, "report-comment", comment.path("id").asString(), "text", "Segundo balance <blink>");
+        String path = fixture.path() + "/report-comments";
+        fixture.send(
+                302, path.replace("/api", "") + "/new", "day", fixture.today.minusDays(3), "text", "Primer balance");
+        Map<String, Object> data = Map.of("day", fixture.today, "text", "Borrador");
+        fixture.api.call(403, fixture.member("PROFESSIONAL"), "POST " + path, Map.of("data", data));
+        JsonNode comment = fixture.submit(201, path, data);
+        fixture.submit(422, path, data);
+        fixture.correct(200, "report-comment", comment.path("id").asString(), "text", "Segundo balance <blink>");
 
-        assertThat(comment.path("writtenOn").asString()).isEqualTo(scene.today.toString());
+        assertThat(comment.path("writtenOn").asString()).isEqualTo(fixture.today.toString());
         assertThat(outputs(days(5, 0))).hasSize(3).allSatisfy(it -> assertThat(it)
                 .contains("Segundo balance", comment.required("author").asString())
                 .doesNotContain("Primer balance"));
         assertThat(outputs(days(5, 1)))
                 .hasSize(3)
                 .allSatisfy(it -> assertThat(it).contains("Primer balance").doesNotContain("Segundo balance"));
-        assertThat(scene.page("/reports")).contains("&lt;blink&gt;");
+        assertThat(fixture.page("/reports")).contains("&lt;blink&gt;");
     }
 
     @Test
@@ -115,24 +117,24 @@ class ReportAchievementsTest {
         MockHttpServletResponse page = request("/reports" + days(3, 5));
 
         assertThat(page.getStatus()).isEqualTo(400);
-        assertThat(page.getContentAsString()).contains("posterior a la final", "value=\"" + scene.today.minusDays(3));
-        assertThat(scene.api
-                        .call(400, scene.stage.director(), "GET /api/portfolio/report?period=2026-Q5", null)
+        assertThat(page.getContentAsString()).contains("posterior a la final", "value=\"" + fixture.today.minusDays(3));
+        assertThat(fixture.api
+                        .call(400, fixture.stage.director(), "GET /api/portfolio/report?period=2026-Q5", null)
                         .toString())
                 .contains("2026-Q3");
     }
 
     @Test
     void aMovedDateShowsBothDatesAndItsReason() throws Exception {
-        LocalDate first = scene.today.plusYears(1);
-        LocalDate second = scene.today.plusYears(2);
-        scene.reschedule(200, scene.pledge(100, "due", first), second);
+        LocalDate first = fixture.today.plusYears(1);
+        LocalDate second = fixture.today.plusYears(2);
+        fixture.reschedule(200, fixture.pledge(100, "due", first), second);
 
         List<String> outputs = outputs(days(0, 0));
 
         assertThat(outputs).hasSize(3).allSatisfy(it -> assertThat(
                         HtmlUtils.htmlUnescape(it).replaceAll("\\s+", " "))
-                .contains(MoneyScene.GROUNDS));
+                .contains(MoneyFixture.GROUNDS));
         assertThat(outputs.get(1))
                 .containsSubsequence(
                         "Fechas reprogramadas",
@@ -142,22 +144,23 @@ class ReportAchievementsTest {
     }
 
     private String days(int fromDaysAgo, int toDaysAgo) {
-        return "?periodFrom=" + scene.today.minusDays(fromDaysAgo) + "&periodTo=" + scene.today.minusDays(toDaysAgo);
+        return "?periodFrom=" + fixture.today.minusDays(fromDaysAgo) + "&periodTo="
+                + fixture.today.minusDays(toDaysAgo);
     }
 
     /** The page, the PDF and the workbook. */
     private List<String> outputs(String query) throws Exception {
         return List.of(
-                scene.page("/reports" + query),
+                fixture.page("/reports" + query),
                 DownloadedText.of(request("/cockpit/report" + query).getContentAsByteArray()),
                 DownloadedText.of(
                         request("/cockpit/report" + query + "&format=xlsx").getContentAsByteArray()));
     }
 
     private MockHttpServletResponse request(String path) throws Exception {
-        return scene.api
+        return fixture.api
                 .mvc()
-                .perform(get(path).with(scene.api.as().visitor(scene.stage.director())))
+                .perform(get(path).with(fixture.api.as().visitor(fixture.stage.director())))
                 .andReturn()
                 .getResponse();
     }
@@ -167,7 +170,7 @@ class ReportAchievementsTest {
                 "channel",
                 "DIRECTORY",
                 "seller",
-                scene.firm("Telares"),
+                fixture.firm("Telares"),
                 "buyer",
                 "Almacenes Sur",
                 "what",
@@ -178,10 +181,10 @@ class ReportAchievementsTest {
                 currency,
                 "day",
                 day);
-        return scene.submit(201, scene.path() + "/deals", deal).path("id").asString();
+        return fixture.submit(201, fixture.path() + "/deals", deal).path("id").asString();
     }
 
-    private static void serve(MoneyScene in, String firm) {
+    private static void serve(MoneyFixture in, String firm) {
         Map<String, Object> service = Map.of(
                 "initiative", in.stage.initiative(),
                 "name", "Auditoría",

@@ -53,7 +53,7 @@ class ReportPdfTest {
                 assertThat(text.getText(pdf)).contains("Iniciativa", "Fase", "Cluster de nombre largo");
             }
         }
-        PdfUa.mustHold(paper);
+        PdfUa.assertConforms(paper);
     }
 
     @Test

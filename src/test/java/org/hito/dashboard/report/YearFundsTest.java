@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,12 +25,12 @@ class YearFundsTest {
     @Autowired
     JdbcClient jdbc;
 
-    private MoneyScene money;
+    private MoneyFixture money;
     private String overview;
 
     @BeforeEach
     void needSixHundredAYearForThreeYears() {
-        money = new MoneyScene(context);
+        money = new MoneyFixture(context);
         overview = "/initiatives/" + money.stage.initiative();
         jdbc.sql(
                         "INSERT INTO resource_plan (initiative, yearly_budget, currency, years, told_at) VALUES (?, 600, 'COP', 3, past_change())")

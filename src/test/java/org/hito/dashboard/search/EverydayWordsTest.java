@@ -3,8 +3,8 @@ package org.hito.dashboard.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
-import org.hito.creation.phase.CreationScene;
-import org.hito.finance.MoneyScene;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.finance.MoneyFixture;
 import org.hito.organisation.register.KnownFirm;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
@@ -29,23 +29,24 @@ class EverydayWordsTest {
         "Caleñita S.A. E.S.P., calenita sa esp"
     })
     void findsAFirmHoweverItsLegalFormIsWritten(String name, String typed) {
-        MoneyScene scene = new MoneyScene(context);
+        MoneyFixture fixture = new MoneyFixture(context);
         JsonNode data = JsonMapper.shared().readTree("{\"name\":\"" + name + "\"," + KnownFirm.JSON + "}");
-        String firm =
-                scene.post(201, "/api/actors", Map.of("data", data)).path("id").asString();
+        String firm = fixture.post(201, "/api/actors", Map.of("data", data))
+                .path("id")
+                .asString();
 
-        assertThat(scene.page("/search?q=" + typed)).contains(firm);
-        assertThat(scene.page("/actors?q=" + typed)).contains(firm);
+        assertThat(fixture.page("/search?q=" + typed)).contains(firm);
+        assertThat(fixture.page("/actors?q=" + typed)).contains(firm);
     }
 
     @Test
     void findsPagesByWhatPeopleDoThere() {
-        MoneyScene scene = new MoneyScene(context);
+        MoneyFixture fixture = new MoneyFixture(context);
 
-        assertThat(scene.page("/search?q=presupuesto")).contains(scene.stage.initiative() + "/funding");
-        assertThat(scene.page("/search?q=importar"))
-                .contains("/actors/imports", scene.stage.initiative() + "/movements");
-        assertThat(scene.api.page(scene.bean(CreationScene.class).chair(scene.stage), "/search?q=importar"))
+        assertThat(fixture.page("/search?q=presupuesto")).contains(fixture.stage.initiative() + "/funding");
+        assertThat(fixture.page("/search?q=importar"))
+                .contains("/actors/imports", fixture.stage.initiative() + "/movements");
+        assertThat(fixture.api.page(fixture.bean(CreationFixture.class).chair(fixture.stage), "/search?q=importar"))
                 .doesNotContain("/actors/imports");
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.testing.As;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
@@ -22,7 +22,7 @@ class NameSearchTest {
     NameSearch nameSearch;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     Community community;
@@ -48,7 +48,7 @@ class NameSearchTest {
     }
 
     private void named(String name) {
-        UUID initiative = scene.registered().initiative();
+        UUID initiative = fixture.registered().initiative();
         community.as(
                 as.view("admin").id(),
                 () -> community.inTransaction(() -> jdbc.sql("UPDATE initiative SET name = ? WHERE id = ?")

@@ -17,8 +17,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hito.creation.phase.CreationScene;
-import org.hito.finance.MoneyScene;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.finance.MoneyFixture;
 import org.hito.platform.Sha256;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
@@ -45,13 +45,13 @@ class AccountingImportTest {
     @Autowired
     ApplicationContext context;
 
-    private MoneyScene money;
+    private MoneyFixture money;
     private String pledge;
     private String imports;
 
     @BeforeEach
     void anInitiativeWithAPledge() {
-        money = new MoneyScene(context);
+        money = new MoneyFixture(context);
         pledge = money.pledge(1000);
         imports = "/initiatives/" + money.stage.initiative() + "/movements/imports";
     }
@@ -277,7 +277,7 @@ class AccountingImportTest {
     @Test
     void anUploadBelongsToItsUserAndItsInitiative() {
         String id = upload(row(0, "Ingreso;5;Giro;;")).path("id").asString();
-        MoneyScene other = new MoneyScene(context);
+        MoneyFixture other = new MoneyFixture(context);
 
         money.api.call(404, money.member("PROFESSIONAL"), "GET /api" + imports + "/" + id, null);
         other.post(404, other.path() + "/movements/imports/" + id + "/confirm", Map.of());
@@ -360,7 +360,7 @@ class AccountingImportTest {
         String rows = row(5, "Ingreso;700;Giro;;") + row(4, "Gasto;300;Taller;Imprenta;");
         confirm(200, upload(rows));
         money.correct(200, "movement", money.spend(pledge, 31), "amount", 13);
-        UUID auditor = money.bean(CreationScene.class).person("auditor", "AUDITOR");
+        UUID auditor = money.bean(CreationFixture.class).person("auditor", "AUDITOR");
         UnaryOperator<String> page =
                 path -> Answer.of(money.api.mvc(), 200, get(path).with(as.visitor(auditor)));
 

@@ -14,8 +14,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;
@@ -46,7 +46,7 @@ class ContributionWebTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     Community community;
@@ -55,7 +55,7 @@ class ContributionWebTest {
 
     @BeforeEach
     void register() {
-        stage = scene.registered();
+        stage = fixture.registered();
     }
 
     @Test
@@ -138,7 +138,7 @@ class ContributionWebTest {
     @Test
     void theTeamWritesAuditorsReadAndOthersCannotSeeAContribution() {
         String id = id(record(cash("Entidad Visible", "10")));
-        UUID member = scene.chair(stage);
+        UUID member = fixture.chair(stage);
         UUID auditor = community.person("auditor", "AUDITOR");
         UUID stranger = community.person("director", "DIRECTOR");
         by(200, auditor, get(path(id, "")), null);

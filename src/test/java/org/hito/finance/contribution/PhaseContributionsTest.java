@@ -9,8 +9,8 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.finance.ledger.Movement;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.Commitment;
@@ -35,7 +35,7 @@ class PhaseContributionsTest {
     private static final LocalDate DAY = LocalDate.of(2031, 1, 15);
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     PhaseContributions phaseContributions;
@@ -68,19 +68,19 @@ class PhaseContributionsTest {
 
     @BeforeEach
     void register() {
-        stage = scene.registered();
+        stage = fixture.registered();
     }
 
     @Test
     void resubmittingTheSameDataChangesNothing() {
         secured(told("Alcaldía", 100, ContributionStatus.PROMISED), told("Cámara", 50, ContributionStatus.RECEIVED));
         List<Contribution> first = contributions.of(stage.initiative());
-        List<String> trail = scene.trail(stage);
+        List<String> trail = fixture.auditEvents(stage);
 
         secured(told("Alcaldía", 100, ContributionStatus.PROMISED), told("CÁMARA", 50, ContributionStatus.RECEIVED));
 
         assertThat(contributions.of(stage.initiative())).isEqualTo(first).hasSize(2);
-        assertThat(scene.trail(stage)).isEqualTo(trail);
+        assertThat(fixture.auditEvents(stage)).isEqualTo(trail);
         assertThat(first)
                 .extracting(Contribution::status)
                 .containsExactly(ContributionStatus.PROMISED, ContributionStatus.RECEIVED);
@@ -99,7 +99,7 @@ class PhaseContributionsTest {
             assertThat(it.amount()).isEqualByComparingTo("120");
             assertThat(it.received()).isEqualByComparingTo("120");
         });
-        assertThat(scene.trail(stage)).contains("actor.contribution-changed", "actor.contribution-dropped");
+        assertThat(fixture.auditEvents(stage)).contains("actor.contribution-changed", "actor.contribution-dropped");
 
         secured(told("Alcaldía", 120, ContributionStatus.PROMISED));
         assertThat(contributions.get(alcaldia).received()).isEqualByComparingTo("0");
@@ -193,7 +193,7 @@ class PhaseContributionsTest {
 
     @Test
     void aPhaseOnePledgeIsReplacedByThePhaseThreeAmount() {
-        scene.inTransaction(() -> {
+        fixture.inTransaction(() -> {
             register.register(stage.initiative(), List.of(OrganisationFacts.named("Alcaldía", ActorKind.PUBLIC_LOCAL)));
             return true;
         });
@@ -219,7 +219,7 @@ class PhaseContributionsTest {
     @Test
     void a_project_knows_whether_a_firm_contributes() {
         UUID project = UUID.randomUUID();
-        scene.inTransaction(() -> {
+        fixture.inTransaction(() -> {
             register.register(
                     stage.initiative(),
                     List.of(
@@ -294,7 +294,7 @@ class PhaseContributionsTest {
     }
 
     private void in(java.util.function.Supplier<?> work) {
-        scene.as(stage.director(), () -> scene.inTransaction(work));
+        fixture.as(stage.director(), () -> fixture.inTransaction(work));
     }
 
     private static Commitment money(String actor, String amount) {

@@ -7,8 +7,8 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.Contributions;
 import org.hito.testing.Answer;
@@ -37,7 +37,7 @@ class FundingPagesTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     Contributions contributions;
@@ -49,7 +49,7 @@ class FundingPagesTest {
 
     @BeforeEach
     void register() {
-        stage = scene.registered();
+        stage = fixture.registered();
     }
 
     @Test
@@ -91,8 +91,8 @@ class FundingPagesTest {
     void theTeamCanWithdrawAContributionAndReadersGetNoActions() {
         page(302, record("Alcaldía", "10"));
         UUID made = contributions.of(stage.initiative()).get(0).id();
-        UUID chair = scene.chair(stage);
-        UUID auditor = scene.person("auditor", "AUDITOR");
+        UUID chair = fixture.chair(stage);
+        UUID auditor = fixture.person("auditor", "AUDITOR");
         assertThat(page(200, get(path("")), chair))
                 .contains("data-money=\"pledged\"")
                 .doesNotContain("Alcaldía");
@@ -135,7 +135,7 @@ class FundingPagesTest {
                 .param(stage.initiative())
                 .update();
         Api api = new Api(mvc, as);
-        UUID chair = scene.chair(stage);
+        UUID chair = fixture.chair(stage);
 
         JsonNode funding = api.get(chair, "/api" + path(""));
         JsonNode status = api.get(chair, "/api/initiatives/" + stage.initiative() + "/status");

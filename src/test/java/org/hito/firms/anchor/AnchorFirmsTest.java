@@ -8,8 +8,8 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import com.jayway.jsonpath.JsonPath;
 import java.util.List;
 import java.util.UUID;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.organisation.register.KnownFirm;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.testing.Answer;
@@ -32,7 +32,7 @@ class AnchorFirmsTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     ParticipantRegister register;
@@ -42,7 +42,7 @@ class AnchorFirmsTest {
 
     @Test
     void anAnchorFirmIsVersionedAndEndsWhenItsLastLinkedFirmIsRemoved() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String all = "/api/initiatives/" + stage.initiative() + "/anchors";
         send(409, stage, get("/api/forms/name-anchor?initiative=" + stage.initiative()), null);
         String anchor = firm(stage, "Generadora");
@@ -61,8 +61,8 @@ class AnchorFirmsTest {
         assertThat(page(stage, "/actors/" + supplier)).contains("Impulsada por Generadora");
         assertThat(page(stage, "/actors/" + anchor)).contains("Impulsa a Montajes", "Empresa tractora");
 
-        send(404, scene.registered(), get(path), null);
-        UUID adviser = scene.adviser(stage);
+        send(404, fixture.registered(), get(path), null);
+        UUID adviser = fixture.adviser(stage);
         Answer.of(mvc, 403, get(all).with(as.person(adviser)));
         Answer.of(mvc, 404, get(path).with(as.person(adviser)));
 
@@ -71,7 +71,7 @@ class AnchorFirmsTest {
                 .isEmpty();
         assertThat(JsonPath.<List<Integer>>read(send(200, stage, get(path + "/versions"), null), "$[*].yearly"))
                 .containsExactly(0, 1200, 900);
-        assertThat(scene.trail(stage))
+        assertThat(fixture.auditEvents(stage))
                 .contains("business.anchor-named", "business.anchor-changed", "business.anchor-ended");
     }
 

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 import org.hito.firms.event.EventSample;
-import org.hito.organisation.sheet.ListScene;
+import org.hito.organisation.sheet.OrganisationSheetFixture;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -27,25 +27,25 @@ class AttendanceImportTest {
     @Autowired
     ApplicationContext context;
 
-    private ListScene list;
-    private MoneyScene scene;
+    private OrganisationSheetFixture list;
+    private MoneyFixture fixture;
     private String event;
     private String invited;
     private String absent;
 
     @BeforeEach
     void convene() {
-        list = new ListScene(context);
-        scene = list.scene;
-        invited = scene.firm("Hilos");
-        absent = scene.firm("Telares");
-        event = EventSample.convene(scene);
+        list = new OrganisationSheetFixture(context);
+        fixture = list.moneyFixture;
+        invited = fixture.firm("Hilos");
+        absent = fixture.firm("Telares");
+        event = EventSample.convene(fixture);
         mark(absent, false);
     }
 
     @Test
     void eachFirmIsCheckedInOnceAndTheAnnulmentRestoresTheList() {
-        String taxId = ListScene.taxId();
+        String taxId = OrganisationSheetFixture.taxId();
         byte[] file = list.csv(FORM
                 + row(name(invited), "", "Sí")
                 + row(name(absent), "", "x")
@@ -64,11 +64,11 @@ class AttendanceImportTest {
         String batch = confirm(200, preview).path("import").asString();
         assertThat(guests().findValuesAsString("came")).containsExactly("true", "true", "true");
         String added = list.id("Nueva # SAS");
-        assertThat(scene.get("/api/actors/" + added).path("taxId").asString()).isEqualTo(taxId);
+        assertThat(fixture.get("/api/actors/" + added).path("taxId").asString()).isEqualTo(taxId);
         confirm(404, preview);
         confirm(409, upload(file));
 
-        assertThat(scene.annul(200, "import", batch).has("kept")).isFalse();
+        assertThat(fixture.annul(200, "import", batch).has("kept")).isFalse();
         assertThat(guests()).isEqualTo(before);
         assertThat(list.registered()).isEmpty();
         list.assertNoAlarm(added);
@@ -82,14 +82,14 @@ class AttendanceImportTest {
                 .asString();
         mark(list.id("Nueva #"), true);
 
-        assertThat(scene.annul(200, "import", batch).path("kept").findValuesAsString("reason"))
+        assertThat(fixture.annul(200, "import", batch).path("kept").findValuesAsString("reason"))
                 .containsExactly("USED", "USED", "CHANGED");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"google-forms-id-and-nit.csv", "microsoft-forms-anonymous.csv"})
     void aFormsExportNamesItsFirms(String file) throws IOException {
-        JsonNode firms = upload(ListScene.sample(file)).path("firms");
+        JsonNode firms = upload(OrganisationSheetFixture.sample(file)).path("firms");
 
         assertThat(firms.findValuesAsString("name")).containsExactly("Redes del Nevado SAS", "Cables Andinos Ltda");
         assertThat(firms.findValuesAsString("taxId")).first().isEqualTo("901.555.003-2");
@@ -99,22 +99,22 @@ class AttendanceImportTest {
     void theImportStartsFromTheCheckInListAndReturnsToIt() throws Exception {
         String door = "/encounters/" + event + "/door";
         String upload = "/encounters/" + event + "/attendance-imports";
-        assertThat(scene.page(door)).contains(upload);
-        assertThat(scene.page(upload)).contains("Importar la asistencia");
+        assertThat(fixture.page(door)).contains(upload);
+        assertThat(fixture.page(upload)).contains("Importar la asistencia");
 
         String preview = list.uploadOnPage(upload, list.csv("Empresa\n" + name(absent) + "\n"));
-        assertThat(scene.page(preview)).contains("Figuraba como ausente");
+        assertThat(fixture.page(preview)).contains("Figuraba como ausente");
         assertThat(list.submit(preview + "/confirm")).isEqualTo(door);
     }
 
     @Test
     void onlyThoseWhoCheckFirmsInMayImport() {
         byte[] file = list.csv("Empresa\nNueva #\n");
-        list.upload(403, scene.member("SECRETARY"), uploads(), file);
-        list.upload(404, new MoneyScene(context).stage.director(), uploads(), file);
-        scene.api.call(
+        list.upload(403, fixture.member("SECRETARY"), uploads(), file);
+        list.upload(404, new MoneyFixture(context).stage.director(), uploads(), file);
+        fixture.api.call(
                 404,
-                scene.member("PROFESSIONAL"),
+                fixture.member("PROFESSIONAL"),
                 "POST /api/attendance-imports/" + upload(file).path("id").asString() + "/confirm",
                 Map.of());
     }
@@ -132,22 +132,22 @@ class AttendanceImportTest {
     }
 
     private JsonNode confirm(int status, JsonNode preview) {
-        return scene.post(
+        return fixture.post(
                 status, "/api/attendance-imports/" + preview.path("id").asString() + "/confirm", Map.of());
     }
 
     private void mark(String firm, boolean came) {
-        scene.post(
+        fixture.post(
                 200,
                 "/api/encounters/" + event + "/guests",
                 Map.of("marks", List.of(Map.of("firm", firm, "came", came))));
     }
 
     private JsonNode guests() {
-        return scene.get("/api/encounters/" + event + "/guests");
+        return fixture.get("/api/encounters/" + event + "/guests");
     }
 
     private String name(String firm) {
-        return scene.get("/api/actors/" + firm).path("name").asString();
+        return fixture.get("/api/actors/" + firm).path("name").asString();
     }
 }

@@ -11,8 +11,8 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.organisation.register.Commitment;
 import org.hito.organisation.register.CommitmentKind;
 import org.hito.organisation.register.ParticipantRegister;
@@ -43,7 +43,7 @@ class CommitmentsTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     ParticipantRegister register;
@@ -59,29 +59,29 @@ class CommitmentsTest {
 
     @Test
     void theDirectorGetsOneTaskForAllDueCommitments() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         commit(stage, CommitmentKind.TIME, CommitmentKind.MONEY);
         checks.startDueChecks();
-        assertThat(scene.waiting(stage)).doesNotContain(TASK);
+        assertThat(fixture.openSteps(stage)).doesNotContain(TASK);
         assertThat(standings(stage)).containsOnly("RUNNING");
 
         clock.advance(Duration.ofDays(40));
         assertThat(standings(stage)).containsOnly("TO_TELL");
         checks.startDueChecks();
         checks.startDueChecks();
-        assertThat(scene.waiting(stage)).containsOnlyOnce(TASK);
+        assertThat(fixture.openSteps(stage)).containsOnlyOnce(TASK);
 
-        scene.workOn(stage, TASK);
+        fixture.workOn(stage, TASK);
 
         assertThat(standings(stage)).containsExactly("KEPT", "KEPT");
         checks.startDueChecks();
-        assertThat(scene.waiting(stage)).doesNotContain(TASK);
-        assertThat(scene.trail(stage)).contains("business.commitment-kept");
+        assertThat(fixture.openSteps(stage)).doesNotContain(TASK);
+        assertThat(fixture.auditEvents(stage)).contains("business.commitment-kept");
     }
 
     @Test
     void recordingAResultEndsTheTaskAndAdvisersCanOnlyReadIt() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         commit(stage, CommitmentKind.TIME);
         clock.advance(Duration.ofDays(40));
         checks.startDueChecks();
@@ -91,15 +91,15 @@ class CommitmentsTest {
         assertThat(send(422, stage, post(path + "/result"), told("\"words\":\"Algo\"")))
                 .contains("\"field\":\"commitments[0].kept\"");
         send(200, stage, post(path + "/result"), told("\"kept\":\"PARTLY\",\"hours\":30"));
-        assertThat(scene.waiting(stage)).doesNotContain(TASK);
+        assertThat(fixture.openSteps(stage)).doesNotContain(TASK);
         String right = send(200, stage, post(path + "/result"), told("\"kept\":\"NO\",\"words\":\"Cerró\""));
         assertThat(JsonPath.<String>read(right, "$.standing")).isEqualTo("NOT_KEPT");
         assertThat(JsonPath.<String>read(right, "$.result.words")).isEqualTo("Cerró");
 
-        UUID adviser = scene.adviser(stage);
+        UUID adviser = fixture.adviser(stage);
         Answer.of(mvc, 200, get(path).with(as.person(adviser)));
         Answer.of(mvc, 403, post(path + "/result").with(as.person(adviser)), told("\"kept\":\"NO\""));
-        send(404, scene.registered(), get(path), null);
+        send(404, fixture.registered(), get(path), null);
         String firm = JsonPath.read(right, "$.by.id");
         assertThat(Answer.of(mvc, 200, get("/actors/" + firm).cookie(as.cookie(stage.director()))))
                 .contains("Incumplido", "0/1")
@@ -109,7 +109,7 @@ class CommitmentsTest {
 
     @Test
     void anAdviserCannotSeeWhoFailedToPay() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         commit(stage, CommitmentKind.MONEY);
         String initiative = "/initiatives/" + stage.initiative();
         String all = send(200, stage, get("/api" + initiative + "/commitments"), null);
@@ -119,7 +119,7 @@ class CommitmentsTest {
                 stage,
                 post(path + "/result"),
                 told("\"kept\":\"PARTLY\",\"amount\":1000,\"words\":\"Quedó debiendo\""));
-        UUID adviser = scene.adviser(stage);
+        UUID adviser = fixture.adviser(stage);
 
         Answer.of(mvc, 404, get(path).with(as.person(adviser)));
         String firm = "/actors/" + JsonPath.read(all, "$.items[0].by.id");
@@ -130,13 +130,13 @@ class CommitmentsTest {
         }
         String history = "/api" + initiative + "/history?limit=200";
         assertThat(send(200, stage, get(history), null)).contains("Quedó debiendo");
-        assertThat(Answer.of(mvc, 200, get(history).with(as.person(scene.chair(stage)))))
+        assertThat(Answer.of(mvc, 200, get(history).with(as.person(fixture.chair(stage)))))
                 .doesNotContain("Quedó debiendo", "Ayuda a la iniciativa");
     }
 
     @Test
     void aCorrectionShowsThePreviousResultAndLinksToItsEntry() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         commit(stage, CommitmentKind.TIME);
         String initiative = "/initiatives/" + stage.initiative();
         String id = JsonPath.read(send(200, stage, get("/api" + initiative + "/commitments"), null), "$.items[0].id");
@@ -146,7 +146,7 @@ class CommitmentsTest {
         // saving the same values again is not a correction
         send(200, stage, post(path), told("\"kept\":\"YES\",\"hours\":30.0"));
 
-        UUID auditor = scene.person("auditor", "AUDITOR");
+        UUID auditor = fixture.person("auditor", "AUDITOR");
         String clues = "/api/audit/clues?limit=200&from=2000-01-01&to=2199-01-01&clue=REOPENED";
         List<Map<String, Map<String, Object>>> found = JsonPath.read(
                 Answer.of(mvc, 200, get(clues).with(as.person(auditor))),

@@ -3,7 +3,7 @@ package org.hito.firms.deal;
 import java.util.List;
 import java.util.Map;
 import org.hito.annulment.RecordSample;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 
 /** Test data for the generic correction and annulment test: a sale with the wrong seller, buyer and amount. */
 class DealSample implements RecordSample {
@@ -14,12 +14,12 @@ class DealSample implements RecordSample {
     }
 
     @Override
-    public Mistake prepare(MoneyScene scene) {
+    public Mistake prepare(MoneyFixture fixture) {
         Map<String, Object> data = Map.of(
                 "channel",
                 "DIRECTORY",
                 "seller",
-                scene.firm("Telares"),
+                fixture.firm("Telares"),
                 "buyer",
                 "Almacenes Sur",
                 "what",
@@ -29,27 +29,27 @@ class DealSample implements RecordSample {
                 "currency",
                 "USD",
                 "day",
-                scene.today);
+                fixture.today);
         return new Mistake(
-                () -> scene.submit(201, scene.path() + "/deals", data)
+                () -> fixture.submit(201, fixture.path() + "/deals", data)
                         .path("id")
                         .asString(),
                 Map.of(
                         "seller",
-                        scene.firm("Hilos"),
+                        fixture.firm("Hilos"),
                         "buyer",
                         "Almacenes Norte",
                         "what",
                         "Telas de seda",
                         "amount",
                         900.5),
-                id -> "/initiatives/" + scene.stage.initiative() + "/deals",
+                id -> "/initiatives/" + fixture.stage.initiative() + "/deals",
                 "Telas de lino",
                 "Telas de seda");
     }
 
     @Override
-    public List<String> unchanged(MoneyScene scene) {
-        return List.of(scene.path() + "/deals");
+    public List<String> unchanged(MoneyFixture fixture) {
+        return List.of(fixture.path() + "/deals");
     }
 }

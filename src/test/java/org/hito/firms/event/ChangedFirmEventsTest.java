@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.UUID;
 import org.camunda.bpm.engine.ManagementService;
 import org.camunda.bpm.engine.RuntimeService;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ParticipantRegister;
@@ -51,7 +51,7 @@ class ChangedFirmEventsTest extends AuditedCommandsCheck {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     ParticipantRegister register;
@@ -77,7 +77,7 @@ class ChangedFirmEventsTest extends AuditedCommandsCheck {
 
     @BeforeEach
     void firm() {
-        stage = scene.registered();
+        stage = fixture.registered();
         today = calendar.today();
         maker = firm("Telares " + UUID.randomUUID());
     }
@@ -85,7 +85,7 @@ class ChangedFirmEventsTest extends AuditedCommandsCheck {
     @Test
     void reschedulingAsksConfirmedFirmsToAnswerAgain() {
         String path = convened(today.plusDays(20));
-        scene.workOn(
+        fixture.workOn(
                 stage, "answer-invitation", data -> data.put("reached", "YES").put("coming", "YES"));
         assertThat(calls()).isEmpty();
 
@@ -107,7 +107,7 @@ class ChangedFirmEventsTest extends AuditedCommandsCheck {
             assertThat(calendar.dayOf(it.due())).isEqualTo(today.plusDays(2));
         });
         assertThat(task("plan-meetings").due()).isEqualTo(calendar.endOf(today.plusDays(2)));
-        scene.workOn(stage, "answer-invitation", data -> data.put("reached", "YES")
+        fixture.workOn(stage, "answer-invitation", data -> data.put("reached", "YES")
                 .put("coming", "NO")
                 .without(List.of("who", "wish")));
         assertThat(send(200, get(path + "/guests"), null)).contains("NOT_COMING");
@@ -147,29 +147,30 @@ class ChangedFirmEventsTest extends AuditedCommandsCheck {
     @Test
     void cancellingCreatesATaskToInformConfirmedFirms() {
         convened(today.plusDays(20));
-        scene.workOn(
+        fixture.workOn(
                 stage, "answer-invitation", data -> data.put("reached", "YES").put("coming", "YES"));
-        scene.workOn(stage, "plan-meetings");
-        scene.workOn(stage, "conclude-encounter", data -> data.put("held", "NO").put("summary", "Se cayó el vuelo"));
+        fixture.workOn(stage, "plan-meetings");
+        fixture.workOn(
+                stage, "conclude-encounter", data -> data.put("held", "NO").put("summary", "Se cayó el vuelo"));
         TaskView call = calls().get(0);
         assertThat(Answer.of(
                         mvc, 200, get("/tasks/" + call.id()).accept("text/html").with(as.visitor(stage.director()))))
                 .contains("Se cayó el vuelo")
                 .doesNotContain("name=\"coming\"");
-        scene.workOn(stage, "answer-invitation");
+        fixture.workOn(stage, "answer-invitation");
         assertThat(calls()).isEmpty();
     }
 
     @Test
     void cancellingBeforeTheFirstDayEndsThePlanningTask() {
         String path = convened(today.plusDays(20));
-        scene.workOn(
+        fixture.workOn(
                 stage, "answer-invitation", data -> data.put("reached", "YES").put("coming", "YES"));
         assertThat(page(path)).contains("/call-off", "Programado");
         send(422, post(path + "/call-off"), "{\"data\":{\"grounds\":\"No\"}}");
         assertThat(JsonPath.<String>read(send(200, post(path + "/call-off"), CALLED_OFF), "$.status"))
                 .isEqualTo("CALLED_OFF");
-        assertThat(scene.waiting(stage)).contains("answer-invitation").doesNotContain("plan-meetings");
+        assertThat(fixture.openSteps(stage)).contains("answer-invitation").doesNotContain("plan-meetings");
         assertThat(page(path)).contains("Se cayó el vuelo").doesNotContain("/call-off");
         send(409, post(path + "/call-off"), CALLED_OFF);
     }
@@ -226,7 +227,7 @@ class ChangedFirmEventsTest extends AuditedCommandsCheck {
                 + "/correction";
         assertThat(send(422, post(path + "/deals"), deal("9000", today.minusDays(1))))
                 .contains("\"field\":\"day\"");
-        scene.workOn(stage, "plan-meetings");
+        fixture.workOn(stage, "plan-meetings");
         String conclusion = "/api/tasks/" + task("conclude-encounter").id() + "/complete";
         assertThat(send(422, post(conclusion), "{\"data\":{\"held\":\"NO\",\"summary\":\"No se hizo\"}}"))
                 .contains("Se registró la asistencia de Telares", "Hay ventas de Telares");
@@ -249,16 +250,16 @@ class ChangedFirmEventsTest extends AuditedCommandsCheck {
         String path = convened(today);
         String id = path.substring(path.lastIndexOf('/') + 1);
         send(200, post(path + "/guests"), "{\"marks\":[{\"firm\":\"" + maker + "\"}]}");
-        scene.workOn(stage, "plan-meetings");
-        scene.workOn(stage, "conclude-encounter", data -> data.put("held", "YES"));
+        fixture.workOn(stage, "plan-meetings");
+        fixture.workOn(stage, "conclude-encounter", data -> data.put("held", "YES"));
         String initiative = "/api/initiatives/" + stage.initiative();
         send(200, post(initiative + "/hold"), "{\"grounds\":\"No hay quien la dirija\"}");
         clock.moveTo(calendar.startOf(today.plusMonths(3).plusDays(1)));
         passDay(id);
-        assertThat(scene.waiting(stage)).doesNotContain("tell-sales");
+        assertThat(fixture.openSteps(stage)).doesNotContain("tell-sales");
         send(200, post(initiative + "/resume"), "{\"grounds\":\"Ya hay quien la dirija\"}");
         passDay(id);
-        assertThat(scene.waiting(stage)).contains("tell-sales");
+        assertThat(fixture.openSteps(stage)).contains("tell-sales");
     }
 
     /** Runs the due jobs, as the engine would once the day has come. */
@@ -279,7 +280,7 @@ class ChangedFirmEventsTest extends AuditedCommandsCheck {
         convened(today);
         String days = "/api/calendar?from=" + today + "&to=" + today;
         assertThat(send(200, get(days), null)).contains("\"kind\":\"ENCOUNTER\"", "Feria textil, Plaza Mayor");
-        assertThat(Answer.of(mvc, 200, get(days).with(as.person(scene.adviser(stage)))))
+        assertThat(Answer.of(mvc, 200, get(days).with(as.person(fixture.adviser(stage)))))
                 .doesNotContain("Feria textil");
     }
 
@@ -324,13 +325,13 @@ class ChangedFirmEventsTest extends AuditedCommandsCheck {
     }
 
     private List<TaskView> calls() {
-        return scene.open(stage).stream()
+        return fixture.open(stage).stream()
                 .filter(it -> it.definition().equals("answer-invitation"))
                 .toList();
     }
 
     private TaskView task(String definition) {
-        return scene.open(stage).stream()
+        return fixture.open(stage).stream()
                 .filter(it -> it.definition().equals(definition))
                 .findFirst()
                 .orElseThrow();

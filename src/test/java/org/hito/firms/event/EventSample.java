@@ -3,7 +3,7 @@ package org.hito.firms.event;
 import java.util.List;
 import java.util.Map;
 import org.hito.annulment.RecordSample;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 
 /**
  * Test data for the generic correction and annulment test: a firm event with the wrong name and kind, whose guests have
@@ -17,11 +17,11 @@ public class EventSample implements RecordSample {
     }
 
     @Override
-    public Mistake prepare(MoneyScene scene) {
-        scene.firm("Telares");
-        scene.firm("Hilos");
+    public Mistake prepare(MoneyFixture fixture) {
+        fixture.firm("Telares");
+        fixture.firm("Hilos");
         return new Mistake(
-                () -> convene(scene),
+                () -> convene(fixture),
                 Map.of("name", "Feria caribe", "kind", "TRADE_MISSION"),
                 id -> "/encounters/" + id,
                 "Feria andina",
@@ -29,12 +29,12 @@ public class EventSample implements RecordSample {
     }
 
     @Override
-    public List<String> unchanged(MoneyScene scene) {
-        return List.of(scene.path() + "/encounters");
+    public List<String> unchanged(MoneyFixture fixture) {
+        return List.of(fixture.path() + "/encounters");
     }
 
     /** An event of today, to which all firms are invited. */
-    public static String convene(MoneyScene scene) {
+    public static String convene(MoneyFixture fixture) {
         Map<String, Object> data = Map.of(
                 "kind",
                 "FAIR",
@@ -43,13 +43,15 @@ public class EventSample implements RecordSample {
                 "purpose",
                 "Vender",
                 "firstDay",
-                scene.today,
+                fixture.today,
                 "place",
                 "Plaza",
                 "agenda",
                 "Citas",
                 "guests",
                 "ALL");
-        return scene.submit(201, scene.path() + "/encounters", data).path("id").asString();
+        return fixture.submit(201, fixture.path() + "/encounters", data)
+                .path("id")
+                .asString();
     }
 }

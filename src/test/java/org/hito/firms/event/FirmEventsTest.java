@@ -7,8 +7,8 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import com.jayway.jsonpath.JsonPath;
 import java.util.List;
 import java.util.UUID;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.OrganisationFacts;
@@ -44,7 +44,7 @@ class FirmEventsTest extends AuditedCommandsCheck {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     ParticipantRegister register;
@@ -62,7 +62,7 @@ class FirmEventsTest extends AuditedCommandsCheck {
 
     @BeforeEach
     void convene() {
-        stage = scene.registered();
+        stage = fixture.registered();
         maker = firm("Telares " + UUID.randomUUID(), ChainLink.FINAL_GOODS);
         shop = firm("Almacenes " + UUID.randomUUID(), ChainLink.DISTRIBUTION);
         path = "/api/encounters/"
@@ -71,7 +71,7 @@ class FirmEventsTest extends AuditedCommandsCheck {
 
     @Test
     void sellerBuyerMeetingsAreProposedAndTheTeamCanChangeThem() {
-        assertThat(scene.waiting(stage)).contains("plan-meetings", "answer-invitation");
+        assertThat(fixture.openSteps(stage)).contains("plan-meetings", "answer-invitation");
         String form = send(200, get("/api/forms/plan-meetings?about=" + id()), null);
         assertThat(JsonPath.<List<String>>read(form, "$.data.meetings[*].one")).containsExactly(maker);
         assertThat(JsonPath.<List<String>>read(form, "$.data.meetings[*].why"))
@@ -141,8 +141,8 @@ class FirmEventsTest extends AuditedCommandsCheck {
 
     @Test
     void anEventIsVisibleOnlyToTheTeamAndCanAnswerANeed() {
-        Answer.of(mvc, 404, get(path).with(as.person(scene.registered().director())));
-        Answer.of(mvc, 404, get(path).with(as.person(scene.adviser(stage))));
+        Answer.of(mvc, 404, get(path).with(as.person(fixture.registered().director())));
+        Answer.of(mvc, 404, get(path).with(as.person(fixture.adviser(stage))));
         assertThat(send(422, post(all()), fair("\"firstDay\":\"2199-03-02\",\"lastDay\":\"2199-03-01\"")))
                 .contains("\"field\":\"lastDay\"");
 
@@ -165,11 +165,11 @@ class FirmEventsTest extends AuditedCommandsCheck {
                         .formatted(id()));
         assertThat(JsonPath.<String>read(answered, "$.answer.name")).isEqualTo("Feria textil");
 
-        scene.workOn(stage, "plan-meetings");
-        scene.workOn(stage, "conclude-encounter", data -> data.put("held", "NO"));
+        fixture.workOn(stage, "plan-meetings");
+        fixture.workOn(stage, "conclude-encounter", data -> data.put("held", "NO"));
         assertThat(JsonPath.<String>read(send(200, get(path), null), "$.status"))
                 .isEqualTo("CALLED_OFF");
-        assertThat(scene.waiting(stage)).doesNotContain("answer-invitation");
+        assertThat(fixture.openSteps(stage)).doesNotContain("answer-invitation");
         send(409, post(path + "/meetings"), meeting(shop, maker));
     }
 

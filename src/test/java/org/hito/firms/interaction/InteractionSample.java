@@ -3,7 +3,7 @@ package org.hito.firms.interaction;
 import java.util.List;
 import java.util.Map;
 import org.hito.annulment.RecordSample;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 
 /** Test data for the generic correction and annulment test: a visit to a firm with the wrong subject. */
 class InteractionSample implements RecordSample {
@@ -14,12 +14,12 @@ class InteractionSample implements RecordSample {
     }
 
     @Override
-    public Mistake prepare(MoneyScene scene) {
-        String firm = scene.firm("Telares");
+    public Mistake prepare(MoneyFixture fixture) {
+        String firm = fixture.firm("Telares");
         Map<String, Object> visit =
-                Map.of("firm", firm, "kind", "VISIT", "day", scene.today, "subject", "Planta de Bello");
+                Map.of("firm", firm, "kind", "VISIT", "day", fixture.today, "subject", "Planta de Bello");
         return new Mistake(
-                () -> scene.submit(201, scene.path() + "/interactions", visit)
+                () -> fixture.submit(201, fixture.path() + "/interactions", visit)
                         .path("id")
                         .asString(),
                 Map.of("subject", "Planta de Caldas"),
@@ -29,7 +29,7 @@ class InteractionSample implements RecordSample {
     }
 
     @Override
-    public List<String> unchanged(MoneyScene scene) {
-        return List.of(scene.path() + "/interactions");
+    public List<String> unchanged(MoneyFixture fixture) {
+        return List.of(fixture.path() + "/interactions");
     }
 }

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
-import org.hito.creation.phase.CreationScene;
-import org.hito.finance.MoneyScene;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.finance.MoneyFixture;
 import org.hito.platform.Cursor;
 import org.hito.platform.MovableClock;
 import org.hito.testing.HitoTest;
@@ -33,21 +33,21 @@ class InteractionsTest {
     @Autowired
     MovableClock clock;
 
-    private MoneyScene scene;
+    private MoneyFixture fixture;
     private String firm;
 
     @BeforeEach
     void enrolAFirm() {
-        scene = new MoneyScene(context);
-        firm = scene.firm("Telares");
+        fixture = new MoneyFixture(context);
+        firm = fixture.firm("Telares");
     }
 
     @Test
     void theFormOnTheFirmsPageRecordsACallAndItsFollowUp() {
-        String form = "/initiatives/" + scene.stage.initiative() + "/interactions/new";
+        String form = "/initiatives/" + fixture.stage.initiative() + "/interactions/new";
         assertThat(page("")).contains("action=\"" + form, "Sin registros", "Sin alianzas registradas");
 
-        scene.send(
+        fixture.send(
                 302,
                 form,
                 "firm",
@@ -55,7 +55,7 @@ class InteractionsTest {
                 "kind",
                 "CALL",
                 "day",
-                scene.today,
+                fixture.today,
                 "subject",
                 "<b>Crédito</b>",
                 "followUp",
@@ -64,43 +64,53 @@ class InteractionsTest {
                 "");
 
         assertThat(page("")).containsSubsequence("Contactos", "Enviar tasas", "Llamada · ", "&lt;b&gt;Crédito");
-        JsonNode todo = scene.get(scene.path() + "/todos").at("/items/0");
+        JsonNode todo = fixture.get(fixture.path() + "/todos").at("/items/0");
         assertThat(todo.path("due").asString())
-                .isEqualTo(scene.today.plusWeeks(1).toString());
-        assertThat(scene.page("/todos/" + todo.path("id").asString())).contains("/actors/" + firm);
+                .isEqualTo(fixture.today.plusWeeks(1).toString());
+        assertThat(fixture.page("/todos/" + todo.path("id").asString())).contains("/actors/" + firm);
     }
 
     @Test
     void aTeamRecordsAVisitToAFirmThatHasNotJoined() {
-        firm = scene.organisation("FIRM").path("id").asString();
+        firm = fixture.organisation("FIRM").path("id").asString();
 
-        visit(201, "Primer acercamiento", scene.today, Map.of("followUp", "Enviar el portafolio"));
+        visit(201, "Primer acercamiento", fixture.today, Map.of("followUp", "Enviar el portafolio"));
 
         assertThat(page(""))
                 .contains(
-                        "Primer acercamiento", "Enviar el portafolio", scene.stage.initiative() + "/interactions/new");
-        assertThat(scene.get(scene.path() + "/actors").toString()).doesNotContain(firm);
+                        "Primer acercamiento",
+                        "Enviar el portafolio",
+                        fixture.stage.initiative() + "/interactions/new");
+        assertThat(fixture.get(fixture.path() + "/actors").toString()).doesNotContain(firm);
     }
 
     @Test
     void aFollowUpIsOptionalAndCannotPrecedeItsVisit() {
-        visit(201, "Planta", scene.today, Map.of());
-        visit(422, "Bodega", scene.today, Map.of("followUpDue", scene.today.minusDays(1)));
-        visit(422, "Oficina", scene.today.plusDays(3), Map.of());
+        visit(201, "Planta", fixture.today, Map.of());
+        visit(422, "Bodega", fixture.today, Map.of("followUpDue", fixture.today.minusDays(1)));
+        visit(422, "Oficina", fixture.today.plusDays(3), Map.of());
 
-        assertThat(scene.get(scene.path() + "/interactions").findValuesAsString("subject"))
+        assertThat(fixture.get(fixture.path() + "/interactions").findValuesAsString("subject"))
                 .containsExactly("Planta");
-        assertThat(scene.get(scene.path() + "/todos").path("items")).isEmpty();
+        assertThat(fixture.get(fixture.path() + "/todos").path("items")).isEmpty();
     }
 
     @Test
     void oneTimelineOrdersAllKindsByDateAndCanBeFiltered() {
-        visit(201, "Segunda reunión", scene.today, Map.of());
-        visit(201, "Primera reunión", scene.today.minusDays(9), Map.of());
-        scene.submit(
+        visit(201, "Segunda reunión", fixture.today, Map.of());
+        visit(201, "Primera reunión", fixture.today.minusDays(9), Map.of());
+        fixture.submit(
                 201,
-                scene.path() + "/needs",
-                Map.of("firm", firm, "what", "Vender en Quito", "source", "VISIT", "saidOn", scene.today.minusDays(4)));
+                fixture.path() + "/needs",
+                Map.of(
+                        "firm",
+                        firm,
+                        "what",
+                        "Vender en Quito",
+                        "source",
+                        "VISIT",
+                        "saidOn",
+                        fixture.today.minusDays(4)));
 
         assertThat(page("")).containsSubsequence("Segunda reunión", "Vender en Quito", "Primera reunión");
         assertThat(page("?kind=NEEDS")).contains("Vender en Quito").doesNotContain("Primera reunión");
@@ -109,7 +119,7 @@ class InteractionsTest {
     @Test
     void aLongTimelineContinuesOnTheNextPage() {
         for (int days = 0; days <= 20; days++) {
-            visit(201, "Hace " + days + " jornadas", scene.today.minusDays(days), Map.of());
+            visit(201, "Hace " + days + " jornadas", fixture.today.minusDays(days), Map.of());
         }
         String next = "?after=" + Cursor.of(20).encoded();
 
@@ -119,20 +129,20 @@ class InteractionsTest {
 
     @Test
     void onlyTheTeamAndAuditorsReadAVisitAndItsFollowUp() {
-        String id = visit(201, "Cierre de planta", scene.today, Map.of("followUp", "Buscar comprador"));
-        CreationScene people = scene.bean(CreationScene.class);
+        String id = visit(201, "Cierre de planta", fixture.today, Map.of("followUp", "Buscar comprador"));
+        CreationFixture people = fixture.bean(CreationFixture.class);
 
-        assertThat(scene.api.page(people.person("auditor", "AUDITOR"), "/actors/" + firm))
+        assertThat(fixture.api.page(people.person("auditor", "AUDITOR"), "/actors/" + firm))
                 .contains("Cierre de planta", "Buscar comprador")
                 .doesNotContain("/interactions/new");
         for (UUID outsider : List.of(
-                people.chair(scene.stage),
-                people.adviser(scene.stage),
+                people.chair(fixture.stage),
+                people.adviser(fixture.stage),
                 people.registered().director())) {
-            assertThat(scene.api.page(outsider, "/actors/" + firm))
+            assertThat(fixture.api.page(outsider, "/actors/" + firm))
                     .doesNotContain(
-                            "Cierre de planta", "Buscar comprador", scene.stage.initiative() + "/interactions/new");
-            scene.api.call(404, outsider, "GET /api/interactions/" + id, null);
+                            "Cierre de planta", "Buscar comprador", fixture.stage.initiative() + "/interactions/new");
+            fixture.api.call(404, outsider, "GET /api/interactions/" + id, null);
         }
     }
 
@@ -141,50 +151,50 @@ class InteractionsTest {
         clock.moveTo(clock.instant().plus(Duration.ofDays(400)));
         assertThat(page("")).contains("En riesgo de retiro");
 
-        visit(201, "Planta", scene.today.plusDays(390), Map.of());
+        visit(201, "Planta", fixture.today.plusDays(390), Map.of());
 
         assertThat(page("")).doesNotContain("En riesgo de retiro");
     }
 
     @Test
     void aMergeMovesVisitsAndFollowUpsToTheSurvivor() {
-        visit(201, "Cierre de planta", scene.today, Map.of("followUp", "Buscar comprador"));
-        String survivor = scene.organisation("FIRM").path("id").asString();
+        visit(201, "Cierre de planta", fixture.today, Map.of("followUp", "Buscar comprador"));
+        String survivor = fixture.organisation("FIRM").path("id").asString();
 
-        scene.post(200, "/api/actors/" + survivor + "/merge", Map.of("other", firm, "grounds", "Son la misma."));
+        fixture.post(200, "/api/actors/" + survivor + "/merge", Map.of("other", firm, "grounds", "Son la misma."));
 
-        assertThat(scene.page("/actors/" + survivor)).contains("Cierre de planta", "Buscar comprador");
-        assertThat(scene.bean(RecordCheck.class)
-                        .in(Set.of(AuditStream.initiative(scene.stage.initiative())), Set.of("interaction", "todo")))
+        assertThat(fixture.page("/actors/" + survivor)).contains("Cierre de planta", "Buscar comprador");
+        assertThat(fixture.bean(RecordCheck.class)
+                        .in(Set.of(AuditStream.initiative(fixture.stage.initiative())), Set.of("interaction", "todo")))
                 .isEmpty();
     }
 
     @Test
     void aFollowUpMovesWhenTheFirmOfItsVisitIsCorrected() {
-        String visit = visit(201, "Planta", scene.today, Map.of("followUp", "Enviar tasas"));
-        visit(201, "Bodega", scene.today, Map.of("followUp", "Buscar comprador"));
-        String right = scene.firm("Hilos");
+        String visit = visit(201, "Planta", fixture.today, Map.of("followUp", "Enviar tasas"));
+        visit(201, "Bodega", fixture.today, Map.of("followUp", "Buscar comprador"));
+        String right = fixture.firm("Hilos");
 
-        scene.correct(200, "interaction", visit, "firm", right);
+        fixture.correct(200, "interaction", visit, "firm", right);
 
-        assertThat(scene.get(scene.path() + "/todos").path("items"))
+        assertThat(fixture.get(fixture.path() + "/todos").path("items"))
                 .extracting(it -> it.path("title").asString(), it -> it.path("organisation")
                         .asString())
                 .containsExactlyInAnyOrder(tuple("Enviar tasas", right), tuple("Buscar comprador", firm));
-        assertThat(scene.bean(RecordCheck.class)
-                        .in(Set.of(AuditStream.initiative(scene.stage.initiative())), Set.of("interaction", "todo")))
+        assertThat(fixture.bean(RecordCheck.class)
+                        .in(Set.of(AuditStream.initiative(fixture.stage.initiative())), Set.of("interaction", "todo")))
                 .isEmpty();
     }
 
     private String visit(int status, String subject, LocalDate day, Map<String, Object> followUp) {
         Map<String, Object> data = new HashMap<>(followUp);
         data.putAll(Map.of("firm", firm, "kind", "VISIT", "day", day, "subject", subject));
-        return scene.submit(status, scene.path() + "/interactions", data)
+        return fixture.submit(status, fixture.path() + "/interactions", data)
                 .path("id")
                 .asString("");
     }
 
     private String page(String query) {
-        return scene.page("/actors/" + firm + query);
+        return fixture.page("/actors/" + firm + query);
     }
 }

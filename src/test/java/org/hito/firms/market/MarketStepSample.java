@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.hito.annulment.RecordSample;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 
 /**
  * Test data for the generic correction and annulment test: a firm's export progress, recorded for the wrong country.
@@ -19,31 +19,31 @@ class MarketStepSample implements RecordSample {
     }
 
     @Override
-    public Mistake prepare(MoneyScene scene) {
+    public Mistake prepare(MoneyFixture fixture) {
         Map<String, Object> step = Map.of(
                 "firm",
-                scene.firm("Café"),
+                fixture.firm("Café"),
                 "market",
                 "EC",
                 "stage",
                 "REGULAR",
                 "reachedOn",
-                scene.today,
+                fixture.today,
                 "evidence",
                 "Factura",
                 "helped",
                 "NOTHING");
         Function<Map<String, Object>, String> enter = it ->
-                scene.submit(201, scene.path() + "/markets", it).path("id").asString();
+                fixture.submit(201, fixture.path() + "/markets", it).path("id").asString();
         Map<String, Object> other = new HashMap<>(step);
         other.put("market", "MX");
         var unused = enter.apply(other);
         return new Mistake(
-                () -> enter.apply(step), Map.of("market", "PE"), id -> scene.path() + "/markets", "Ecuador", "Perú");
+                () -> enter.apply(step), Map.of("market", "PE"), id -> fixture.path() + "/markets", "Ecuador", "Perú");
     }
 
     @Override
-    public List<String> unchanged(MoneyScene scene) {
-        return List.of(scene.path() + "/markets");
+    public List<String> unchanged(MoneyFixture fixture) {
+        return List.of(fixture.path() + "/markets");
     }
 }

@@ -8,8 +8,8 @@ import com.jayway.jsonpath.JsonPath;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.organisation.register.KnownFirm;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.testing.Answer;
@@ -32,7 +32,7 @@ class MarketsTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     ParticipantRegister register;
@@ -42,7 +42,7 @@ class MarketsTest {
 
     @Test
     void theLatestStepDeterminesAFirmsStageInAMarket() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String name = "Café " + UUID.randomUUID();
         transaction.executeWithoutResult(
                 status -> register.register(stage.initiative(), List.of(KnownFirm.named(name))));
@@ -84,8 +84,8 @@ class MarketsTest {
                 .contains("\"field\":\"market\"");
         assertThat(send(422, stage.director(), post(all), step(firm, "EC", "REGULAR", "2190-01-01", "NOTHING")))
                 .contains("\"field\":\"reachedOn\"");
-        send(404, scene.registered().director(), get(all), null);
-        send(403, scene.adviser(stage), get(all), null);
+        send(404, fixture.registered().director(), get(all), null);
+        send(403, fixture.adviser(stage), get(all), null);
     }
 
     private static String step(String firm, String market, String stage, String day, String helped) {

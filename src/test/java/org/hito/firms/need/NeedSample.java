@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.hito.annulment.RecordSample;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 
 /**
  * Test data for the generic correction and annulment test: a need that was recorded for the wrong firm and has already
@@ -18,10 +18,10 @@ class NeedSample implements RecordSample {
     }
 
     @Override
-    public Mistake prepare(MoneyScene scene) {
+    public Mistake prepare(MoneyFixture fixture) {
         Map<String, Object> need = Map.of(
                 "firm",
-                scene.firm("Telares"),
+                fixture.firm("Telares"),
                 "what",
                 "Vender en Panamá",
                 "area",
@@ -29,21 +29,22 @@ class NeedSample implements RecordSample {
                 "source",
                 "VISIT",
                 "saidOn",
-                scene.today);
+                fixture.today);
         Supplier<String> enter = () -> {
-            String id =
-                    scene.submit(201, scene.path() + "/needs", need).path("id").asString();
-            scene.submit(
+            String id = fixture.submit(201, fixture.path() + "/needs", need)
+                    .path("id")
+                    .asString();
+            fixture.submit(
                     200, "/api/needs/" + id + "/answer", Map.of("answer", "NOTHING", "words", "Lo hace la Cámara"));
             return id;
         };
         Map<String, Object> correction =
-                Map.of("firm", scene.firm("Hilos"), "what", "Vender en Chile", "saidOn", scene.today.minusDays(3));
+                Map.of("firm", fixture.firm("Hilos"), "what", "Vender en Chile", "saidOn", fixture.today.minusDays(3));
         return new Mistake(enter, correction, id -> "/needs/" + id, "Vender en Panamá", "Vender en Chile");
     }
 
     @Override
-    public List<String> unchanged(MoneyScene scene) {
-        return List.of(scene.path() + "/needs");
+    public List<String> unchanged(MoneyFixture fixture) {
+        return List.of(fixture.path() + "/needs");
     }
 }

@@ -8,8 +8,8 @@ import com.jayway.jsonpath.JsonPath;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ParticipantRegister;
@@ -37,7 +37,7 @@ class NeedsTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     ParticipantRegister register;
@@ -53,7 +53,7 @@ class NeedsTest {
 
     @Test
     void aNeedIsRecordedThenAnsweredOrDeclinedAndVisibleOnlyToTheTeam() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String all = "/api/initiatives/" + stage.initiative() + "/needs";
         send(409, stage, get("/api/forms/record-need?initiative=" + stage.initiative()), null);
         String firm = firm(stage, "Telares " + UUID.randomUUID());
@@ -63,9 +63,9 @@ class NeedsTest {
         assertThat(JsonPath.<String>read(send(200, stage, get(path), null), "$.standing"))
                 .isEqualTo("OPEN");
         assertThat(send(422, stage, post(all), needs(firm, "", "VISIT"))).contains("\"field\":\"what\"");
-        send(404, scene.registered(), get(path), null);
-        send(404, scene.registered(), post(path + "/answer"), nothing("No"));
-        UUID adviser = scene.adviser(stage);
+        send(404, fixture.registered(), get(path), null);
+        send(404, fixture.registered(), post(path + "/answer"), nothing("No"));
+        UUID adviser = fixture.adviser(stage);
         Answer.of(mvc, 404, get(path).with(as.person(adviser)));
         Answer.of(mvc, 403, get(all).with(as.person(adviser)));
 
@@ -91,7 +91,7 @@ class NeedsTest {
 
     @Test
     void thePageOffersToRecordANeedOnlyOnceAFirmIsEnrolled() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String page = "/initiatives/" + stage.initiative() + "/needs";
         String hint = "no tiene empresas todavía";
         assertThat(open(page, stage)).contains(hint).doesNotContain(page + "/new");
@@ -103,7 +103,7 @@ class NeedsTest {
 
     @Test
     void needsFromAPhaseFormAreReplacedOnResubmissionUnlessAnswered() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String name = "Hilos " + UUID.randomUUID();
         String firm = firm(stage, name);
         String all = "/api/initiatives/" + stage.initiative() + "/needs";
@@ -125,7 +125,7 @@ class NeedsTest {
 
     @Test
     void aNeedCountsAsAnsweredThroughAnOfferOrAReferral(@Autowired Needs needs) {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String firm = firm(stage, "Telares " + UUID.randomUUID());
         List<String> paths = Stream.of("Abierta", "Rechazada", "Ofrecida", "Remitida")
                 .map(it -> send(
@@ -150,7 +150,7 @@ class NeedsTest {
 
     @Test
     void savingAPhaseFormAgainUndoesNeitherAnAnnulmentNorACorrection() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String name = "Hilos " + UUID.randomUUID();
         firm(stage, name);
         String all = "/api/initiatives/" + stage.initiative() + "/needs";

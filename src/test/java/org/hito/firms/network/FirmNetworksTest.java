@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.Forgeries;
 import org.hito.audit.RecordCheck;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.organisation.register.KnownFirm;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.testing.Answer;
@@ -44,7 +44,7 @@ class FirmNetworksTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     ParticipantRegister register;
@@ -54,7 +54,7 @@ class FirmNetworksTest {
 
     @Test
     void membersJoinAndLeaveAndOnlyAMeetingChangesTheRules() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String all = "/api/initiatives/" + stage.initiative() + "/networks";
         send(409, stage, get("/api/forms/found-network?initiative=" + stage.initiative()), null);
         String one = firm(stage);
@@ -66,9 +66,9 @@ class FirmNetworksTest {
         String made = send(201, stage, post(all), founded(one));
         assertThat(JsonPath.<String>read(made, "$.standing")).isEqualTo("FORMING");
         String path = "/api/networks/" + JsonPath.read(made, "$.id");
-        send(404, scene.registered(), get(path), null);
-        send(404, scene.registered(), post(path + "/join"), member(three, "2026-02-01"));
-        Answer.of(mvc, 200, get(path).with(as.person(scene.adviser(stage))));
+        send(404, fixture.registered(), get(path), null);
+        send(404, fixture.registered(), post(path + "/join"), member(three, "2026-02-01"));
+        Answer.of(mvc, 200, get(path).with(as.person(fixture.adviser(stage))));
 
         assertThat(send(422, stage, post(path + "/join"), member(three, "2025-12-31")))
                 .contains("\"field\":\"day\"");
@@ -139,7 +139,7 @@ class FirmNetworksTest {
 
     @Test
     void tamperingWithANetworkIsDetected() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String one = firm(stage);
         String two = firm(stage);
         String made = send(201, stage, post("/api/initiatives/" + stage.initiative() + "/networks"), founded(one));

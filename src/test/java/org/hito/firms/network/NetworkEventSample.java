@@ -3,7 +3,7 @@ package org.hito.firms.network;
 import java.util.List;
 import java.util.Map;
 import org.hito.annulment.RecordSample;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 
 /**
  * Test data for the generic correction and annulment test: a joint purchase by a network of firms, with the wrong text,
@@ -17,27 +17,27 @@ class NetworkEventSample implements RecordSample {
     }
 
     @Override
-    public Mistake prepare(MoneyScene scene) {
-        List<String> firms = List.of(scene.firm("Telares"), scene.firm("Hilos"));
-        String network = "/networks/" + NetworkSample.found(scene, firms);
+    public Mistake prepare(MoneyFixture fixture) {
+        List<String> firms = List.of(fixture.firm("Telares"), fixture.firm("Hilos"));
+        String network = "/networks/" + NetworkSample.found(fixture, firms);
         Map<String, Object> data = Map.of(
-                "kind", "PURCHASE", "day", scene.today, "firms", firms, "words", "Compraron cobre", "amount", 9000);
+                "kind", "PURCHASE", "day", fixture.today, "firms", firms, "words", "Compraron cobre", "amount", 9000);
         return new Mistake(
-                () -> record(scene, "/api" + network, data),
-                Map.of("words", "Compraron estaño", "amount", 900, "day", scene.today.minusDays(2)),
+                () -> record(fixture, "/api" + network, data),
+                Map.of("words", "Compraron estaño", "amount", 900, "day", fixture.today.minusDays(2)),
                 id -> network,
                 "Compraron cobre",
                 "Compraron estaño");
     }
 
     @Override
-    public List<String> unchanged(MoneyScene scene) {
-        return List.of(scene.path() + "/networks");
+    public List<String> unchanged(MoneyFixture fixture) {
+        return List.of(fixture.path() + "/networks");
     }
 
     /** Returns the id of the newest event. */
-    static String record(MoneyScene scene, String network, Map<String, Object> data) {
-        scene.submit(200, network + "/events", data);
-        return scene.get(network).at("/events/0/id").asString();
+    static String record(MoneyFixture fixture, String network, Map<String, Object> data) {
+        fixture.submit(200, network + "/events", data);
+        return fixture.get(network).at("/events/0/id").asString();
     }
 }

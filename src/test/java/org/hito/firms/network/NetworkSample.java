@@ -3,7 +3,7 @@ package org.hito.firms.network;
 import java.util.List;
 import java.util.Map;
 import org.hito.annulment.RecordSample;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 
 /** Test data for the generic correction and annulment test: a network of firms with the wrong name. */
 class NetworkSample implements RecordSample {
@@ -14,10 +14,10 @@ class NetworkSample implements RecordSample {
     }
 
     @Override
-    public Mistake prepare(MoneyScene scene) {
-        List<String> firms = List.of(scene.firm("Telares"), scene.firm("Hilos"));
+    public Mistake prepare(MoneyFixture fixture) {
+        List<String> firms = List.of(fixture.firm("Telares"), fixture.firm("Hilos"));
         return new Mistake(
-                () -> found(scene, firms),
+                () -> found(fixture, firms),
                 Map.of("name", "Red del Norte"),
                 id -> "/networks/" + id,
                 "Red del Oriente",
@@ -25,22 +25,24 @@ class NetworkSample implements RecordSample {
     }
 
     @Override
-    public List<String> unchanged(MoneyScene scene) {
-        return List.of(scene.path() + "/networks");
+    public List<String> unchanged(MoneyFixture fixture) {
+        return List.of(fixture.path() + "/networks");
     }
 
-    static String found(MoneyScene scene, List<String> firms) {
+    static String found(MoneyFixture fixture, List<String> firms) {
         Map<String, Object> data = Map.of(
                 "name",
                 "Red del Oriente",
                 "purpose",
                 "Comprar",
                 "foundedOn",
-                scene.today.minusDays(30),
+                fixture.today.minusDays(30),
                 "firms",
                 firms,
                 "rules",
                 "Un voto");
-        return scene.submit(201, scene.path() + "/networks", data).path("id").asString();
+        return fixture.submit(201, fixture.path() + "/networks", data)
+                .path("id")
+                .asString();
     }
 }

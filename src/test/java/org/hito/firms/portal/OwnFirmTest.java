@@ -10,9 +10,9 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
-import org.hito.finance.MoneyScene;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
+import org.hito.finance.MoneyFixture;
 import org.hito.identity.FirmAccounts;
 import org.hito.identity.FirmNames.Firm;
 import org.hito.identity.People;
@@ -52,7 +52,7 @@ class OwnFirmTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     ParticipantRegister register;
@@ -77,7 +77,7 @@ class OwnFirmTest {
 
     @BeforeEach
     void aContactOfAFirm() {
-        stage = scene.registered();
+        stage = fixture.registered();
         firm = firm("Telares " + UUID.randomUUID());
         person = "Rosa " + UUID.randomUUID();
         mail = "rosa-" + UUID.randomUUID() + "@ejemplo.org";
@@ -143,7 +143,7 @@ class OwnFirmTest {
         assertThat(JsonPath.<List<String>>read(then, "$.sections[?(@.topic == 'NEEDS')].lines[*].text"))
                 .containsExactlyInAnyOrder("Vender en Quito", "Técnicos de telar");
         assertThat(Answer.of(mvc, 200, get("/firm").with(as.visitor(rosa)))).contains("Vender en Quito");
-        send(404, rosa, post("/api/firm/initiatives/" + scene.registered().initiative() + "/needs"), "{\"data\":{}}");
+        send(404, rosa, post("/api/firm/initiatives/" + fixture.registered().initiative() + "/needs"), "{\"data\":{}}");
     }
 
     @Test
@@ -295,7 +295,7 @@ class OwnFirmTest {
 
     @Test
     void aFirmThatOwesMoneyIsToldHowToPay(@Autowired ApplicationContext context) {
-        MoneyScene money = new MoneyScene(context, stage);
+        MoneyFixture money = new MoneyFixture(context, stage);
         firm = firm(organisations.name(jdbc.sql("SELECT organisation FROM service_delivery WHERE id = ?::uuid")
                 .param(money.charge())
                 .query(UUID.class)
@@ -304,7 +304,7 @@ class OwnFirmTest {
                 .at("/contact/username")
                 .asString();
         UUID rosa = people.findByUsername(username).orElseThrow().id();
-        UUID admin = scene.person("admin", "ADMINISTRATOR");
+        UUID admin = fixture.person("admin", "ADMINISTRATOR");
 
         assertThat(money.api.page(rosa, "/firm")).contains("Solicite los datos de pago");
         try {
@@ -317,7 +317,7 @@ class OwnFirmTest {
 
     @Test
     void anotherDirectorCannotInviteAndNewsOnlyConsentIsNotEnough() {
-        UUID other = scene.registered().director();
+        UUID other = fixture.registered().director();
         send(404, other, post("/api/contacts/" + contact + "/invitation"), null);
         contact = contact("NEWS");
         send(409, stage.director(), post("/api/contacts/" + contact + "/invitation"), null);

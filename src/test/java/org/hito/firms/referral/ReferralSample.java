@@ -3,7 +3,7 @@ package org.hito.firms.referral;
 import java.util.List;
 import java.util.Map;
 import org.hito.annulment.RecordSample;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 
 /**
  * Test data for the generic correction and annulment test: a firm's need that was referred to the wrong bank, and
@@ -17,10 +17,10 @@ class ReferralSample implements RecordSample {
     }
 
     @Override
-    public Mistake prepare(MoneyScene scene) {
+    public Mistake prepare(MoneyFixture fixture) {
         Map<String, Object> need = Map.of(
                 "firm",
-                scene.firm("Telares"),
+                fixture.firm("Telares"),
                 "what",
                 "Capital de trabajo",
                 "area",
@@ -28,12 +28,14 @@ class ReferralSample implements RecordSample {
                 "source",
                 "VISIT",
                 "saidOn",
-                scene.today);
+                fixture.today);
         String page = "/needs/"
-                + scene.submit(201, scene.path() + "/needs", need).path("id").asString();
-        Map<String, Object> referral = Map.of("institution", "Banco del Norte", "referredOn", scene.today);
+                + fixture.submit(201, fixture.path() + "/needs", need)
+                        .path("id")
+                        .asString();
+        Map<String, Object> referral = Map.of("institution", "Banco del Norte", "referredOn", fixture.today);
         return new Mistake(
-                () -> scene.submit(201, "/api" + page + "/referrals", referral)
+                () -> fixture.submit(201, "/api" + page + "/referrals", referral)
                         .path("id")
                         .asString(),
                 Map.of("institution", "Banco del Valle", "notes", "Llevar balances"),
@@ -43,7 +45,7 @@ class ReferralSample implements RecordSample {
     }
 
     @Override
-    public List<String> unchanged(MoneyScene scene) {
-        return List.of(scene.path() + "/needs");
+    public List<String> unchanged(MoneyFixture fixture) {
+        return List.of(fixture.path() + "/needs");
     }
 }

@@ -17,8 +17,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.hito.audit.RecordCheck;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.organisation.register.KnownFirm;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
@@ -51,7 +51,7 @@ class ChargeTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     Community community;
@@ -64,7 +64,7 @@ class ChargeTest {
 
     @BeforeEach
     void anInitiativeAndAFirm() {
-        stage = scene.registered();
+        stage = fixture.registered();
         firm = id(send(
                 201,
                 post("/api/actors"),
@@ -74,7 +74,7 @@ class ChargeTest {
     @Test
     void isPaidInPartsWithReceiptsAndNeverBeyondWhatIsDue() {
         String charge = delivered("CHARGED", "");
-        String receipt = scene.upload(stage);
+        String receipt = fixture.upload(stage);
         String due = send(200, get("/api/charges/" + charge), null);
         assertThat(text(due, "$.payBy")).isEqualTo("2025-04-02");
         assertThat(text(due, "$.status")).isEqualTo("OVERDUE");
@@ -115,12 +115,12 @@ class ChargeTest {
         assertThat(page("/charges?status=PAID&sort=-balance&initiative=" + stage.initiative()))
                 .contains(charge);
         assertThat(page("/charges?status=")).contains(charge);
-        assertThat(scene.trail(stage)).contains("actor.service-paid");
+        assertThat(fixture.auditEvents(stage)).contains("actor.service-paid");
     }
 
     @Test
     void theSecretaryRecordsAPaymentButCannotChangeTheCharge(@Autowired JdbcClient jdbc) {
-        UUID secretary = scene.person("secretary", "SECRETARY");
+        UUID secretary = fixture.person("secretary", "SECRETARY");
         jdbc.sql(
                         "INSERT INTO initiative_member (initiative, person, role, since) VALUES (?, ?, 'SECRETARY', past_change())")
                 .params(stage.initiative(), secretary)
@@ -145,7 +145,7 @@ class ChargeTest {
     void aChargeCanBeCorrectedOrWrittenOffWithAReason() {
         String charge = delivered("CHARGED", "");
         String path = "/api/charges/" + charge;
-        String receipt = scene.upload(stage);
+        String receipt = fixture.upload(stage);
         send(200, payments(charge), payment("400", receipt));
 
         assertThat(text(send(422, post(path + "/correction"), corrected("399")), "$.errors[0].field"))
@@ -164,7 +164,7 @@ class ChargeTest {
         String funding = send(200, get("/api/initiatives/" + stage.initiative() + "/funding"), null);
         assertThat(number(funding, "$.services[0].charged")).isEqualByComparingTo("400");
         assertThat(page("/charges/" + charge)).contains("La empresa cerró", "1.000 COP");
-        assertThat(scene.trail(stage)).contains("actor.charge-corrected", "actor.charge-written-off");
+        assertThat(fixture.auditEvents(stage)).contains("actor.charge-corrected", "actor.charge-written-off");
         assertThat(records.on("/charges/" + charge)).isEmpty();
 
         assertThat(text(send(200, payments(charge), payment("100", receipt)), "$.status"))
@@ -176,7 +176,7 @@ class ChargeTest {
         String charge = delivered("CHARGED", "");
         String path = "/api/charges/" + charge;
         send(200, post(path + "/correction"), corrected("2000000"));
-        send(200, payments(charge), payment("1500000", scene.upload(stage)));
+        send(200, payments(charge), payment("1500000", fixture.upload(stage)));
 
         assertThat(send(422, post(path + "/correction"), corrected("1000"))).contains("ya pagó 1.500.000 COP");
     }
@@ -185,7 +185,7 @@ class ChargeTest {
     @Test
     void inputMistakesAreNotLoggedAsAccessDenials() {
         String charge = delivered("CHARGED", "");
-        String receipt = scene.upload(stage);
+        String receipt = fixture.upload(stage);
         send(409, post("/api/charges/" + charge + "/correction"), corrected("1000"));
         send(409, payments(charge), payment("1000.01", receipt));
         send(200, payments(charge), payment("1000", receipt));
@@ -240,7 +240,7 @@ class ChargeTest {
     @Test
     void theTeamWritesAuditorsReadAndOthersCannotSeeACharge() {
         String charge = delivered("CHARGED", "");
-        String receipt = scene.upload(stage);
+        String receipt = fixture.upload(stage);
         UUID auditor = community.person("auditor", "AUDITOR");
         UUID stranger = community.person("director", "DIRECTOR");
 
@@ -258,7 +258,7 @@ class ChargeTest {
                 .doesNotContain(charge);
         send(404, get("/api/forms/record-payment"), null);
 
-        UUID chair = scene.chair(stage);
+        UUID chair = fixture.chair(stage);
         by(404, chair, get("/api/charges/" + charge), null);
         send(200, payments(charge), payment("1", receipt));
         by(200, auditor, get("/api/documents/" + receipt), null);
@@ -269,13 +269,13 @@ class ChargeTest {
     void councilsAndAdvisersSeeTotalsButNotWhoOwesWhat() {
         String free = delivered("FREE", "");
         String charge = delivered("CHARGED", "");
-        String receipt = scene.upload(stage);
+        String receipt = fixture.upload(stage);
         send(200, payments(charge), payment("400", receipt));
-        scene.workUntilNothingWaits(stage);
+        fixture.completeAllSteps(stage);
         String initiative = "/api/initiatives/" + stage.initiative();
 
         assertThat(send(200, get("/api/service-deliveries"), null)).contains(charge, free);
-        for (UUID outsider : List.of(scene.chair(stage), scene.adviser(stage))) {
+        for (UUID outsider : List.of(fixture.chair(stage), fixture.adviser(stage))) {
             assertThat(by(200, outsider, get("/api/charges"), null)).doesNotContain(charge);
             by(404, outsider, get("/api/charges/" + charge), null);
             by(404, outsider, get("/api/documents/" + receipt), null);
@@ -286,7 +286,7 @@ class ChargeTest {
             assertThat(number(by(200, outsider, get(initiative + "/funding"), null), "$.services[0].overdue"))
                     .isEqualByComparingTo("600");
         }
-        assertThat(by(200, scene.chair(stage), get(initiative + "/history?limit=200"), null))
+        assertThat(by(200, fixture.chair(stage), get(initiative + "/history?limit=200"), null))
                 .contains("actor.service-paid", "initiative.milestone-submitted")
                 .contains(free)
                 .doesNotContain(charge, "\"payment\"", "\"document\":\"" + receipt);
@@ -295,7 +295,7 @@ class ChargeTest {
     @Test
     void onlyOneOfTwoConcurrentFullPaymentsSucceeds() throws Exception {
         String charge = delivered("CHARGED", "");
-        String receipt = scene.upload(stage);
+        String receipt = fixture.upload(stage);
         CyclicBarrier barrier = new CyclicBarrier(2);
         ExecutorService both = Executors.newFixedThreadPool(2);
         try {

@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import org.hito.annulment.RecordSample;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 
 /**
  * Test data for the generic correction and annulment test: the delivery of a paid service, recorded for the wrong firm
@@ -18,13 +18,13 @@ class DeliverySample implements RecordSample {
     }
 
     @Override
-    public Mistake prepare(MoneyScene scene) {
-        String service = ServiceSample.register(scene, "Curso", "CHARGED");
-        String firm = scene.firm("Telares");
+    public Mistake prepare(MoneyFixture fixture) {
+        String service = ServiceSample.register(fixture, "Curso", "CHARGED");
+        String firm = fixture.firm("Telares");
         Map<String, Object> correction =
-                Map.of("firm", scene.firm("Hilos"), "day", scene.today.minusDays(3), "notes", "Plan de mejora");
+                Map.of("firm", fixture.firm("Hilos"), "day", fixture.today.minusDays(3), "notes", "Plan de mejora");
         return new Mistake(
-                () -> deliver(scene, 201, service, firm, scene.today),
+                () -> deliver(fixture, 201, service, firm, fixture.today),
                 correction,
                 id -> "/services/" + service,
                 "Visita de diagnóstico",
@@ -32,14 +32,16 @@ class DeliverySample implements RecordSample {
     }
 
     @Override
-    public List<String> unchanged(MoneyScene scene) {
+    public List<String> unchanged(MoneyFixture fixture) {
         return List.of("/api/charges", "/api/service-deliveries");
     }
 
     /** Returns the id of the delivery. */
-    static String deliver(MoneyScene scene, int status, String service, String firm, LocalDate day) {
+    static String deliver(MoneyFixture fixture, int status, String service, String firm, LocalDate day) {
         Map<String, Object> data =
                 Map.of("service", service, "firm", firm, "day", day, "notes", "Visita de diagnóstico");
-        return scene.submit(status, "/api/service-deliveries", data).path("id").asString("");
+        return fixture.submit(status, "/api/service-deliveries", data)
+                .path("id")
+                .asString("");
     }
 }

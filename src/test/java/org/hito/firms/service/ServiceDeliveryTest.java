@@ -16,8 +16,8 @@ import org.hito.council.body.Bodies;
 import org.hito.council.round.CastBallot;
 import org.hito.council.round.RoundList;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.organisation.register.KnownFirm;
 import org.hito.platform.TaxId;
 import org.hito.testing.Answer;
@@ -48,7 +48,7 @@ class ServiceDeliveryTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     Community community;
@@ -68,8 +68,8 @@ class ServiceDeliveryTest {
 
     @BeforeEach
     void twoInitiativesAndAFirm() {
-        first = scene.registered();
-        second = scene.registered();
+        first = fixture.registered();
+        second = fixture.registered();
         firm = id(send(
                 201,
                 first,
@@ -89,12 +89,12 @@ class ServiceDeliveryTest {
         assertThat(text(refused, "$.delivery.service")).isEqualTo("Curso de calidad");
         assertThat(text(refused, "$.delivery.day")).isEqualTo("2024-03-01");
         assertThat(text(refused, "$.delivery.initiative"))
-                .isEqualTo(scene.initiative(first).name());
+                .isEqualTo(fixture.initiative(first).name());
         assertThat(text(refused, "$.detail"))
-                .contains("Curso de calidad", scene.initiative(first).name());
+                .contains("Curso de calidad", fixture.initiative(first).name());
         send(404, second, get("/api/initiatives/" + first.initiative()), null);
         send(404, second, get("/api/service-deliveries/" + text(refused, "$.delivery.id")), null);
-        assertThat(scene.trail(second)).doesNotContain("actor.service-delivered");
+        assertThat(fixture.auditEvents(second)).doesNotContain("actor.service-delivered");
     }
 
     @Test
@@ -130,8 +130,8 @@ class ServiceDeliveryTest {
             } finally {
                 both.shutdownNow();
             }
-            assertThat(scene.trail(first).contains("actor.service-delivered"))
-                    .isNotEqualTo(scene.trail(second).contains("actor.service-delivered"));
+            assertThat(fixture.auditEvents(first).contains("actor.service-delivered"))
+                    .isNotEqualTo(fixture.auditEvents(second).contains("actor.service-delivered"));
         }
     }
 
@@ -155,7 +155,7 @@ class ServiceDeliveryTest {
         String given = send(201, second, post("/api/service-deliveries"), delivery(two, firm, today));
         assertThat(text(given, "$.override")).isEqualTo(id(asked));
         send(409, second, post("/api/service-deliveries"), delivery(two, firm, today));
-        assertThat(scene.trail(second))
+        assertThat(fixture.auditEvents(second))
                 .contains("actor.service-override-asked", "actor.service-override-granted", "actor.service-delivered");
     }
 
@@ -195,7 +195,7 @@ class ServiceDeliveryTest {
         String decided = text(send(200, first, get(path), null), "$.round");
         String reopened = by(
                 201,
-                scene.chair(first),
+                fixture.chair(first),
                 post("/api/rounds/" + decided + "/reopen"),
                 "{\"grounds\":\"Hay algo nuevo\"}");
         council(text(reopened, "$.item.id"), vote);
@@ -207,7 +207,7 @@ class ServiceDeliveryTest {
         String one = service(first, "Curso", "DIGITALISATION", "FREE");
         String given = id(send(201, first, post("/api/service-deliveries"), delivery(one, firm, "2024-03-01")));
         UUID auditor = community.person("auditor", "AUDITOR");
-        for (UUID reader : List.of(scene.chair(first), auditor)) {
+        for (UUID reader : List.of(fixture.chair(first), auditor)) {
             by(200, reader, get("/api/services/" + one), null);
             by(200, reader, get("/api/service-deliveries/" + given), null);
             by(403, reader, post("/api/services"), registration(first, "No", "TRAINING", "FREE"));
@@ -332,7 +332,7 @@ class ServiceDeliveryTest {
         bodies.seats(round.item().body()).stream()
                 .filter(seat -> rounds.last(UUID.fromString(item)).orElseThrow().open())
                 .forEach(seat ->
-                        community.run(seat.holder(), () -> castBallot.execute(round.id(), Community.said(vote))));
+                        community.run(seat.holder(), () -> castBallot.execute(round.id(), Community.ballot(vote))));
     }
 
     private int deliver(Stage stage, String service, CyclicBarrier barrier) throws Exception {

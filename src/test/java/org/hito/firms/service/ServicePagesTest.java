@@ -7,8 +7,8 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import com.jayway.jsonpath.JsonPath;
 import java.util.List;
 import java.util.UUID;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.organisation.register.KnownFirm;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
@@ -32,11 +32,11 @@ class ServicePagesTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Test
     void a_service_is_registered_delivered_refused_and_asked_of_the_council() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         UUID director = stage.director();
         String path = "/initiatives/" + stage.initiative() + "/services";
         String firm = JsonPath.read(
@@ -92,7 +92,7 @@ class ServicePagesTest {
                 .contains("Firma", "En revisión del consejo", "Cambió de dueño", "Dejar de ofrecerlo");
         assertThat(page(200, get("/services?line=TRAINING&charging=FREE"), director))
                 .contains("Curso de costos");
-        assertThat(page(200, get("/services/" + id), scene.chair(stage)))
+        assertThat(page(200, get("/services/" + id), fixture.chair(stage)))
                 .contains("Curso de costos")
                 .doesNotContain("Registrar una entrega", "Dejar de ofrecerlo");
         page(302, post("/services/" + id + "/retire").param("grounds", "Nadie lo presta"), director);

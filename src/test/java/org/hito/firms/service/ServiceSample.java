@@ -3,7 +3,7 @@ package org.hito.firms.service;
 import java.util.HashMap;
 import java.util.Map;
 import org.hito.annulment.RecordSample;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 
 /**
  * Test data for the generic correction and annulment test: a paid service that should have been free, with the wrong
@@ -17,11 +17,11 @@ class ServiceSample implements RecordSample {
     }
 
     @Override
-    public Mistake prepare(MoneyScene scene) {
+    public Mistake prepare(MoneyFixture fixture) {
         Map<String, Object> correction =
                 Map.of("name", "Taller de patronaje", "line", "INNOVATION", "charging", "FREE");
         return new Mistake(
-                () -> register(scene, "Curso de bordado", "CHARGED"),
+                () -> register(fixture, "Curso de bordado", "CHARGED"),
                 correction,
                 id -> "/services/" + id,
                 "Curso de bordado",
@@ -29,10 +29,10 @@ class ServiceSample implements RecordSample {
     }
 
     /** A charged one costs 500,000 pesos. Returns its id. */
-    static String register(MoneyScene scene, String name, String charging) {
+    static String register(MoneyFixture fixture, String name, String charging) {
         Map<String, Object> data = new HashMap<>(Map.of(
                 "initiative",
-                scene.stage.initiative(),
+                fixture.stage.initiative(),
                 "name",
                 name,
                 "line",
@@ -44,6 +44,6 @@ class ServiceSample implements RecordSample {
         if (charging.equals("CHARGED")) {
             data.putAll(Map.of("price", 500_000, "currency", "COP"));
         }
-        return scene.submit(201, "/api/services", data).path("id").asString();
+        return fixture.submit(201, "/api/services", data).path("id").asString();
     }
 }

@@ -19,7 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.council.body.BodyKind;
 import org.hito.council.rule.CouncilRule;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;
@@ -49,7 +49,7 @@ class InvitationTest {
     CouncilCommands councils;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     JdbcClient jdbc;
@@ -116,7 +116,7 @@ class InvitationTest {
 
     @Test
     void invitationCanAssignAVacantTeamPositionWithItsRole() throws Exception {
-        UUID initiative = scene.registered().initiative();
+        UUID initiative = fixture.registered().initiative();
         jdbc.sql("DELETE FROM initiative_member WHERE initiative = ? AND role = 'SECRETARY'")
                 .param(initiative)
                 .update();

@@ -14,7 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.council.minutes.MinutesScene;
+import org.hito.council.minutes.MinutesFixture;
 import org.hito.council.session.SessionClient;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -69,7 +69,7 @@ class KeycloakIT {
     JdbcTemplate jdbc;
 
     @Autowired
-    MinutesScene minutes;
+    MinutesFixture minutes;
 
     @Autowired
     SessionClient api;

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
@@ -62,7 +62,7 @@ class ServiceAccountsTest {
     Team team;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     CommunityCalendar calendar;
@@ -82,7 +82,7 @@ class ServiceAccountsTest {
 
     @Test
     void anAccountingSystemRecordsExpensesAfterItsAdministratorHasLeft() throws Exception {
-        CreationScene.Stage stage = scene.registered();
+        CreationFixture.Stage stage = fixture.registered();
         String initiative = "/api/initiatives/" + stage.initiative();
         UUID id = professional(stage);
         PersonView issuer = testPeople.withPassword("leaving-" + id, PASSWORD, Role.ADMINISTRATOR);
@@ -124,7 +124,7 @@ class ServiceAccountsTest {
 
     @Test
     void aServiceAccountNeverTakesThePlaceOfAPerson() throws Exception {
-        CreationScene.Stage stage = scene.registered();
+        CreationFixture.Stage stage = fixture.registered();
         UUID id = professional(stage);
         PersonView account = people.find(id).orElseThrow();
 
@@ -213,7 +213,7 @@ class ServiceAccountsTest {
         mvc.perform(post(page).param("scope", "READ").with(visitor)).andExpect(status().isConflict());
     }
 
-    private UUID professional(CreationScene.Stage stage) throws Exception {
+    private UUID professional(CreationFixture.Stage stage) throws Exception {
         String body =
                 "{'name':'Sistema contable','roles':['PROFESSIONAL'],'initiatives':['" + stage.initiative() + "']}";
         return UUID.fromString(field(send(post(ACCOUNTS), admin, body, 201), "id"));

@@ -17,8 +17,8 @@ import java.util.UUID;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.hito.audit.RecordCheck;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,7 @@ class DocumentWithdrawalTest {
     private static final String CONTENT = "Salarios confidenciales";
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     JdbcTemplate jdbc;
@@ -59,9 +59,9 @@ class DocumentWithdrawalTest {
 
     @Test
     void onlyAuditorsOpenAWithdrawnFileOrReadItsName() throws Exception {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         UUID director = stage.director();
-        UUID auditor = scene.person("auditor", "AUDITOR");
+        UUID auditor = fixture.person("auditor", "AUDITOR");
         String file = upload(stage);
         String initiative = "/initiatives/" + stage.initiative();
         String before = "?at=" + clock.instant();
@@ -71,7 +71,7 @@ class DocumentWithdrawalTest {
         assertThat(page(200, director, "/records/document/" + file + "/annul")).doesNotContain("ya forma parte");
         assertThat(proof(director, initiative)).contains(NAME, CONTENT);
 
-        withdraw(404, scene.chair(stage), file);
+        withdraw(404, fixture.chair(stage), file);
         withdraw(403, auditor, file);
         withdraw(200, director, file);
         withdraw(409, director, file);
@@ -100,9 +100,9 @@ class DocumentWithdrawalTest {
 
     @Test
     void aCouncilStillOpensAFileOfItsDossier() throws Exception {
-        Stage stage = scene.registered();
-        UUID chair = scene.chair(stage);
-        scene.workUntilNothingWaits(stage);
+        Stage stage = fixture.registered();
+        UUID chair = fixture.chair(stage);
+        fixture.completeAllSteps(stage);
         String file = jdbc.queryForObject(
                 """
                 SELECT d.id::text FROM document d JOIN creation_dossier c ON c.initiative = d.initiative

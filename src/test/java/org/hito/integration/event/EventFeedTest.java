@@ -25,8 +25,8 @@ import org.hito.audit.AuditOutbox;
 import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordTypes;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
@@ -55,7 +55,7 @@ class EventFeedTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     EventFeed feed;
@@ -82,9 +82,9 @@ class EventFeedTest {
 
     @Test
     void anApprovedMilestoneIsAnnouncedToItsReadersWithIdsAndLinksOnly() {
-        Stage stage = scene.registered();
-        scene.workUntilNothingWaits(stage);
-        scene.council(stage, Vote.APPROVE);
+        Stage stage = fixture.registered();
+        fixture.completeAllSteps(stage);
+        fixture.council(stage, Vote.APPROVE);
         String own = "limit=200&initiative=" + stage.initiative();
 
         String page = poll(200, stage.director(), own + "&types=hito.milestone.*");
@@ -103,17 +103,18 @@ class EventFeedTest {
                         event.getSource() + "api/initiatives/" + stage.initiative()));
         assertThat(types(poll(200, stage.director(), own)))
                 .containsSubsequence("hito.initiative.registered", "hito.task.completed", "hito.vote.closed");
-        assertThat(types(poll(200, scene.chair(stage), own)))
+        assertThat(types(poll(200, fixture.chair(stage), own)))
                 .contains("hito.vote.closed", "hito.milestone.approved")
                 .doesNotContain("hito.task.completed");
-        assertThat(types(poll(200, scene.person("stranger", "DIRECTOR"), own))).isEmpty();
+        assertThat(types(poll(200, fixture.person("stranger", "DIRECTOR"), own)))
+                .isEmpty();
     }
 
     @Test
     void pagesResumeWithoutGapsAndAlwaysHaveACursor() {
-        UUID auditor = scene.person("auditor", "AUDITOR");
+        UUID auditor = fixture.person("auditor", "AUDITOR");
         String start = JsonPath.read(poll(200, auditor, "after=latest"), "$.next");
-        scene.work(scene.registered());
+        fixture.work(fixture.registered());
         List<String> all = JsonPath.read(poll(200, auditor, "after=" + start), "$.items[*].id");
 
         String cursor = start;
@@ -131,23 +132,23 @@ class EventFeedTest {
 
     @Test
     void aWriterThatCommitsLateIsNotSkippedAndARollbackPublishesNothing() {
-        Stage slow = scene.registered();
-        Stage quick = scene.registered();
+        Stage slow = fixture.registered();
+        Stage quick = fixture.registered();
         long start = feed.head();
 
         List<Event> before = transaction.execute(status -> {
-            scene.work(slow);
+            fixture.work(slow);
             log.write();
             return CompletableFuture.supplyAsync(
                             () -> {
-                                scene.work(quick);
+                                fixture.work(quick);
                                 return feed.after(start, 50);
                             },
                             threads)
                     .join();
         });
         transaction.executeWithoutResult(status -> {
-            scene.work(quick);
+            fixture.work(quick);
             log.write();
             status.setRollbackOnly();
         });
@@ -161,12 +162,12 @@ class EventFeedTest {
     void pollersOnTwoPublishersSeeTheSameEventsWhileOthersWrite(@Autowired AuditOutbox outbox) {
         EventFeed other = new EventFeed(
                 new EventPublisher(outbox, records, jdbc, transaction, json), JdbcClient.create(jdbc), json);
-        List<Stage> stages = Stream.generate(scene::registered).limit(3).toList();
+        List<Stage> stages = Stream.generate(fixture::registered).limit(3).toList();
         long start = feed.head();
 
         CompletableFuture<Void> writers = CompletableFuture.allOf(stages.stream()
                 .map(stage -> CompletableFuture.runAsync(
-                        () -> IntStream.range(0, 3).forEach(it -> scene.work(stage)), threads))
+                        () -> IntStream.range(0, 3).forEach(it -> fixture.work(stage)), threads))
                 .toArray(CompletableFuture<?>[]::new));
         CompletableFuture<List<Event>> there =
                 CompletableFuture.supplyAsync(() -> follow(other, start, writers::isDone), threads);
@@ -184,11 +185,11 @@ class EventFeedTest {
     @Test
     void aCursorFromBeforeARestoreMissesNoNewEvent() {
         long backup = feed.head();
-        scene.registered();
+        fixture.registered();
         long cursor = feed.head();
         jdbc.update("DELETE FROM integration_event WHERE position > ?", backup);
 
-        scene.registered();
+        fixture.registered();
 
         assertThat(feed.after(cursor, 50)).isNotEmpty().isEqualTo(feed.after(backup, 50));
     }

@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.MovableClock;
 import org.hito.platform.network.AddressGuard;
@@ -59,7 +59,7 @@ class WebhooksTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     MovableClock clock;
@@ -88,7 +88,7 @@ class WebhooksTest {
     void registerAWebhook() throws Exception {
         clock.moveTo(clock.instant());
         PrivateAddresses.allow(guard, true);
-        admin = scene.person("admin", "ADMINISTRATOR");
+        admin = fixture.person("admin", "ADMINISTRATOR");
         receiver = new WebhookReceiver();
         JsonNode created = create(Map.of("url", receiver.url(), "types", List.of(REGISTERED)), 201);
         path = "/api/webhooks/" + created.path("id").asString();
@@ -148,7 +148,7 @@ class WebhooksTest {
         dispatchAfter(Duration.ofSeconds(30));
 
         assertThat(receivedInitiatives().stream().skip(4)).containsExactlyInAnyOrderElementsOf(events);
-        assertThat(scene.as(admin, alerts::mine)).isEmpty();
+        assertThat(fixture.as(admin, alerts::mine)).isEmpty();
     }
 
     @Test
@@ -483,7 +483,7 @@ class WebhooksTest {
     @ParameterizedTest
     @ValueSource(strings = {"AUDITOR", "DIRECTOR"})
     void onlyAdministratorsHaveAccess(String role) throws Exception {
-        RequestPostProcessor other = as.person(scene.person("other", role));
+        RequestPostProcessor other = as.person(fixture.person("other", role));
         for (MockHttpServletRequestBuilder request : List.of(
                 get("/api/webhooks"),
                 post("/api/webhooks").contentType(MediaType.APPLICATION_JSON).content("{}"),
@@ -518,7 +518,7 @@ class WebhooksTest {
 
     /** Registers an initiative and returns its id. */
     private String newEvent() {
-        return scene.registered().initiative().toString();
+        return fixture.registered().initiative().toString();
     }
 
     private List<String> receivedInitiatives() {

@@ -23,7 +23,7 @@ import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundStatus;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ReleaseStatus;
 import org.hito.platform.StateConflict;
@@ -107,7 +107,7 @@ class ReleaseVoteIT extends ReleaseTestBase {
                 Answer.bytes(mvc, 200, get("/api" + round + "/proof.zip").with(as.person(chair))), folder);
         assertThat(proof.text("papers/" + release.hash() + ".json")).contains(PHASE);
         assertThat(proof.text("papers/" + release.hash() + ".en.html")).contains("Step “Acordar la visión”");
-        assertThat(proof.verify().exit()).isZero();
+        assertThat(proof.verify().exitCode()).isZero();
         assertThat(recordCheck.in(Set.of(), Set.of("model-release", "question", "ballot")))
                 .isSubsetOf(before);
     }
@@ -207,7 +207,7 @@ class ReleaseVoteIT extends ReleaseTestBase {
     }
 
     private String checkedInitiative(UUID decidingCouncil, boolean submitted) {
-        CreationScene.Stage stage = creation.before(decidingCouncil).registered();
+        CreationFixture.Stage stage = creation.withCouncil(decidingCouncil).registered();
         creation.workUntil(stage, "submit-milestone");
         if (submitted) {
             creation.work(stage);
@@ -276,7 +276,7 @@ class ReleaseVoteIT extends ReleaseTestBase {
         Round round = lastRound();
         for (RollSeat seat : round.roll()) {
             if (seat.mayVote() && lastRound().open()) {
-                community.run(seat.holder(), () -> castBallot.execute(round.id(), Community.said(vote)));
+                community.run(seat.holder(), () -> castBallot.execute(round.id(), Community.ballot(vote)));
             }
         }
     }

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.initiative.Phase;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.testing.AtDepth;
@@ -108,7 +108,7 @@ class BulkMigrationIT extends MigrationTestBase {
         assertThat(finished(source)).isEqualTo(new BulkMigrationProgress(0, 0, 0, total, 1));
         assertThat(read(admin, bulk)).contains("cambió desde el simulacro", "Hay una iniciativa por migrar");
         for (Stage stage : held) {
-            assertThat(creation.waiting(stage)).isEmpty();
+            assertThat(creation.openSteps(stage)).isEmpty();
             command(stage, "resume");
         }
         verify(early, rehearsed, List.of(), "formulate-hypothesis");
@@ -137,8 +137,8 @@ class BulkMigrationIT extends MigrationTestBase {
             List<Stage> stages, Map<String, List<String>> rehearsed, List<String> changes, String... tasks) {
         for (Stage stage : stages) {
             assertThat(rehearsed.get(stage.initiative().toString())).isEqualTo(changes);
-            assertThat(creation.waiting(stage)).containsExactlyInAnyOrder(tasks);
-            assertThat(creation.trail(stage)).containsOnlyOnce("initiative.migrated");
+            assertThat(creation.openSteps(stage)).containsExactlyInAnyOrder(tasks);
+            assertThat(creation.auditEvents(stage)).containsOnlyOnce("initiative.migrated");
         }
     }
 }

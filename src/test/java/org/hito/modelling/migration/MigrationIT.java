@@ -21,7 +21,7 @@ import org.camunda.bpm.engine.runtime.ProcessInstance;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.hito.audit.Difference;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.initiative.Phase;
 import org.hito.modelling.editor.GuidedEditor;
 import org.hito.platform.CommunityCalendar;
@@ -76,7 +76,7 @@ class MigrationIT extends MigrationTestBase {
         assertThat(events.stream(TaskOpened.class)).isEmpty();
         assertThat(rehearse(stage).path("changes")).isEmpty();
         creation.work(stage);
-        assertThat(creation.waiting(stage)).containsExactly("review");
+        assertThat(creation.openSteps(stage)).containsExactly("review");
     }
 
     @Test
@@ -92,7 +92,7 @@ class MigrationIT extends MigrationTestBase {
         assertThatThrownBy(() -> creation.workOn(stage, "submit-milestone"))
                 .hasMessage("problem.migration.catch-up-first");
         creation.workOn(stage, "review", data -> data.put("opinion", "Sin reparos"));
-        assertThat(creation.waiting(stage)).containsExactly("submit-milestone");
+        assertThat(creation.openSteps(stage)).containsExactly("submit-milestone");
         creation.work(stage);
 
         assertThat(dossier(stage, 1)).contains("Sin reparos").doesNotContain("Pasos eximidos");
@@ -125,9 +125,9 @@ class MigrationIT extends MigrationTestBase {
         assertThat(migrate(stage, "CATCH_UP")).containsExactly("STEP_SKIPPED Task_permit", SKIPPED);
 
         creation.workOn(stage, "review", data -> data.put("needsPermit", true));
-        assertThat(creation.waiting(stage)).containsExactlyInAnyOrder("answer-remarks", "permit");
+        assertThat(creation.openSteps(stage)).containsExactlyInAnyOrder("answer-remarks", "permit");
         creation.workOn(stage, "permit", data -> data.put("opinion", "Permiso concedido"));
-        creation.workUntilNothingWaits(stage);
+        creation.completeAllSteps(stage);
         assertThat(dossier(stage, 2)).contains("Permiso concedido");
     }
 
@@ -156,12 +156,12 @@ class MigrationIT extends MigrationTestBase {
         assertThat(migrate(stage, "WAIVE")).containsExactly(SKIPPED);
         activate(withReview().replace("Dé su concepto.", "Opine.").files());
         assertThat(migrate(stage, "WAIVE")).isEmpty();
-        assertThat(creation.waiting(stage)).containsExactly("identify-actors");
+        assertThat(creation.openSteps(stage)).containsExactly("identify-actors");
 
-        creation.workUntilNothingWaits(stage);
+        creation.completeAllSteps(stage);
         assertThat(creation.openRound(stage).item().text()).contains("Revisión jurídica", GROUNDS);
         creation.council(stage, Vote.RETURN);
-        creation.workUntilNothingWaits(stage);
+        creation.completeAllSteps(stage);
 
         assertThat(dossier(stage, 1)).contains("Pasos eximidos", "Revisión jurídica", GROUNDS);
         assertThat(dossier(stage, 2)).doesNotContain("Pasos eximidos");
@@ -178,7 +178,7 @@ class MigrationIT extends MigrationTestBase {
     void anOperatingInitiativeReportsAWaiverWithItsNextPlan() {
         Stage stage = at("formulate-hypothesis");
         for (int milestone = 0; milestone < Phase.values().length; milestone++) {
-            creation.workUntilNothingWaits(stage);
+            creation.completeAllSteps(stage);
             creation.council(stage, Vote.APPROVE);
         }
         activate(new ChangedProcess("operation/operating-year")
@@ -198,7 +198,7 @@ class MigrationIT extends MigrationTestBase {
         Stage stage = at("submit-milestone");
         creation.work(stage);
         creation.council(stage, Vote.RETURN);
-        creation.workUntilNothingWaits(stage);
+        creation.completeAllSteps(stage);
         creation.council(stage, Vote.APPROVE);
         activateUnchecked(new Rewiring(new ChangedProcess("creation/initiative-lifecycle")
                         .step("CallActivity_ApproveMobilisation", "review", DIRECTOR))
@@ -206,7 +206,7 @@ class MigrationIT extends MigrationTestBase {
                 .files());
 
         assertThat(migrate(stage, "CATCH_UP")).isEmpty();
-        assertThat(creation.waiting(stage)).isNotEmpty().doesNotContain("review");
+        assertThat(creation.openSteps(stage)).isNotEmpty().doesNotContain("review");
     }
 
     @Test
@@ -219,7 +219,7 @@ class MigrationIT extends MigrationTestBase {
 
         activate(Map.of());
         assertThat(migrate(stage, "CATCH_UP")).contains("TASK_REMOVED UserTask_CorrectDos");
-        assertThat(creation.waiting(stage)).containsExactly("assess-environment");
+        assertThat(creation.openSteps(stage)).containsExactly("assess-environment");
     }
 
     @Test
@@ -238,15 +238,15 @@ class MigrationIT extends MigrationTestBase {
 
         assertThat(migrate(approved, "CATCH_UP")).isEmpty();
         assertThat(migrate(first, "CATCH_UP")).contains("STEP_SKIPPED UserTask_Uno");
-        assertThat(creation.waiting(first)).containsExactlyInAnyOrder("assess-environment", "uno");
+        assertThat(creation.openSteps(first)).containsExactlyInAnyOrder("assess-environment", "uno");
         assertThat(migrate(second, "CATCH_UP")).contains("STEP_SKIPPED UserTask_Dos");
         creation.workOn(
                 second, "dos", data -> data.put("reviewDecision2", "SEND_BACK").put("reviewReason2", "Aún"));
         creation.workOn(second, "correct-dos");
-        assertThat(creation.waiting(second)).containsExactlyInAnyOrder("assess-environment", "dos");
+        assertThat(creation.openSteps(second)).containsExactlyInAnyOrder("assess-environment", "dos");
         creation.workOn(
                 second, "dos", data -> data.put("reviewDecision2", "APPROVE").remove("reviewReason2"));
-        assertThat(creation.waiting(second)).containsExactly("assess-environment");
+        assertThat(creation.openSteps(second)).containsExactly("assess-environment");
     }
 
     @Test
@@ -259,7 +259,7 @@ class MigrationIT extends MigrationTestBase {
         activate(Map.of());
 
         assertThat(migrate(stage, "CATCH_UP")).doesNotContain("TASK_ADDED " + SECOND);
-        assertThat(creation.waiting(stage)).containsExactly("identify-actors");
+        assertThat(creation.openSteps(stage)).containsExactly("identify-actors");
     }
 
     @Test
@@ -285,10 +285,10 @@ class MigrationIT extends MigrationTestBase {
         assertThat(migrate(stage, "WAIVE"))
                 .containsExactly("TASK_REMOVED Task_review", "TASK_ADDED Task_other", "DRAFT_CHANGED Task_review");
 
-        assertThat(creation.waiting(stage)).isEmpty();
+        assertThat(creation.openSteps(stage)).isEmpty();
         assertThat(read(stage.director(), "/api" + path(stage) + "/processes")).contains("SUSPENDED");
         command(stage, "resume");
-        assertThat(creation.waiting(stage)).containsExactly("other");
+        assertThat(creation.openSteps(stage)).containsExactly("other");
         reachesOneVote(stage);
     }
 
@@ -354,16 +354,16 @@ class MigrationIT extends MigrationTestBase {
         assertThat(migrate(asked.get(1), "CATCH_UP")).isEmpty();
         assertThat(migrate(asked.get(2), "CATCH_UP")).isEmpty();
         creation.work(asked.get(2));
-        assertThat(creation.waiting(asked.get(2))).containsExactly("permit");
+        assertThat(creation.openSteps(asked.get(2))).containsExactly("permit");
 
         for (Stage stage : notAsked) {
             assertThat(migrate(stage, "CATCH_UP")).containsExactly("STEP_SKIPPED Task_permit", SKIPPED);
-            assertThat(creation.waiting(stage)).containsExactlyInAnyOrder("identify-actors", "review");
+            assertThat(creation.openSteps(stage)).containsExactlyInAnyOrder("identify-actors", "review");
             creation.workOn(stage, "review", data -> data.put("needsPermit", stage.equals(notAsked.get(0))));
         }
-        assertThat(creation.waiting(notAsked.get(1))).containsExactly("identify-actors");
+        assertThat(creation.openSteps(notAsked.get(1))).containsExactly("identify-actors");
         creation.workOn(notAsked.get(0), "permit");
-        assertThat(creation.waiting(notAsked.get(0))).containsExactly("identify-actors");
+        assertThat(creation.openSteps(notAsked.get(0))).containsExactly("identify-actors");
     }
 
     @Test
@@ -378,10 +378,10 @@ class MigrationIT extends MigrationTestBase {
             creation.workOn(stage, "review", data -> data.put("needsPermit", stage.equals(stages.get(0))));
         }
 
-        assertThat(creation.waiting(stages.get(0))).containsExactlyInAnyOrder("identify-actors", "permit");
+        assertThat(creation.openSteps(stages.get(0))).containsExactlyInAnyOrder("identify-actors", "permit");
         creation.workOn(stages.get(0), "permit");
         for (Stage stage : stages) {
-            assertThat(creation.waiting(stage)).containsExactly("identify-actors");
+            assertThat(creation.openSteps(stage)).containsExactly("identify-actors");
             reachesOneVote(stage);
         }
     }
@@ -395,18 +395,18 @@ class MigrationIT extends MigrationTestBase {
                         .files());
         activateUnchecked(files);
         assertThat(migrate(stage, "CATCH_UP")).containsExactly("STEP_SKIPPED Task_permit", SKIPPED);
-        assertThat(creation.waiting(stage)).containsExactlyInAnyOrder("convene-actors", "review");
+        assertThat(creation.openSteps(stage)).containsExactlyInAnyOrder("convene-actors", "review");
 
         creation.workOn(stage, "review", data -> data.put("needsPermit", true));
-        assertThat(creation.waiting(stage)).containsExactlyInAnyOrder("convene-actors", "formulate-hypothesis");
+        assertThat(creation.openSteps(stage)).containsExactlyInAnyOrder("convene-actors", "formulate-hypothesis");
         files.replaceAll((name, text) -> text.replace("Dé su concepto.", "Opine."));
         activateUnchecked(files);
         migrate(stage, "CATCH_UP");
         for (String step : List.of("formulate-hypothesis", "assess-environment", "review", "permit")) {
-            assertThat(creation.waiting(stage)).containsExactlyInAnyOrder("convene-actors", step);
+            assertThat(creation.openSteps(stage)).containsExactlyInAnyOrder("convene-actors", step);
             creation.workOn(stage, step, data -> data.remove("needsPermit"));
         }
-        assertThat(creation.waiting(stage)).containsExactly("convene-actors");
+        assertThat(creation.openSteps(stage)).containsExactly("convene-actors");
         reachesOneVote(stage);
     }
 
@@ -422,7 +422,7 @@ class MigrationIT extends MigrationTestBase {
         creation.workOn(stage, "review", data -> data.put("needsPermit", true));
         creation.workOn(stage, "record-commitments");
         creation.workOn(stage, "review", data -> data.put("needsPermit", false));
-        assertThat(creation.waiting(stage)).containsExactly("submit-milestone");
+        assertThat(creation.openSteps(stage)).containsExactly("submit-milestone");
     }
 
     @Test
@@ -437,15 +437,15 @@ class MigrationIT extends MigrationTestBase {
         for (Stage stage : List.of(late, onTime)) {
             assertThat(migrate(stage, "CATCH_UP"))
                     .containsExactly("STEP_SKIPPED Task_escalate", "STEP_SKIPPED Task_permit", SKIPPED);
-            assertThat(creation.waiting(stage)).containsExactlyInAnyOrder("convene-actors", "review");
+            assertThat(creation.openSteps(stage)).containsExactlyInAnyOrder("convene-actors", "review");
         }
 
         timers(late).stream().filter(it -> !standard.contains(it)).forEach(management::executeJob);
-        assertThat(creation.waiting(late)).containsExactlyInAnyOrder("convene-actors", "escalate");
+        assertThat(creation.openSteps(late)).containsExactlyInAnyOrder("convene-actors", "escalate");
         creation.workOn(late, "escalate");
         creation.workOn(onTime, "review");
         for (Stage stage : List.of(late, onTime)) {
-            assertThat(creation.waiting(stage)).containsExactlyInAnyOrder("convene-actors", "permit");
+            assertThat(creation.openSteps(stage)).containsExactlyInAnyOrder("convene-actors", "permit");
             reachesOneVote(stage);
         }
     }
@@ -472,7 +472,7 @@ class MigrationIT extends MigrationTestBase {
                 .hasMessage("problem.migration.catch-up-first");
         creation.workOn(stage, "review", data -> data.put("amount", 80_000_000));
         creation.workOn(stage, "assess-environment");
-        assertThat(creation.waiting(stage)).containsExactly("permit");
+        assertThat(creation.openSteps(stage)).containsExactly("permit");
     }
 
     @Test
@@ -485,7 +485,7 @@ class MigrationIT extends MigrationTestBase {
 
         assertThat(migrate(stage, "CATCH_UP")).containsExactly("STEP_SKIPPED Task_permit", SKIPPED);
         creation.workOn(stage, "review", data -> data.put("needsPermit", false));
-        assertThat(creation.waiting(stage)).containsExactlyInAnyOrder("identify-actors", "permit");
+        assertThat(creation.openSteps(stage)).containsExactlyInAnyOrder("identify-actors", "permit");
         assertThat(taskPage(stage, "permit")).contains("El proceso cambió cuando la iniciativa ya había pasado");
     }
 
@@ -496,7 +496,7 @@ class MigrationIT extends MigrationTestBase {
 
         assertThat(migrate(stage, "CATCH_UP")).containsExactly("TASK_ADDED " + FIRST);
         creation.work(stage);
-        assertThat(creation.waiting(stage)).containsExactly("formulate-hypothesis");
+        assertThat(creation.openSteps(stage)).containsExactly("formulate-hypothesis");
     }
 
     @Test
@@ -510,7 +510,7 @@ class MigrationIT extends MigrationTestBase {
                 .files());
 
         assertThat(migrate(stage, "CATCH_UP")).containsExactly("DRAFT_KEPT Activity_second");
-        assertThat(creation.waiting(stage)).containsExactly("second");
+        assertThat(creation.openSteps(stage)).containsExactly("second");
         assertThat(read(
                         stage.director(),
                         "/tasks/" + creation.open(stage).get(0).id()))
@@ -525,7 +525,7 @@ class MigrationIT extends MigrationTestBase {
         activateUnchecked(
                 phase().step("UserTask_AnswerRemarks", "pause", DIRECTOR).files());
         Stage stage = creation.registered();
-        creation.workUntilNothingWaits(stage);
+        creation.completeAllSteps(stage);
         creation.council(stage, Vote.RETURN);
         creation.work(
                 stage,
@@ -534,7 +534,7 @@ class MigrationIT extends MigrationTestBase {
 
         assertThat(migrate(stage, "CATCH_UP")).contains("TASK_REMOVED Task_pause");
         assertThat(creation.open(stage)).hasSize(2);
-        creation.workUntilNothingWaits(stage);
+        creation.completeAllSteps(stage);
         assertThat(creation.openRound(stage).item().phase()).isEqualTo(Phase.MOBILISATION);
     }
 
@@ -558,7 +558,7 @@ class MigrationIT extends MigrationTestBase {
         assertThat(migrate(before, "CATCH_UP")).containsExactly(SKIPPED);
         creation.workOn(before, "assess-environment");
         creation.workOn(before, "review");
-        assertThat(creation.waiting(before)).containsExactly("identify-actors");
+        assertThat(creation.openSteps(before)).containsExactly("identify-actors");
 
         Stage bothOpen = at("review");
         Stage waitsAtJoin = at("review");
@@ -569,8 +569,8 @@ class MigrationIT extends MigrationTestBase {
         migrate(bothOpen, "CATCH_UP");
         migrate(waitsAtJoin, "CATCH_UP");
 
-        assertThat(creation.waiting(bothOpen)).containsExactly("assess-environment");
-        assertThat(creation.waiting(waitsAtJoin)).containsExactly("identify-actors");
+        assertThat(creation.openSteps(bothOpen)).containsExactly("assess-environment");
+        assertThat(creation.openSteps(waitsAtJoin)).containsExactly("identify-actors");
         List.of(before, bothOpen, waitsAtJoin).forEach(this::reachesOneVote);
     }
 
@@ -768,9 +768,9 @@ class MigrationIT extends MigrationTestBase {
     }
 
     private void reachesOneVote(Stage stage) {
-        creation.workUntilNothingWaits(stage);
+        creation.completeAllSteps(stage);
         assertThat(creation.openRound(stage).item().phase()).isEqualTo(Phase.MOBILISATION);
-        assertThat(creation.trail(stage)).containsOnlyOnce("initiative.milestone-submitted");
+        assertThat(creation.auditEvents(stage)).containsOnlyOnce("initiative.milestone-submitted");
     }
 
     private List<String> timers(Stage stage) {

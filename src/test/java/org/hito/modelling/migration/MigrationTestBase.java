@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.Answer;
 import org.hito.testing.ChangedProcess;
 import org.hito.testing.ReleaseTestBase;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.camunda.bpm.engine.RuntimeService;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.AtDepth;
 import org.hito.testing.ChangedProcess;
 import org.hito.testing.Depth;
@@ -42,7 +42,7 @@ class SubprocessMigrationIT extends MigrationTestBase {
         assertThat(forms(stage)).containsExactly("identify-actors");
         duplicates.report();
         assertThat(incidents(stage)).isEmpty();
-        creation.workUntilNothingWaits(stage);
+        creation.completeAllSteps(stage);
         assertThat(creation.openRound(stage).item().submission()).isEqualTo(1);
     }
 
@@ -51,10 +51,10 @@ class SubprocessMigrationIT extends MigrationTestBase {
         Stage stage = at("identify-actors");
         // Four milestones, and the first plan.
         for (int vote = 0; vote < 5; vote++) {
-            creation.workUntilNothingWaits(stage);
+            creation.completeAllSteps(stage);
             creation.council(stage, Vote.APPROVE);
         }
-        creation.workUntilNothingWaits(stage);
+        creation.completeAllSteps(stage);
         activate(new ChangedProcess("operation/operating-year")
                 .subprocess("UserTask_ReviewFactors", "one", "two")
                 .files());
@@ -111,7 +111,7 @@ class SubprocessMigrationIT extends MigrationTestBase {
                 Map.of("grounds", GROUNDS));
 
         assertThat(forms(stage)).isEqualTo(otherPathHasEnded ? List.of() : List.of("identify-actors"));
-        creation.workUntilNothingWaits(stage);
+        creation.completeAllSteps(stage);
         assertThat(read(creation.chair(stage), "/api/tasks"))
                 .contains(stage.initiative().toString());
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import java.util.TreeMap;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.hito.workflow.logic.ChangedPhase;
@@ -35,7 +35,7 @@ class UnaskedQuestionMigrationIT extends MigrationTestBase {
         creation.workUntil(asked, "extra0");
 
         migrate(waived, "WAIVE");
-        assertThat(creation.waiting(waived)).containsExactly("identify-actors");
+        assertThat(creation.openSteps(waived)).containsExactly("identify-actors");
         assertThat(jdbc.sql("SELECT element FROM inbox_waiver WHERE initiative = ?")
                         .param(waived.initiative())
                         .query(String.class)

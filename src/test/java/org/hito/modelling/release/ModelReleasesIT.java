@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.RecordCheck;
 import org.hito.council.body.Bodies;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.testing.Answer;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
@@ -70,7 +70,7 @@ class ModelReleasesIT extends ReleaseTestBase {
         activateWithoutVote("ON");
         assertThat(call(200, post(path(draft) + "/activate")).path("status").asString())
                 .isEqualTo("ACTIVE");
-        CreationScene.Stage onUpload = creation.registered();
+        CreationFixture.Stage onUpload = creation.registered();
         activateWithoutVote("OFF");
         call(200, post("/api" + standard.path() + "/activate"));
 
@@ -292,7 +292,7 @@ class ModelReleasesIT extends ReleaseTestBase {
         return Answer.of(mvc, 200, get(path).param("lang", "es").with(as.visitor("admin")));
     }
 
-    private String tasks(CreationScene.Stage stage) {
+    private String tasks(CreationFixture.Stage stage) {
         return Answer.of(
                 mvc, 200, get("/api/tasks").header("Accept-Language", "es").with(as.person(stage.director())));
     }

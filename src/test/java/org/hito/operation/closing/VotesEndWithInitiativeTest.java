@@ -10,8 +10,8 @@ import org.hito.council.round.EndedBy;
 import org.hito.council.round.PutToVote;
 import org.hito.council.round.RoundList;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.HitoTest;
 import org.hito.workflow.task.TaskOperations;
 import org.junit.jupiter.api.Test;
@@ -23,7 +23,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 class VotesEndWithInitiativeTest {
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     PutToVote putToVote;
@@ -42,18 +42,18 @@ class VotesEndWithInitiativeTest {
 
     @Test
     void a_rejected_milestone_ends_other_votes_too() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         UUID item = asked(stage);
-        scene.workUntilNothingWaits(stage);
+        fixture.completeAllSteps(stage);
 
-        scene.council(stage, Vote.REJECT);
+        fixture.council(stage, Vote.REJECT);
 
         over(stage, item);
     }
 
     @Test
     void openVotesOfAClosedInitiativeAreEndedAtStartup() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         UUID item = asked(stage);
         jdbc.sql("UPDATE initiative SET status = 'CLOSED' WHERE id = ?")
                 .param(stage.initiative())
@@ -65,10 +65,10 @@ class VotesEndWithInitiativeTest {
     }
 
     private UUID asked(Stage stage) {
-        UUID body = scene.initiative(stage).body();
-        UUID item = scene.as(
+        UUID body = fixture.initiative(stage).body();
+        UUID item = fixture.as(
                 stage.director(),
-                () -> scene.inTransaction(() -> putToVote.execute(new Question(
+                () -> fixture.inTransaction(() -> putToVote.execute(new Question(
                         body,
                         ItemKind.STRATEGIC,
                         stage.initiative(),

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.command.Target;
-import org.hito.council.round.CouncilScene;
-import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.operation.continuity.Backing.Kind;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
@@ -49,7 +49,7 @@ class BackingPreparationsTest {
     CompleteTask complete;
 
     @Autowired
-    CouncilScene scene;
+    CouncilFixture fixture;
 
     @Autowired
     CommunityCalendar calendar;
@@ -68,9 +68,9 @@ class BackingPreparationsTest {
 
     @Test
     void directorHasATaskFromNineMonthsBeforeABackingEndsUntilItIsPrepared() {
-        Before council = scene.council(3);
+        SubmittedMilestone council = fixture.council(3);
         LocalDate last = calendar.today().plusMonths(10);
-        Backing plan = scene.as(council.director(), () -> add(council, "Plan de desarrollo", last));
+        Backing plan = fixture.as(council.director(), () -> add(council, "Plan de desarrollo", last));
         assertThat(waiting(council.director(), plan)).isEmpty();
 
         clock.advance(Duration.ofDays(40));
@@ -80,14 +80,14 @@ class BackingPreparationsTest {
         assertThat(waiting(council.director(), plan)).singleElement().satisfies(task -> assertThat(task.due())
                 .isEqualTo(calendar.endOf(last)));
         assertThat(waiting(council.chair(), plan)).isEmpty();
-        scene.run(
+        fixture.run(
                 council.director(),
                 () -> commands.run(
                         PrepareBackingEnd.class,
                         Target.of(council.initiative()).with("backing", plan.id()),
                         new BackingPreparationRequest("Hablar con quien redacta el siguiente", null)));
         assertThat(waiting(council.director(), plan)).isEmpty();
-        assertThat(scene.as(council.chair(), () -> preparations.lines(council.initiative())))
+        assertThat(fixture.as(council.chair(), () -> preparations.lines(council.initiative())))
                 .filteredOn(it -> it.backing().id().equals(plan.id()))
                 .singleElement()
                 .satisfies(it -> assertThat(it.backing().prepared()).startsWith("Hablar"));
@@ -95,19 +95,19 @@ class BackingPreparationsTest {
 
     @Test
     void backingThatEndsSoonOpensATaskImmediatelyAndItsAnswerIsStored() throws Exception {
-        Before council = scene.council(3);
-        Backing plan = scene.as(
+        SubmittedMilestone council = fixture.council(3);
+        Backing plan = fixture.as(
                 council.director(),
                 () -> add(council, "Plan de turismo", calendar.today().plusMonths(2)));
         String task = waiting(council.director(), plan).get(0).id();
 
-        scene.run(
+        fixture.run(
                 council.director(),
                 () -> complete.execute(
                         task, JsonNodeFactory.instance.objectNode().put("prepared", "Presentarlo al nuevo concejo")));
 
         assertThat(waiting(council.director(), plan)).isEmpty();
-        assertThat(scene.as(council.director(), () -> preparations.lines(council.initiative())))
+        assertThat(fixture.as(council.director(), () -> preparations.lines(council.initiative())))
                 .filteredOn(it -> it.backing().id().equals(plan.id()))
                 .singleElement()
                 .satisfies(it -> assertThat(it.backing().prepared()).startsWith("Presentarlo"));
@@ -118,8 +118,8 @@ class BackingPreparationsTest {
 
     @Test
     void aTaskCanBeCompletedAfterItsGovernmentHasEnded() {
-        Before council = scene.council(3);
-        Backing government = scene.as(council.director(), () -> preparations.lines(council.initiative()))
+        SubmittedMilestone council = fixture.council(3);
+        Backing government = fixture.as(council.director(), () -> preparations.lines(council.initiative()))
                 .get(0)
                 .backing();
         clock.moveTo(calendar.endOf(government.ends().minusDays(1)));
@@ -127,19 +127,19 @@ class BackingPreparationsTest {
         String task = waiting(council.director(), government).get(0).id();
         clock.advance(Duration.ofDays(3));
 
-        scene.run(
+        fixture.run(
                 council.director(),
                 () -> complete.execute(
                         task, JsonNodeFactory.instance.objectNode().put("prepared", "Ya hubo empalme")));
 
-        assertThat(scene.as(council.director(), () -> tasks.page(council.initiative(), MyTasks.Scope.BOTH, null, 50)
+        assertThat(fixture.as(council.director(), () -> tasks.page(council.initiative(), MyTasks.Scope.BOTH, null, 50)
                         .items()))
                 .noneMatch(it -> it.id().equals(task));
     }
 
     @Test
     void phaseOnePoliciesAndLocalGovernmentsAreListedAutomatically() {
-        Before council = scene.council(3);
+        SubmittedMilestone council = fixture.council(3);
         int year = calendar.today().getYear() + 3;
         jdbc.sql(
                         """
@@ -157,7 +157,7 @@ class BackingPreparationsTest {
                 .param("author", council.director())
                 .update();
 
-        List<Backing> known = scene.as(council.director(), () -> preparations.lines(council.initiative())).stream()
+        List<Backing> known = fixture.as(council.director(), () -> preparations.lines(council.initiative())).stream()
                 .map(BackingPreparations.Line::backing)
                 .toList();
 
@@ -172,14 +172,14 @@ class BackingPreparationsTest {
 
     @Test
     void directorAddsBackingsCouncilOnlyReadsAndInvalidInputIsKept() throws Exception {
-        Before council = scene.council(3);
+        SubmittedMilestone council = fixture.council(3);
         String path = "/initiatives/" + council.initiative() + "/continuity";
         String sent = "{\"kind\":\"PLAN\",\"name\":\"Plan regional\",\"ends\":\""
                 + calendar.today().plusYears(2) + "\"}";
 
         mvc.perform(json(path, sent).with(as.person(council.director()))).andExpect(status().isCreated());
         mvc.perform(json(path, sent).with(as.person(council.chair()))).andExpect(status().isForbidden());
-        mvc.perform(json(path, sent).with(as.person(scene.person("stranger", "DIRECTOR"))))
+        mvc.perform(json(path, sent).with(as.person(fixture.person("stranger", "DIRECTOR"))))
                 .andExpect(status().isNotFound());
         mvc.perform(json(path + "/" + UUID.randomUUID(), "{\"prepared\":\"Algo\"}")
                         .with(as.person(council.director())))
@@ -205,7 +205,7 @@ class BackingPreparationsTest {
     }
 
     private List<MyTasks.TaskView> waiting(UUID person, Backing backing) {
-        return scene
+        return fixture
                 .as(person, () -> tasks.page(backing.initiative(), MyTasks.Scope.BOTH, null, 50)
                         .items())
                 .stream()
@@ -214,7 +214,7 @@ class BackingPreparationsTest {
                 .toList();
     }
 
-    private Backing add(Before council, String plan, LocalDate last) {
+    private Backing add(SubmittedMilestone council, String plan, LocalDate last) {
         return commands.run(
                 AddBacking.class,
                 Target.of(council.initiative()),

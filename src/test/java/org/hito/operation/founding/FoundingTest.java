@@ -15,8 +15,8 @@ import org.hito.council.body.Bodies;
 import org.hito.council.body.FirmPost;
 import org.hito.council.body.Seat;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.creation.phase.HoldInitiative;
 import org.hito.creation.phase.ResumeInitiative;
 import org.hito.form.FormInvalid;
@@ -48,7 +48,7 @@ import tools.jackson.databind.node.ObjectNode;
 class FoundingTest {
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     HandleTask handle;
@@ -92,15 +92,15 @@ class FoundingTest {
     @Test
     void foundingTasksCreateTheDesignedAdvisoryCouncilDirectorPostAndGroups() {
         Stage stage = formalised();
-        assertThat(scene.waiting(stage))
+        assertThat(fixture.openSteps(stage))
                 .containsExactlyInAnyOrder("record-launch", "name-advisers", "appoint-director", "propose-groups");
-        community.takesPart(stage.initiative(), "Taller Uno", ActorKind.FIRM);
+        community.addParticipant(stage.initiative(), "Taller Uno", ActorKind.FIRM);
         String firm = draft.of(stage.initiative()).firms().entrySet().stream()
                 .filter(it -> it.getValue().equals("Taller Uno"))
                 .map(it -> it.getKey().toString())
                 .findFirst()
                 .orElseThrow();
-        UUID adviser = scene.person("adviser-" + UUID.randomUUID(), null);
+        UUID adviser = fixture.person("adviser-" + UUID.randomUUID(), null);
 
         assertThatThrownBy(() -> does(stage, "name-advisers", data -> {
                     first(data).put("firm", firm).put("holder", adviser.toString());
@@ -109,7 +109,7 @@ class FoundingTest {
                 .isInstanceOf(FormInvalid.class);
         does(stage, "name-advisers", data -> first(data).put("firm", firm).put("holder", adviser.toString()));
 
-        UUID council = scene.initiative(stage).advisoryBody();
+        UUID council = fixture.initiative(stage).advisoryBody();
         assertThat(bodies.seats(council))
                 .filteredOn(it -> it.heldBy(adviser))
                 .singleElement()
@@ -118,72 +118,74 @@ class FoundingTest {
         does(stage, "appoint-director", data -> {});
         does(stage, "propose-groups", data -> {});
         assertThat(progress.missing(stage.initiative())).containsExactly("founding.missing.SOME_ADVISERS");
-        assertThat(scene.waiting(stage)).containsExactly("record-launch");
+        assertThat(fixture.openSteps(stage)).containsExactly("record-launch");
 
-        scene.as(stage.director(), () -> {
+        fixture.as(stage.director(), () -> {
             commands.run(ReopenFounding.class, Target.of(stage.initiative()).with("thing", Founded.ADVISERS));
             return stage;
         });
-        assertThat(scene.waiting(stage)).contains("name-advisers");
-        assertThatThrownBy(() -> scene.as(stage.director(), () -> {
+        assertThat(fixture.openSteps(stage)).contains("name-advisers");
+        assertThatThrownBy(() -> fixture.as(stage.director(), () -> {
                     commands.run(
                             ReopenFounding.class, Target.of(stage.initiative()).with("thing", Founded.ADVISERS));
                     return stage;
                 }))
                 .isInstanceOf(StateConflict.class);
 
-        scene.as(stage.director(), () -> {
+        fixture.as(stage.director(), () -> {
             commands.run(
                     HoldInitiative.class,
                     Target.of(stage.initiative()),
                     ReasonAndDateRequest.of("Falta quien pague", null));
             return stage;
         });
-        UUID successor = scene.person("successor-" + UUID.randomUUID(), "DIRECTOR");
-        scene.as(
+        UUID successor = fixture.person("successor-" + UUID.randomUUID(), "DIRECTOR");
+        fixture.as(
                 stage.director(),
-                () -> scene.inTransaction(() -> {
+                () -> fixture.inTransaction(() -> {
                     handover.nameSuccessor(stage.initiative(), successor, "Cambia de trabajo");
                     return successor;
                 }));
         Stage next = new Stage(successor, stage.initiative(), stage.client());
         assertThat(progress.missing(stage.initiative())).contains("founding.missing.DIRECTION");
-        assertThat(scene.waiting(next)).as("what opened meanwhile rests too").isEmpty();
-        scene.as(successor, () -> {
+        assertThat(fixture.openSteps(next))
+                .as("what opened meanwhile rests too")
+                .isEmpty();
+        fixture.as(successor, () -> {
             commands.run(
                     ResumeInitiative.class,
                     Target.of(stage.initiative()),
                     ReasonAndDateRequest.of("Ya hay quien pague", null));
             return successor;
         });
-        assertThat(scene.waiting(next)).contains("appoint-director", "name-advisers");
+        assertThat(fixture.openSteps(next)).contains("appoint-director", "name-advisers");
     }
 
     @Test
     void foundingGapsAreJustifiedBeforeTheLastMilestone() {
         Stage stage = formalised();
-        scene.workOn(stage, "record-launch");
+        fixture.workOn(stage, "record-launch");
         for (String step : List.of(
                 "promote-initiative",
                 "prioritise-activities",
                 "schedule-activities",
                 "plan-communication",
                 "link-beneficiaries")) {
-            scene.workOn(stage, step);
+            fixture.workOn(stage, step);
         }
 
         does(stage, "justify-gaps", data -> assertThat(data.path("gaps")).hasSize(3));
 
-        scene.workOn(stage, "submit-milestone");
-        scene.council(stage, Vote.APPROVE);
-        assertThat(scene.waiting(stage)).contains("plan-year", "name-advisers");
+        fixture.workOn(stage, "submit-milestone");
+        fixture.council(stage, Vote.APPROVE);
+        assertThat(fixture.openSteps(stage)).contains("plan-year", "name-advisers");
     }
 
     @Test
     void existingInitiativeGetsItsFoundingTasksOnce() {
         Stage stage = formalised();
         for (String step : List.of("name-advisers", "appoint-director", "propose-groups")) {
-            scene.workOn(stage, step);
+            fixture.workOn(stage, step);
         }
         jdbc.sql("DELETE FROM operation_appointment WHERE initiative = ?")
                 .param(stage.initiative())
@@ -195,7 +197,7 @@ class FoundingTest {
         foundingBackfill.begin();
         foundingBackfill.begin();
 
-        assertThat(scene.waiting(stage))
+        assertThat(fixture.openSteps(stage))
                 .as("groups are there already")
                 .containsExactlyInAnyOrder("record-launch", "name-advisers", "appoint-director");
     }
@@ -204,42 +206,43 @@ class FoundingTest {
     void adviserWithoutAnAccountIsReportedAndCreatingItReopensTheTask() {
         String holder = "Ana " + UUID.randomUUID().toString().replaceAll("[^a-f]", "");
         Stage stage = formalised((designed, data) -> {
-            community.takesPart(designed.initiative(), "Taller Ana", ActorKind.FIRM);
+            community.addParticipant(designed.initiative(), "Taller Ana", ActorKind.FIRM);
             first(data, "advisorySeats").put("firm", "Taller Ana").put("holder", holder);
         });
         does(stage, "name-advisers", data -> {});
-        UUID administrator = scene.person("administrator-" + UUID.randomUUID(), "ADMINISTRATOR");
+        UUID administrator = fixture.person("administrator-" + UUID.randomUUID(), "ADMINISTRATOR");
 
         assertThat(awaited(administrator)).anyMatch(it -> it.args().containsValue(holder));
         assertThat(awaited(stage.director())).noneMatch(it -> it.args().containsValue(holder));
-        assertThat(scene.as(stage.director(), () -> read.of(stage.initiative())).things())
+        assertThat(fixture.as(stage.director(), () -> read.of(stage.initiative()))
+                        .things())
                 .anyMatch(it -> it.told().contains(holder));
 
-        scene.as(
+        fixture.as(
                 administrator,
                 () -> people.add(new PeopleRegister.NewPerson(
                         "adviser-" + UUID.randomUUID().toString().substring(0, 8), holder, null, Set.of())));
 
-        assertThat(scene.waiting(stage)).contains("name-advisers");
+        assertThat(fixture.openSteps(stage)).contains("name-advisers");
         assertThat(awaited(administrator)).noneMatch(it -> it.args().containsValue(holder));
     }
 
     @Test
     void proposedAdvisersAreAcceptedAfterTwoOfTheirFirmsWereMerged() {
         String holder = "Berta Repetida";
-        scene.as(
-                scene.person("administrator-" + UUID.randomUUID(), "ADMINISTRATOR"),
+        fixture.as(
+                fixture.person("administrator-" + UUID.randomUUID(), "ADMINISTRATOR"),
                 () -> people.add(new PeopleRegister.NewPerson("berta", holder, null, Set.of())));
         Stage stage = formalised((designed, data) -> {
             List.of("Taller Berta", "Hilos del Sur")
-                    .forEach(it -> community.takesPart(designed.initiative(), it, ActorKind.FIRM));
+                    .forEach(it -> community.addParticipant(designed.initiative(), it, ActorKind.FIRM));
             first(data, "advisorySeats").put("firm", "Taller Berta");
             ((ObjectNode) data.at("/advisorySeats/1"))
                     .put("firm", "Hilos del Sur")
                     .put("holder", holder);
         });
         List<AdvisersDraft.Place> places = draft.of(stage.initiative()).places();
-        scene.as(
+        fixture.as(
                 stage.director(),
                 () -> commands.run(
                         MergeOrganisations.class,
@@ -250,11 +253,11 @@ class FoundingTest {
                         second(data).path("holder").asString())
                 .isEqualTo("LATER"));
 
-        assertThat(scene.waiting(stage)).doesNotContain("name-advisers");
+        assertThat(fixture.openSteps(stage)).doesNotContain("name-advisers");
     }
 
     private List<PendingAction> awaited(UUID person) {
-        return scene.as(person, pendingActionCollector::mine);
+        return fixture.as(person, pendingActionCollector::mine);
     }
 
     private Stage formalised() {
@@ -263,27 +266,27 @@ class FoundingTest {
 
     /** @param design adds optional answers to the organisation design form */
     private Stage formalised(BiConsumer<Stage, ObjectNode> design) {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         for (Phase phase : List.of(Phase.MOBILISATION, Phase.STRATEGY, Phase.STRUCTURING)) {
-            assertThat(scene.initiative(stage).phase()).isEqualTo(phase);
+            assertThat(fixture.initiative(stage).phase()).isEqualTo(phase);
             if (phase == Phase.STRUCTURING) {
-                scene.workUntil(stage, "design-organisation");
-                scene.workOn(stage, "design-organisation", data -> design.accept(stage, data));
+                fixture.workUntil(stage, "design-organisation");
+                fixture.workOn(stage, "design-organisation", data -> design.accept(stage, data));
             }
-            scene.workUntilNothingWaits(stage);
-            scene.council(stage, Vote.APPROVE);
+            fixture.completeAllSteps(stage);
+            fixture.council(stage, Vote.APPROVE);
         }
         return stage;
     }
 
     /** The director submits the form's initial data with this change. */
     private void does(Stage stage, String step, Consumer<ObjectNode> change) {
-        String task = scene.open(stage).stream()
+        String task = fixture.open(stage).stream()
                 .filter(it -> it.definition().equals(step))
                 .findFirst()
                 .orElseThrow()
                 .id();
-        scene.as(stage.director(), () -> {
+        fixture.as(stage.director(), () -> {
             TaskForms.PreparedForm preparedForm = handle.form(task);
             change.accept(preparedForm.data());
             complete.execute(task, stage.client().answer(preparedForm.schema(), preparedForm.data()));

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.annulment.RecordSample;
-import org.hito.creation.phase.CreationScene;
-import org.hito.finance.MoneyScene;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.finance.MoneyFixture;
 
 /**
  * Test data for correcting and annulling records: a regional goal with the wrong title. It belongs to no initiative.
@@ -18,12 +18,12 @@ class GoalSample implements RecordSample {
     }
 
     @Override
-    public Mistake prepare(MoneyScene scene) {
+    public Mistake prepare(MoneyFixture fixture) {
         Map<String, Object> goal = Map.of(
                 "code", "M-9", "title", "Triplicar patentes", "source", "DEVELOPMENT_PLAN", "reference", "Cap. 2");
         return new Mistake(
-                () -> scene.api
-                        .call(201, user(scene), "POST /api/goals", Map.of("data", goal))
+                () -> fixture.api
+                        .call(201, user(fixture), "POST /api/goals", Map.of("data", goal))
                         .path("id")
                         .asString(),
                 Map.of("title", "Duplicar patentes", "reference", ""),
@@ -33,13 +33,13 @@ class GoalSample implements RecordSample {
     }
 
     @Override
-    public List<String> unchanged(MoneyScene scene) {
+    public List<String> unchanged(MoneyFixture fixture) {
         return List.of("/api/goals");
     }
 
     @Override
-    public UUID user(MoneyScene scene) {
-        return scene.bean(CreationScene.class).chair(scene.stage);
+    public UUID user(MoneyFixture fixture) {
+        return fixture.bean(CreationFixture.class).chair(fixture.stage);
     }
 
     @Override

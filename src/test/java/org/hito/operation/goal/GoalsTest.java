@@ -13,8 +13,8 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.journey.DownloadedText;
 import org.hito.operation.plan.StrategicAxis;
 import org.hito.operation.plan.YearAction;
@@ -47,7 +47,7 @@ class GoalsTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     YearLifecycle lifecycle;
@@ -77,14 +77,14 @@ class GoalsTest {
     @BeforeEach
     void register() {
         clock.moveTo(clock.instant());
-        stage = scene.registered();
-        chair = scene.chair(stage);
+        stage = fixture.registered();
+        chair = fixture.chair(stage);
     }
 
     @Test
     void theChairAndTheSecretaryMaintainTheList() {
         String path = "/api/goals/" + add("10");
-        send(scene.member(stage, "SECRETARY"), 201, "/api/goals", form("2"));
+        send(fixture.member(stage, "SECRETARY"), 201, "/api/goals", form("2"));
         send(stage.director(), 403, "/api/goals", form("3"));
         send(stage.director(), 403, path + "/retire", Map.of());
         assertThat(send(chair, 422, path + "/edit", form("2 ")).toString()).contains("ya tiene este código");
@@ -130,7 +130,7 @@ class GoalsTest {
         UUID year = beginYear(2031);
         String first = "/api/goal-links/" + plan(year, "Feria");
         Map<String, ?> chosen = Map.of("goals", List.of(goal));
-        UUID stranger = scene.person("stranger", "DIRECTOR");
+        UUID stranger = fixture.person("stranger", "DIRECTOR");
         send(chair, 403, first, chosen);
         send(stranger, 404, first, chosen);
         send(stage.director(), 200, first, chosen);
@@ -207,9 +207,9 @@ class GoalsTest {
         LocalDate day = LocalDate.of(2031, 6, 2);
         YearAction action =
                 YearAction.planned(StrategicAxis.INNOVATION, name, "Informe", "Ana", day, day, false, null, null);
-        return scene.as(
+        return fixture.as(
                 stage.director(),
-                () -> scene.inTransaction(() -> {
+                () -> fixture.inTransaction(() -> {
                     lifecycle.plan(id, "Crecer", List.of(action));
                     return action.id();
                 }));

@@ -3,7 +3,7 @@ package org.hito.operation.outreach;
 import java.util.List;
 import java.util.Map;
 import org.hito.annulment.RecordSample;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 
 /**
  * Test data for correcting and annulling records: an initiative's message to an audience, entered with the wrong text,
@@ -17,7 +17,7 @@ class CommunicationSample implements RecordSample {
     }
 
     @Override
-    public Mistake prepare(MoneyScene scene) {
+    public Mistake prepare(MoneyFixture fixture) {
         Map<String, Object> data = Map.of(
                 "audience",
                 "FIRMS",
@@ -26,11 +26,11 @@ class CommunicationSample implements RecordSample {
                 "told",
                 "Feria de marzo",
                 "day",
-                scene.today,
+                fixture.today,
                 "reach",
                 900);
         return new Mistake(
-                () -> scene.submit(201, scene.path() + "/communications", data)
+                () -> fixture.submit(201, fixture.path() + "/communications", data)
                         .path("id")
                         .asString(),
                 Map.of(
@@ -39,16 +39,16 @@ class CommunicationSample implements RecordSample {
                         "means",
                         List.of("PRESS", "BROCHURE"),
                         "day",
-                        scene.today.minusDays(2),
+                        fixture.today.minusDays(2),
                         "reach",
                         90),
-                id -> "/initiatives/" + scene.stage.initiative() + "/communications",
+                id -> "/initiatives/" + fixture.stage.initiative() + "/communications",
                 "Feria de marzo",
                 "Feria de abril");
     }
 
     @Override
-    public List<String> unchanged(MoneyScene scene) {
-        return List.of(scene.path() + "/communications");
+    public List<String> unchanged(MoneyFixture fixture) {
+        return List.of(fixture.path() + "/communications");
     }
 }

@@ -8,8 +8,8 @@ import com.jayway.jsonpath.JsonPath;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
@@ -36,14 +36,14 @@ class CommunicationWebTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     JdbcClient jdbc;
 
     @Test
     void nextCommunicationIsDueOneIntervalAfterTheLast() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         UUID director = stage.director();
         String path = "/initiatives/" + stage.initiative() + "/communications";
         assertThat(page(get(path), director)).contains("No hay nada planeado ni registrado");
@@ -55,14 +55,14 @@ class CommunicationWebTest {
 
         api(422, told(path, TODAY.plusDays(9)), director);
         api(201, told(path, TODAY), director);
-        api(403, told(path, TODAY), scene.chair(stage));
+        api(403, told(path, TODAY), fixture.chair(stage));
 
         assertThat(due(path, director))
                 .containsExactly(
                         TODAY.plusDays(3).toString(), TODAY.plusMonths(1).toString());
-        assertThat(page(get(path), scene.chair(stage))).contains("120 personas", "Un desayuno con talleres");
-        assertThat(scene.trail(stage)).contains("operation.communicated");
-        api(404, get("/api" + path), scene.registered().director());
+        assertThat(page(get(path), fixture.chair(stage))).contains("120 personas", "Un desayuno con talleres");
+        assertThat(fixture.auditEvents(stage)).contains("operation.communicated");
+        api(404, get("/api" + path), fixture.registered().director());
     }
 
     private List<String> due(String path, UUID person) {

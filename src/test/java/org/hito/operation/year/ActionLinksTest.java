@@ -11,8 +11,8 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.operation.plan.StrategicAxis;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
@@ -47,7 +47,7 @@ class ActionLinksTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     YearActions actions;
@@ -63,7 +63,7 @@ class ActionLinksTest {
 
     @Test
     void actionNeedsABaselineToStartAndThePageLinksToItsForm() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         YearAction network = planned("Crear la red", "Talleres en red");
         YearAction fair = planned("Ir a la feria", "Contactos").startingFrom(BigDecimal.valueOf(4));
         String year = begun(stage, List.of(network, fair.waitingFor(List.of(network.id()))));
@@ -100,12 +100,14 @@ class ActionLinksTest {
 
     @Test
     void ownerWithoutAnAccountReportsOneActionByLinkUntilTheLinkIsRevoked() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         YearAction study = planned("Hacer el estudio", null);
         YearAction other = planned("Otra cosa secreta", null);
         String api = "/api" + begun(stage, List.of(study, other)) + "/actions/" + study.id();
         Answer.of(
-                mvc, 404, post(api + "/link").with(as.person(scene.registered().director())));
+                mvc,
+                404,
+                post(api + "/link").with(as.person(fixture.registered().director())));
 
         String first = made(api, stage);
         String link = made(api, stage);
@@ -151,7 +153,7 @@ class ActionLinksTest {
 
     @Test
     void onlyACompletedActionCanHaveAPastEndDate() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         YearAction study = planned("Hacer el estudio", null);
         String path = "/api" + begun(stage, List.of(study)) + "/actions/" + study.id();
         clock.moveTo(Instant.parse(YEAR + "-05-10T15:00:00Z"));
@@ -165,7 +167,7 @@ class ActionLinksTest {
 
     @Test
     void startingBeforeAPredecessorEndsIsAllowedAndAudited() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         YearAction study = planned("Hacer el estudio", null);
         YearAction byPage = planned("Abrir el local", null).waitingFor(List.of(study.id()));
         YearAction byLink = planned("Contratar", null).waitingFor(List.of(study.id()));
@@ -193,7 +195,7 @@ class ActionLinksTest {
         assertThat(JsonPath.<List<List<String>>>read(told, "$.items[0].actions[1:].notAwaited"))
                 .hasSize(3)
                 .allMatch(it -> it.equals(List.of(study.id().toString())));
-        assertThat(scene.trail(stage))
+        assertThat(fixture.auditEvents(stage))
                 .filteredOn("operation.action-did-not-wait"::equals)
                 .hasSize(3);
     }

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import org.hito.annulment.RecordSample;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene;
-import org.hito.finance.MoneyScene;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.finance.MoneyFixture;
 
 /** Test data for correcting and annulling records: an action that was added to an approved plan with the wrong name. */
 class ActionSample implements RecordSample {
@@ -16,26 +16,27 @@ class ActionSample implements RecordSample {
     }
 
     @Override
-    public Mistake prepare(MoneyScene scene) {
-        CreationScene creation = scene.bean(CreationScene.class);
+    public Mistake prepare(MoneyFixture fixture) {
+        CreationFixture creation = fixture.bean(CreationFixture.class);
         // Four milestones, and the first plan.
         for (int vote = 0; vote < 5; vote++) {
-            creation.workUntilNothingWaits(scene.stage);
-            creation.council(scene.stage, Vote.APPROVE);
+            creation.completeAllSteps(fixture.stage);
+            creation.council(fixture.stage, Vote.APPROVE);
         }
-        int year = scene.today.getYear();
+        int year = fixture.today.getYear();
         return new Mistake(
-                () -> scene.submit(201, scene.path() + "/actions", YearTestBase.action("Tayer de empaques", year, 0))
+                () -> fixture.submit(
+                                201, fixture.path() + "/actions", YearTestBase.action("Tayer de empaques", year, 0))
                         .path("id")
                         .asString(),
                 Map.of("name", "Taller de empaques", "owner", "Beto"),
-                id -> "/initiatives/" + scene.stage.initiative() + "/years/" + year,
+                id -> "/initiatives/" + fixture.stage.initiative() + "/years/" + year,
                 "Tayer de empaques",
                 "Taller de empaques");
     }
 
     @Override
-    public List<String> unchanged(MoneyScene scene) {
-        return List.of(scene.path() + "/years/" + scene.today.getYear());
+    public List<String> unchanged(MoneyFixture fixture) {
+        return List.of(fixture.path() + "/years/" + fixture.today.getYear());
     }
 }

@@ -14,7 +14,7 @@ import org.apache.pdfbox.text.PDFTextStripper;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Sheet;
 import org.hito.council.rule.Vote;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
@@ -33,7 +33,7 @@ class PastReportIT extends YearTestBase {
         moveTo(december);
         String pledge = pledge(90, december);
         move(pledge, "receipts", 50, december, Map.of());
-        MoneyScene money = new MoneyScene(context, stage);
+        MoneyFixture money = new MoneyFixture(context, stage);
         String project = money.project();
         String indicator = indicator(december);
         money.api.call(

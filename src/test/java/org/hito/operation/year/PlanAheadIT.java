@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.hito.council.rule.Vote;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
@@ -72,7 +72,7 @@ class PlanAheadIT extends YearTestBase {
                 .forEach((key, value) ->
                         fields.addAll(List.of("actions[0]." + key, key.equals("money") ? "730 millones" : value)));
 
-        assertThat(new MoneyScene(context, stage).send(200, "/tasks/" + task, fields.toArray()))
+        assertThat(new MoneyFixture(context, stage).send(200, "/tasks/" + task, fields.toArray()))
                 .contains("«Feria» cuesta 730.000.000 COP");
         assertThat(year(year + 1).path("actions")).isEmpty();
     }
@@ -147,7 +147,7 @@ class PlanAheadIT extends YearTestBase {
         send(200, home + "/years/" + (year + 1) + "/discard", Map.of());
 
         assertThat(statuses()).containsExactly("0 APPROVED");
-        assertThat(creation.waiting(stage)).doesNotContain("plan-year");
+        assertThat(creation.openSteps(stage)).doesNotContain("plan-year");
         reportYear();
         creation.council(stage, Vote.APPROVE);
         assertThat(statuses()).containsExactly("1 PLANNING", "0 CLOSED");
@@ -172,7 +172,7 @@ class PlanAheadIT extends YearTestBase {
         creation.workOn(stage, "close-in-order");
 
         assertThat(statuses()).containsExactly("1 CLOSED", "0 CLOSED");
-        assertThat(creation.waiting(stage)).isEmpty();
+        assertThat(creation.openSteps(stage)).isEmpty();
     }
 
     private int runningYear() {

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 import org.hito.finance.ledger.ExpenseActions;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -49,7 +49,7 @@ class PlanSpendingIT extends YearTestBase {
         assertThat(spent(year(year))).containsExactly("7000000", "0", "0");
         assertThat(spent(readByCouncil())).containsExactly("null", "0", "0");
 
-        String other = new MoneyScene(context, stage).spend(pledge, 5_000_000);
+        String other = new MoneyFixture(context, stage).spend(pledge, 5_000_000);
         send(
                 200,
                 "/records/movement/" + other + "/correct",

@@ -12,8 +12,8 @@ import org.hito.command.Commands;
 import org.hito.command.ReasonAndDateRequest;
 import org.hito.command.Target;
 import org.hito.council.rule.Outcome;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.creation.phase.WithdrawInitiative;
 import org.hito.operation.plan.StrategicAxis;
 import org.hito.operation.plan.YearAction;
@@ -40,7 +40,7 @@ class YearPagesTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     BeginYear begin;
@@ -62,13 +62,13 @@ class YearPagesTest {
 
     @Test
     void lifecycleDiagramLinksToItsYearsEvenAfterWithdrawal() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         OperatingYear operatingYear = begun(stage);
         String life = "/initiatives/" + stage.initiative() + "/diagram";
         String own = diagram(stage, life, operatingYear);
         assertThat(page(stage, own)).contains("UserTask_PlanYear");
 
-        scene.as(stage.director(), () -> {
+        fixture.as(stage.director(), () -> {
             commands.run(
                     WithdrawInitiative.class,
                     Target.of(stage.initiative()),
@@ -82,7 +82,7 @@ class YearPagesTest {
 
     @Test
     void actionShowsItsCostAndIndicator() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         OperatingYear operatingYear = begun(stage);
         YearAction mission = YearAction.planned(
                 StrategicAxis.values()[0],
@@ -94,7 +94,7 @@ class YearPagesTest {
                 false,
                 BigDecimal.valueOf(12_000_000),
                 "Exportaciones");
-        scene.inTransaction(() -> {
+        fixture.inTransaction(() -> {
             actions.plan(operatingYear.id(), List.of(mission));
             return mission;
         });
@@ -107,14 +107,14 @@ class YearPagesTest {
 
     @Test
     void an_action_is_added_only_to_a_running_year() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         OperatingYear operatingYear = begun(stage);
         String plan = "/initiatives/" + stage.initiative() + "/years";
         assertThat(page(stage, plan)).doesNotContain("/actions/new");
         addAction(stage, 409, "Antes de aprobar", operatingYear.first(), operatingYear.last());
-        scene.as(
+        fixture.as(
                 stage.director(),
-                () -> scene.inTransaction(() -> {
+                () -> fixture.inTransaction(() -> {
                     OperatingYear approved = operatingYearRepository.change(
                             operatingYear.id(), it -> it.decided(Outcome.APPROVED, null, it.begunAt()));
                     auditLog.record(YearAuditWriter.withState(approved, "operation.year-decided")
@@ -154,9 +154,9 @@ class YearPagesTest {
         jdbc.sql("UPDATE initiative SET status = 'OPERATING' WHERE id = ?")
                 .param(stage.initiative())
                 .update();
-        return scene.as(
+        return fixture.as(
                 stage.director(),
-                () -> scene.inTransaction(() -> {
+                () -> fixture.inTransaction(() -> {
                     begin.execute(stage.initiative());
                     return operatingYearRepository.running(stage.initiative()).orElseThrow();
                 }));

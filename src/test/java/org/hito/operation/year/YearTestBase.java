@@ -13,8 +13,8 @@ import java.util.Set;
 import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
@@ -42,7 +42,7 @@ abstract class YearTestBase {
     As as;
 
     @Autowired
-    CreationScene creation;
+    CreationFixture creation;
 
     @Autowired
     MovableClock clock;
@@ -68,7 +68,7 @@ abstract class YearTestBase {
         stage = creation.registered();
         home = "/initiatives/" + stage.initiative();
         for (int milestone = 0; milestone < 4; milestone++) {
-            creation.workUntilNothingWaits(stage);
+            creation.completeAllSteps(stage);
             creation.council(stage, Vote.APPROVE);
         }
         plan(action("Feria", year, 60), action("Misión", year, 40), action("Boletín", year, 0));

@@ -2,7 +2,7 @@ package org.hito.organisation.contact;
 
 import java.util.Map;
 import org.hito.annulment.RecordSample;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 
 /**
  * Test data for correcting and annulling records: a contact person with the wrong name. Pages for a past date do not
@@ -16,8 +16,8 @@ class ContactSample implements RecordSample {
     }
 
     @Override
-    public Mistake prepare(MoneyScene scene) {
-        String contacts = "/api/actors/" + scene.firm("Telares") + "/contacts";
+    public Mistake prepare(MoneyFixture fixture) {
+        String contacts = "/api/actors/" + fixture.firm("Telares") + "/contacts";
         Map<String, Object> data = Map.of(
                 "name",
                 "Otilia Brand",
@@ -28,11 +28,11 @@ class ContactSample implements RecordSample {
                 "obtained",
                 "IN_WRITING",
                 "consentedOn",
-                scene.today,
+                fixture.today,
                 "consented",
                 true);
         return new Mistake(
-                () -> scene.submit(201, contacts, data).path("id").asString(),
+                () -> fixture.submit(201, contacts, data).path("id").asString(),
                 Map.of("name", "Odilia Brandt", "consented", true),
                 null,
                 "Otilia Brand",

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.hito.audit.AuditLogVerifier;
 import org.hito.audit.AuditStream;
 import org.hito.audit.SealedValues;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ParticipantRegister;
@@ -41,7 +41,7 @@ class ContactTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     Community community;
@@ -58,8 +58,8 @@ class ContactTest {
     @Test
     void newConsentsNameTheControllerOnceItIsSetAndEarlierOnesKeepTheirText() {
         Api api = new Api(mvc, as);
-        UUID admin = scene.person("admin", "ADMINISTRATOR");
-        CreationScene.Stage stage = scene.registered();
+        UUID admin = fixture.person("admin", "ADMINISTRATOR");
+        CreationFixture.Stage stage = fixture.registered();
         String firm = actor(stage);
         api.call(400, admin, "PUT /api/community/PRIVACY_POLICY", Map.of("value", "javascript:alert(1)"));
         try {
@@ -94,7 +94,7 @@ class ContactTest {
 
     @Test
     void a_contact_is_recorded_with_its_consent_and_seen_by_the_team_only() {
-        CreationScene.Stage stage = scene.registered();
+        CreationFixture.Stage stage = fixture.registered();
         String firm = actor(stage);
         String person = "Ana Luz " + UUID.randomUUID();
 
@@ -105,7 +105,7 @@ class ContactTest {
         assertThat(JsonPath.<String>read(made, "$.consent.text")).contains("Ley 1581");
         assertThat(JsonPath.<String>read(made, "$.consent.recordedBy")).isNotEmpty();
         String id = JsonPath.read(made, "$.id");
-        UUID stranger = scene.registered().director();
+        UUID stranger = fixture.registered().director();
         send(403, stranger, get("/api/actors/" + firm + "/contacts"), null);
         send(404, stranger, get("/api/contacts/" + id), null);
         send(404, stranger, post("/api/contacts/" + id + "/erase"), null);
@@ -120,7 +120,7 @@ class ContactTest {
 
     @Test
     void aCorrectionConfirmsTheConsentAndKeepsNoEarlierData() {
-        CreationScene.Stage stage = scene.registered();
+        CreationFixture.Stage stage = fixture.registered();
         UUID director = stage.director();
         String firm = actor(stage);
         String wrong = "Rosa " + UUID.randomUUID();
@@ -171,7 +171,7 @@ class ContactTest {
 
     @Test
     void withdrawnConsentHidesAContactAndErasureRemovesItWithAnIntactAuditLog() {
-        CreationScene.Stage stage = scene.registered();
+        CreationFixture.Stage stage = fixture.registered();
         String firm = actor(stage);
         String person = "Rosa Elena " + UUID.randomUUID();
         String made = record(201, stage.director(), firm, person);
@@ -201,7 +201,7 @@ class ContactTest {
 
     @Test
     void legacyContactWithoutConsentIsVisibleOnlyToTheTeamUntilErased() {
-        CreationScene.Stage stage = scene.registered();
+        CreationFixture.Stage stage = fixture.registered();
         String person = "Ana Restrepo " + UUID.randomUUID();
         String firm = actor(stage, person);
         String path = "/api/actors/" + firm + "/earlier-contacts";
@@ -212,7 +212,7 @@ class ContactTest {
         assertThat(send(200, stage.director(), get(actors), null)).contains(person);
         assertThat(send(200, as.view("auditor").id(), get(actors), null)).doesNotContain(person);
         send(403, as.view("auditor").id(), get(path), null);
-        send(403, scene.registered().director(), post(path + "/erase"), null);
+        send(403, fixture.registered().director(), post(path + "/erase"), null);
         assertThat(Answer.of(mvc, 200, get("/actors/" + firm + "/contacts").with(as.visitor(stage.director()))))
                 .contains(person, "Borrar estos nombres");
 
@@ -226,7 +226,7 @@ class ContactTest {
 
     @Test
     void invalidContactRequestsAreRejected() {
-        CreationScene.Stage stage = scene.registered();
+        CreationFixture.Stage stage = fixture.registered();
         String firm = actor(stage);
         String path = "/api/actors/" + firm + "/contacts";
         String good = body("Luis Mora");
@@ -262,11 +262,11 @@ class ContactTest {
                 .toList();
     }
 
-    private String actor(CreationScene.Stage stage) {
+    private String actor(CreationFixture.Stage stage) {
         return actor(stage, null);
     }
 
-    private String actor(CreationScene.Stage stage, String contact) {
+    private String actor(CreationFixture.Stage stage, String contact) {
         String name = "Con Contacto " + UUID.randomUUID();
         community.as(
                 stage.director(),

@@ -11,9 +11,9 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
-import org.hito.finance.MoneyScene;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
+import org.hito.finance.MoneyFixture;
 import org.hito.platform.TaxId;
 import org.hito.testing.Api;
 import org.hito.testing.As;
@@ -36,7 +36,7 @@ class OrganisationCorrectionsTest {
     private static final Map<String, String> GROUNDS = Map.of("grounds", "Era una prueba");
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     RecordCheck records;
@@ -64,10 +64,10 @@ class OrganisationCorrectionsTest {
     void registerFirm() {
         api = new Api(mvc, as);
         api.setting(
-                scene.person("admin", "ADMINISTRATOR"),
+                fixture.person("admin", "ADMINISTRATOR"),
                 "REGION",
                 "Medellín\nEnvigado\nItagüí\nRionegro\nBello\nSabaneta");
-        stage = scene.registered();
+        stage = fixture.registered();
         director = stage.director();
         name = "Ensayo " + UUID.randomUUID();
         taxId = new TaxId(String.valueOf(NEXT_TAX_ID.incrementAndGet())).toString();
@@ -108,7 +108,7 @@ class OrganisationCorrectionsTest {
         }
         String before = "?at=" + clock.instant();
 
-        annul(403, scene.person("auditor", "AUDITOR"));
+        annul(403, fixture.person("auditor", "AUDITOR"));
         annul(200, director);
         annul(409, director);
 
@@ -148,7 +148,9 @@ class OrganisationCorrectionsTest {
                 firm);
         try {
             assertThat(annul(409, director).at("/records/0/type").asString()).isEqualTo("need");
-            assertThat(annul(409, scene.registered().director()).path("records").toString())
+            assertThat(annul(409, fixture.registered().director())
+                            .path("records")
+                            .toString())
                     .contains("\"other\"")
                     .doesNotContain("need", "Crédito");
         } finally {
@@ -158,7 +160,7 @@ class OrganisationCorrectionsTest {
 
     @Test
     void aContributorLeavesWithItsLastPledgeAndCanThenBeAnnulled(@Autowired ApplicationContext context) {
-        MoneyScene money = new MoneyScene(context);
+        MoneyFixture money = new MoneyFixture(context);
         stage = money.stage;
         director = stage.director();
         String first = money.pledge(1_000_000, "contributor", name);
@@ -174,7 +176,7 @@ class OrganisationCorrectionsTest {
         assertThat(money.get(money.path() + "/actors").toString()).doesNotContain(name);
         assertNoAlarm(first);
 
-        annul(409, scene.registered().director());
+        annul(409, fixture.registered().director());
         annul(200, director);
 
         String initiative = "/initiatives/" + stage.initiative();
@@ -188,12 +190,12 @@ class OrganisationCorrectionsTest {
     @Test
     void firmProposedByAnotherTeamCannotBeAnnulled() {
         enrol();
-        annul(409, scene.registered().director());
+        annul(409, fixture.registered().director());
     }
 
     @Test
     void participantInASubmittedDossierCannotBeAnnulled() {
-        scene.workUntilNothingWaits(stage);
+        fixture.completeAllSteps(stage);
         firm = jdbc.queryForObject(
                 "SELECT organisation::text FROM actor WHERE initiative = ? ORDER BY name LIMIT 1",
                 String.class,

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.annulment.RecordSample;
-import org.hito.creation.phase.CreationScene;
-import org.hito.finance.MoneyScene;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.finance.MoneyFixture;
 
 /** Test data for correcting and annulling records: an organisation entered with the wrong name. */
 class OrganisationSample implements RecordSample {
@@ -16,10 +16,12 @@ class OrganisationSample implements RecordSample {
     }
 
     @Override
-    public Mistake prepare(MoneyScene scene) {
+    public Mistake prepare(MoneyFixture fixture) {
         Map<String, Object> organisation = Map.of("name", "Fundación Ensayo", "kind", "ACADEMIA");
         return new Mistake(
-                () -> scene.submit(201, "/api/actors", organisation).path("id").asString(),
+                () -> fixture.submit(201, "/api/actors", organisation)
+                        .path("id")
+                        .asString(),
                 Map.of("name", "Fundación Verdadera"),
                 id -> "/actors/" + id,
                 "Fundación Ensayo",
@@ -27,14 +29,14 @@ class OrganisationSample implements RecordSample {
     }
 
     @Override
-    public List<String> unchanged(MoneyScene scene) {
+    public List<String> unchanged(MoneyFixture fixture) {
         return List.of("/api/actors");
     }
 
     /** Every director maintains the register of organisations. */
     @Override
-    public UUID stranger(MoneyScene scene) {
-        return scene.bean(CreationScene.class).person("admin", "ADMINISTRATOR");
+    public UUID stranger(MoneyFixture fixture) {
+        return fixture.bean(CreationFixture.class).person("admin", "ADMINISTRATOR");
     }
 
     @Override

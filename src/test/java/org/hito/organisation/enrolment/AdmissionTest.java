@@ -10,8 +10,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.FirmSize;
@@ -47,7 +47,7 @@ class AdmissionTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     ParticipantRegister register;
@@ -64,14 +64,14 @@ class AdmissionTest {
     void setRegion() {
         new Api(mvc, as)
                 .setting(
-                        scene.person("admin", "ADMINISTRATOR"),
+                        fixture.person("admin", "ADMINISTRATOR"),
                         "REGION",
                         "Medellín\nEnvigado\nItagüí\nRionegro\nBello\nSabaneta");
     }
 
     @Test
     void firmOutsideTheRegionIsListedAsNotAdmittedAndGetsNoFreeService() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         named(stage, "Cali", false);
 
         assertThat(standing(stage)).isEqualTo("NOT_ADMITTED [\"OUTSIDE_REGION\",\"NOT_CONSTITUTED\"]");
@@ -81,7 +81,7 @@ class AdmissionTest {
 
     @Test
     void firmBecomesAParticipantOnceItsMissingDataAreCompleted() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         named(stage, "Envigado", null);
         assertThat(standing(stage)).isEqualTo("TO_COMPLETE [\"NOT_CONSTITUTED\"]");
 
@@ -92,7 +92,7 @@ class AdmissionTest {
 
     @Test
     void firmGetsAFreeServiceOnlyOnceItIsConstituted() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         named(stage, "Envigado", null);
         completed(stage, false);
 
@@ -104,7 +104,7 @@ class AdmissionTest {
 
     @Test
     void firmWithMissingDataIsExcludedFromParticipantFeatures() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         named(stage, null, null);
         assertThat(standing(stage)).startsWith("TO_COMPLETE");
         String of = "/api/initiatives/" + stage.initiative();
@@ -136,9 +136,9 @@ class AdmissionTest {
 
     @Test
     void secondInitiativeRequiresAPrimaryIdentityAndAThirdIsRejected() {
-        Stage first = scene.registered();
-        Stage second = scene.registered();
-        Stage third = scene.registered();
+        Stage first = fixture.registered();
+        Stage second = fixture.registered();
+        Stage third = fixture.registered();
         named(first, "Envigado", true);
         named(second, "Envigado", true);
         assertThat(standing(first)).isEqualTo("PARTICIPANT []");
@@ -156,7 +156,7 @@ class AdmissionTest {
 
     @Test
     void organisationThatOnlyContributesIsListedAsAContributor() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         send(
                 201,
                 stage,
@@ -172,7 +172,7 @@ class AdmissionTest {
 
     @Test
     void ineligibleLegacyParticipantAwaitsTheDirectorsDecision() throws IOException {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         named(stage, "Cali", false);
         jdbc.sql("DELETE FROM enrolment WHERE organisation = ?")
                 .param(organisation())
@@ -187,7 +187,7 @@ class AdmissionTest {
         String list = send(200, stage, get("/api/initiatives/" + stage.initiative() + "/enrolments"), null);
         assertThat(JsonPath.<List<String>>read(list, "$.items[0].may")).containsExactly("keep");
         String keep = "/api/enrolments/" + JsonPath.read(list, "$.items[0].id") + "/keep";
-        Answer.of(mvc, 403, post(keep).with(as.person(scene.chair(stage))), "{\"grounds\":\"No me toca\"}");
+        Answer.of(mvc, 403, post(keep).with(as.person(fixture.chair(stage))), "{\"grounds\":\"No me toca\"}");
         send(200, stage, post(keep), "{\"grounds\":\"Trae a sus proveedores\"}");
         send(409, stage, post(keep), "{\"grounds\":\"Otra vez\"}");
         assertThat(standing(stage)).startsWith("PARTICIPANT");
@@ -195,7 +195,7 @@ class AdmissionTest {
 
     @Test
     void incompleteProposalCanBeRepeatedOnceTheMissingDataAreAdded() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String made = "{\"data\":{\"name\":\"%s\",\"taxId\":\"%s\",\"kind\":\"FIRM\",\"constituted\":true}}";
         send(201, stage, post("/api/actors"), made.formatted(firm, TAX_ID));
         String propose = "/api/initiatives/" + stage.initiative() + "/enrolments";
@@ -222,7 +222,7 @@ class AdmissionTest {
 
     @Test
     void participantFoundToBeOutsideTheRegionAwaitsTheDirectorsDecision() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         named(stage, "Envigado", true);
         assertThat(standing(stage)).isEqualTo("PARTICIPANT []");
 
@@ -246,9 +246,9 @@ class AdmissionTest {
     }
 
     private void named(Stage stage, @Nullable String municipality, @Nullable Boolean constituted, String name) {
-        scene.as(
+        fixture.as(
                 stage.director(),
-                () -> scene.inTransaction(() -> {
+                () -> fixture.inTransaction(() -> {
                     register.register(
                             stage.initiative(),
                             List.of(new OrganisationFacts(

@@ -10,7 +10,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.hito.audit.AuditLogVerifier;
 import org.hito.audit.AuditStream;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.platform.TaxId;
 import org.hito.testing.Answer;
 import org.hito.testing.Api;
@@ -42,7 +42,7 @@ class EnrolmentWebTest extends AuditedCommandsCheck {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     AuditLogVerifier verifier;
@@ -54,14 +54,14 @@ class EnrolmentWebTest extends AuditedCommandsCheck {
     void setRegion() {
         new Api(mvc, as)
                 .setting(
-                        scene.person("admin", "ADMINISTRATOR"),
+                        fixture.person("admin", "ADMINISTRATOR"),
                         "REGION",
                         "Medellín\nEnvigado\nItagüí\nRionegro\nBello\nSabaneta");
     }
 
     @Test
     void a_firm_is_proposed_decided_on_and_enters_the_register_of_the_initiative() {
-        CreationScene.Stage stage = scene.registered();
+        CreationFixture.Stage stage = fixture.registered();
         String taxId = firm(stage.director(), "Envigado", true);
 
         String made = request(201, stage, taxId);
@@ -85,7 +85,7 @@ class EnrolmentWebTest extends AuditedCommandsCheck {
 
     @Test
     void ineligibleFirmGetsEveryReasonAndCanBeProposedAgain() {
-        CreationScene.Stage stage = scene.registered();
+        CreationFixture.Stage stage = fixture.registered();
         String taxId = firm(stage.director(), "Cali", false);
 
         String made = request(201, stage, taxId);
@@ -99,9 +99,9 @@ class EnrolmentWebTest extends AuditedCommandsCheck {
 
     @Test
     void the_second_initiative_asks_for_the_identity_and_a_third_is_refused() {
-        CreationScene.Stage first = scene.registered();
-        CreationScene.Stage second = scene.registered();
-        CreationScene.Stage third = scene.registered();
+        CreationFixture.Stage first = fixture.registered();
+        CreationFixture.Stage second = fixture.registered();
+        CreationFixture.Stage third = fixture.registered();
         String taxId = firm(first.director(), "Medellín", true);
         request(201, first, taxId);
         decide(first, "\"decision\":\"ENROL\"");
@@ -133,12 +133,12 @@ class EnrolmentWebTest extends AuditedCommandsCheck {
 
     @Test
     void firmWithTwoPendingProposalsJoinsBothInitiativesButNotAThird() {
-        CreationScene.Stage first = scene.registered();
-        CreationScene.Stage second = scene.registered();
+        CreationFixture.Stage first = fixture.registered();
+        CreationFixture.Stage second = fixture.registered();
         String taxId = firm(first.director(), "Medellín", true);
         request(201, first, taxId);
         request(201, second, taxId);
-        assertThat(JsonPath.<List<String>>read(request(201, scene.registered(), taxId), "$.reasons[*].code"))
+        assertThat(JsonPath.<List<String>>read(request(201, fixture.registered(), taxId), "$.reasons[*].code"))
                 .containsExactly("TWO_INITIATIVES");
 
         complete(
@@ -149,7 +149,7 @@ class EnrolmentWebTest extends AuditedCommandsCheck {
         decide(second, "\"decision\":\"ENROL\"");
         decide(first, "\"decision\":\"ENROL\"");
 
-        for (CreationScene.Stage stage : List.of(first, second)) {
+        for (CreationFixture.Stage stage : List.of(first, second)) {
             assertThat(JsonPath.<List<String>>read(
                             send(200, stage.director(), get(path(stage)), null), "$.items[*].status"))
                     .containsExactly("ENROLLED");
@@ -158,9 +158,9 @@ class EnrolmentWebTest extends AuditedCommandsCheck {
 
     @Test
     void mergingEnrolledFirmsRequiresAPrimaryIdentityAndAtMostTwoInitiatives() {
-        CreationScene.Stage first = scene.registered();
-        CreationScene.Stage second = scene.registered();
-        CreationScene.Stage third = scene.registered();
+        CreationFixture.Stage first = fixture.registered();
+        CreationFixture.Stage second = fixture.registered();
+        CreationFixture.Stage third = fixture.registered();
         String one = enrolled(first);
         String other = enrolled(second);
         String another = enrolled(third);
@@ -194,7 +194,7 @@ class EnrolmentWebTest extends AuditedCommandsCheck {
                 .isTrue();
     }
 
-    private String enrolled(CreationScene.Stage stage) {
+    private String enrolled(CreationFixture.Stage stage) {
         String made = request(201, stage, firm(stage.director(), "Envigado", true));
         decide(stage, "\"decision\":\"ENROL\"");
         return made;
@@ -213,7 +213,7 @@ class EnrolmentWebTest extends AuditedCommandsCheck {
 
     @Test
     void enrolmentRequestCanBeDeclinedOrWithdrawnWithAReason() {
-        CreationScene.Stage stage = scene.registered();
+        CreationFixture.Stage stage = fixture.registered();
         request(201, stage, firm(stage.director(), "Bello", true));
         decide(stage, "\"decision\":\"DECLINE\",\"grounds\":\"La cadena ya está cubierta.\"");
         String made = request(201, stage, firm(stage.director(), "Bello", true));
@@ -224,13 +224,13 @@ class EnrolmentWebTest extends AuditedCommandsCheck {
 
         assertThat(JsonPath.<String>read(dropped, "$.status")).isEqualTo("DROPPED");
         send(409, stage.director(), post(drop), "{\"grounds\":\"Otra vez.\"}");
-        assertThat(scene.waiting(stage)).doesNotContain("decide-enrolment");
+        assertThat(fixture.openSteps(stage)).doesNotContain("decide-enrolment");
     }
 
     @Test
     void primaryIdentityIsClearedWhenItsInitiativeDeclinesTheFirmOrCloses() {
-        CreationScene.Stage first = scene.registered();
-        CreationScene.Stage second = scene.registered();
+        CreationFixture.Stage first = fixture.registered();
+        CreationFixture.Stage second = fixture.registered();
         String taxId = firm(first.director(), "Bello", true);
         String made = request(201, first, taxId);
         UUID firm = UUID.fromString(JsonPath.read(made, "$.firm.id"));
@@ -260,13 +260,13 @@ class EnrolmentWebTest extends AuditedCommandsCheck {
         assertThat(JsonPath.<List<String>>read(
                         send(200, second.director(), get(path(second)), null), "$.items[*].status"))
                 .containsExactlyInAnyOrder("LEFT", "DECLINED");
-        String third = request(201, scene.registered(), taxId);
+        String third = request(201, fixture.registered(), taxId);
         assertThat(JsonPath.<String>read(third, "$.status")).isEqualTo("REQUESTED");
     }
 
     @Test
     void withdrawingAnInitiativeDropsItsEnrolmentRequests() {
-        CreationScene.Stage stage = scene.registered();
+        CreationFixture.Stage stage = fixture.registered();
         String made = request(201, stage, firm(stage.director(), "Bello", true));
 
         send(
@@ -282,9 +282,9 @@ class EnrolmentWebTest extends AuditedCommandsCheck {
 
     @Test
     void proposalsFromOutsidersOrWithInvalidDataAreRejected() {
-        CreationScene.Stage stage = scene.registered();
+        CreationFixture.Stage stage = fixture.registered();
         String taxId = firm(stage.director(), "Bello", true);
-        CreationScene.Stage stranger = scene.registered();
+        CreationFixture.Stage stranger = fixture.registered();
         String body = body(taxId);
 
         send(404, stranger.director(), post(path(stage)), body);
@@ -302,23 +302,23 @@ class EnrolmentWebTest extends AuditedCommandsCheck {
         assertThat(page).contains("NIT de la empresa");
     }
 
-    private void decide(CreationScene.Stage stage, String fields) {
+    private void decide(CreationFixture.Stage stage, String fields) {
         complete(200, stage, task(stage, "decide-enrolment"), fields);
     }
 
-    private void complete(int status, CreationScene.Stage stage, String task, String fields) {
+    private void complete(int status, CreationFixture.Stage stage, String task, String fields) {
         send(status, stage.director(), post("/api/tasks/" + task + "/complete"), "{\"data\":{" + fields + "}}");
     }
 
-    private String task(CreationScene.Stage stage, String definition) {
-        return scene.open(stage).stream()
+    private String task(CreationFixture.Stage stage, String definition) {
+        return fixture.open(stage).stream()
                 .filter(it -> it.definition().equals(definition))
                 .findFirst()
                 .orElseThrow()
                 .id();
     }
 
-    private String request(int status, CreationScene.Stage stage, String taxId) {
+    private String request(int status, CreationFixture.Stage stage, String taxId) {
         return send(status, stage.director(), post(path(stage)), body(taxId));
     }
 
@@ -326,7 +326,7 @@ class EnrolmentWebTest extends AuditedCommandsCheck {
         return "{\"data\":{\"taxId\":\"" + taxId + "\",\"chainLink\":\"MACHINERY\",\"why\":\"Hace telares.\"}}";
     }
 
-    private static String path(CreationScene.Stage stage) {
+    private static String path(CreationFixture.Stage stage) {
         return "/api/initiatives/" + stage.initiative() + "/enrolments";
     }
 

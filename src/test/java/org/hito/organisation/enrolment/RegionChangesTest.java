@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.camunda.bpm.engine.RepositoryService;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.FirmSize;
@@ -38,7 +38,7 @@ class RegionChangesTest extends AuditedCommandsCheck {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     ParticipantRegister register;
@@ -52,7 +52,7 @@ class RegionChangesTest extends AuditedCommandsCheck {
     @BeforeEach
     void connect() {
         api = new Api(mvc, as);
-        admin = scene.person("admin", "ADMINISTRATOR");
+        admin = fixture.person("admin", "ADMINISTRATOR");
     }
 
     RegionChangesTest() {
@@ -62,7 +62,7 @@ class RegionChangesTest extends AuditedCommandsCheck {
     @Test
     void theDirectorAppliesAllChangedVerdictsInOneStepAndNoFirmIsDropped() {
         api.setting(admin, "REGION", "");
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String path = "/api/initiatives/" + stage.initiative();
         name(stage, "Pereira");
         api.setting(admin, "REGION", "Pereira");
@@ -108,7 +108,7 @@ class RegionChangesTest extends AuditedCommandsCheck {
     @Test
     void aProposalThatTheOldRegionRejectedIsAdmittedWithoutBeingMadeAgain() {
         api.setting(admin, "REGION", "Salamina");
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String path = "/api/initiatives/" + stage.initiative();
         String taxId = new TaxId("890555124").toString();
         api.call(
@@ -155,7 +155,7 @@ class RegionChangesTest extends AuditedCommandsCheck {
                 .getId();
         try {
             api.setting(admin, "REGION", "Marmato");
-            Stage stage = scene.registered();
+            Stage stage = fixture.registered();
             name(stage, "Marmato");
             name(stage, "Envigado");
 
@@ -181,9 +181,9 @@ class RegionChangesTest extends AuditedCommandsCheck {
                 null,
                 null,
                 true);
-        scene.as(
+        fixture.as(
                 stage.director(),
-                () -> scene.inTransaction(() -> {
+                () -> fixture.inTransaction(() -> {
                     register.register(stage.initiative(), List.of(firm));
                     return firm;
                 }));

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.organisation.register.Commitment;
 import org.hito.organisation.register.CommitmentKind;
 import org.hito.organisation.register.ParticipantRegister;
@@ -22,7 +22,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 class LeftOutTest {
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     ParticipantRegister register;
@@ -41,7 +41,7 @@ class LeftOutTest {
 
     @Test
     void removingAParticipantWithADroppedCommitmentMatchesTheAuditLog() {
-        UUID initiative = scene.registered().initiative();
+        UUID initiative = fixture.registered().initiative();
         String name = "Mal escrita " + UUID.randomUUID();
         transaction.executeWithoutResult(status -> {
             register.commitments(

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.hito.audit.AuditLogVerifier;
 import org.hito.audit.AuditStream;
 import org.hito.audit.record.Aspect.OrganisationColumn;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.initiative.FirmsOfCluster;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.Commitment;
@@ -58,7 +58,7 @@ class OrganisationMergerTest extends AuditedCommandsCheck {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     Community community;
@@ -77,7 +77,7 @@ class OrganisationMergerTest extends AuditedCommandsCheck {
 
     @Test
     void referencesAndThePageOfAMergedOrganisationPointToTheSurvivor() {
-        CreationScene.Stage stage = scene.registered();
+        CreationFixture.Stage stage = fixture.registered();
         String mark = UUID.randomUUID().toString();
         String spelt = "Hilos " + mark + " Ltda";
         named(stage, spelt);
@@ -228,7 +228,7 @@ class OrganisationMergerTest extends AuditedCommandsCheck {
 
     @Test
     void mergedParticipantsCombineTheirCommitmentsAndStayMerged() {
-        CreationScene.Stage stage = scene.registered();
+        CreationFixture.Stage stage = fixture.registered();
         String mark = UUID.randomUUID().toString();
         String kept = "Par Uno " + mark;
         String gone = "Par Dos " + mark;
@@ -258,7 +258,7 @@ class OrganisationMergerTest extends AuditedCommandsCheck {
 
     @Test
     void rowInsertedForAMergedOrganisationPointsToTheSurvivor() {
-        CreationScene.Stage stage = scene.registered();
+        CreationFixture.Stage stage = fixture.registered();
         String stays = made("Tarde A " + UUID.randomUUID(), taxId(), "Bello");
         String goes = made("Tarde B " + UUID.randomUUID(), taxId(), "Bello");
         merge(200, stays, goes, "");
@@ -292,7 +292,7 @@ class OrganisationMergerTest extends AuditedCommandsCheck {
 
     @Test
     void firmIsRecognisedByTheNamesOfOrganisationsMergedIntoIt() {
-        CreationScene.Stage stage = scene.registered();
+        CreationFixture.Stage stage = fixture.registered();
         String mark = UUID.randomUUID().toString();
         String goes = made("Antes " + mark + " S.A.", taxId(), "Bello");
         String name = "Después " + mark + " S.A.S.";
@@ -344,7 +344,7 @@ class OrganisationMergerTest extends AuditedCommandsCheck {
                 "{\"other\":\"" + other + "\",\"take\":[" + take + "],\"grounds\":\"Son la misma.\"}");
     }
 
-    private void signedBy(String organisation, CreationScene.Stage stage) {
+    private void signedBy(String organisation, CreationFixture.Stage stage) {
         jdbc.sql(
                         "INSERT INTO operation_agreement (initiative, version, text, person, at) VALUES (?, 1, 'Derechos', ?, past_change())")
                 .params(stage.initiative(), stage.director())
@@ -358,7 +358,7 @@ class OrganisationMergerTest extends AuditedCommandsCheck {
                 .update();
     }
 
-    private void named(CreationScene.Stage stage, String name) {
+    private void named(CreationFixture.Stage stage, String name) {
         community.as(
                 stage.director(),
                 () -> community.inTransaction(() -> {

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.form.SchemaClient;
 import org.hito.platform.TaxId;
 import org.hito.project.proposal.ProposeProjectStart;
@@ -102,7 +102,7 @@ class HostileInputTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     FormCommands commands;
@@ -117,8 +117,8 @@ class HostileInputTest {
 
     @BeforeEach
     void register() {
-        stage = scene.registered();
-        scene.workUntil(stage, "convene-actors");
+        stage = fixture.registered();
+        fixture.workUntil(stage, "convene-actors");
     }
 
     @Test
@@ -177,7 +177,7 @@ class HostileInputTest {
 
     @Test
     void foreignOrUnknownIdsInFieldsAreRejectedAndChangeNothing() {
-        Stage other = scene.registered();
+        Stage other = fixture.registered();
         for (Door door : doors()) {
             for (String field : fields(door)) {
                 if (data(door).path(field).asString("").matches("[0-9a-f-]{36}")) {
@@ -239,7 +239,7 @@ class HostileInputTest {
     }
 
     private UUID project() {
-        return scene.as(stage.director(), () -> {
+        return fixture.as(stage.director(), () -> {
             TaskForms.PreparedForm preparedForm = commands.form(ProposeProjectStart.class, stage.initiative());
             return commands.submit(
                             ProposeProjectStart.class,

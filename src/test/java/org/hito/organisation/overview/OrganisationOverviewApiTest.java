@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.organisation.register.Commitment;
 import org.hito.organisation.register.CommitmentKind;
 import org.hito.organisation.register.ParticipantRegister;
@@ -38,7 +38,7 @@ class OrganisationOverviewApiTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     ParticipantRegister register;
@@ -50,7 +50,7 @@ class OrganisationOverviewApiTest {
 
     @BeforeEach
     void aFirmOfAnInitiative() {
-        stage = scene.registered();
+        stage = fixture.registered();
         taxId = new TaxId(String.valueOf(NEXT.incrementAndGet())).toString();
         name = "Firma " + UUID.randomUUID();
         actor = JsonPath.read(
@@ -81,7 +81,7 @@ class OrganisationOverviewApiTest {
         assertThat(walked(stage, "deliveries")).containsExactly(got.get(1), got.get(0));
         assertThat(walked(stage, "enrolments")).containsExactly(enrolment);
 
-        Stage other = scene.registered();
+        Stage other = fixture.registered();
         for (String list : List.of("contributions", "deliveries", "enrolments")) {
             assertThat(walked(other, list)).isEmpty();
             send(404, stage, get("/api/actors/" + UUID.randomUUID() + "/" + list), null);
@@ -107,9 +107,9 @@ class OrganisationOverviewApiTest {
     void organisationShowsItsCommitmentsButNotToOtherTeams() {
         Commitment committed =
                 new Commitment(name, CommitmentKind.TIME, "Una persona", null, null, null, "Gerencia", null);
-        scene.as(
+        fixture.as(
                 stage.director(),
-                () -> scene.inTransaction(() -> {
+                () -> fixture.inTransaction(() -> {
                     register.commitments(stage.initiative(), List.of(committed));
                     return committed;
                 }));
@@ -119,7 +119,7 @@ class OrganisationOverviewApiTest {
         assertThat(JsonPath.<List<String>>read(whole, "$.commitments[*].initiative.id"))
                 .containsExactly(stage.initiative().toString());
         assertThat(JsonPath.<List<Object>>read(
-                        send(200, scene.registered(), get("/api/actors/" + actor), null), "$.commitments"))
+                        send(200, fixture.registered(), get("/api/actors/" + actor), null), "$.commitments"))
                 .isEmpty();
     }
 
@@ -136,9 +136,9 @@ class OrganisationOverviewApiTest {
                         null,
                         "Gerencia",
                         null));
-        scene.as(
+        fixture.as(
                 stage.director(),
-                () -> scene.inTransaction(() -> {
+                () -> fixture.inTransaction(() -> {
                     register.commitments(stage.initiative(), committed);
                     return committed;
                 }));
@@ -150,9 +150,9 @@ class OrganisationOverviewApiTest {
                         mvc, 200, get("/actors/names").queryParam("q", taxId).with(as.visitor(stage.director()))))
                 .contains("data-name=\"" + name + "\"");
         String unnumbered = "Sin número de " + name;
-        scene.as(
+        fixture.as(
                 stage.director(),
-                () -> scene.inTransaction(() -> register.parts(stage.initiative(), List.of(unnumbered))));
+                () -> fixture.inTransaction(() -> register.parts(stage.initiative(), List.of(unnumbered))));
         for (boolean identified : List.of(false, true)) {
             String found = Answer.of(
                     mvc,

@@ -10,8 +10,8 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.hito.audit.AuditLogVerifier;
 import org.hito.audit.AuditStream;
-import org.hito.creation.phase.CreationScene;
-import org.hito.finance.MoneyScene;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.finance.MoneyFixture;
 import org.hito.organisation.register.ActorKind;
 import org.hito.platform.TaxId;
 import org.hito.testing.AtDepth;
@@ -41,7 +41,7 @@ class ListImportTest {
     ApplicationContext context;
 
     @Autowired
-    CreationScene creation;
+    CreationFixture creation;
 
     @Autowired
     AuditLogVerifier verifier;
@@ -49,14 +49,14 @@ class ListImportTest {
     @Autowired
     JdbcClient jdbc;
 
-    private ListScene list;
-    private MoneyScene scene;
+    private OrganisationSheetFixture list;
+    private MoneyFixture fixture;
 
     @BeforeEach
     void start() {
-        list = new ListScene(context);
-        scene = list.scene;
-        scene.api.setting(
+        list = new OrganisationSheetFixture(context);
+        fixture = list.moneyFixture;
+        fixture.api.setting(
                 creation.person("admin", "ADMINISTRATOR"),
                 "REGION",
                 "Medellín\nEnvigado\nItagüí\nRionegro\nBello\nSabaneta");
@@ -64,13 +64,14 @@ class ListImportTest {
 
     @Test
     void oneListGivesFirmsCodesContactsAndEnrolmentsAndIsAnnulledAsAWhole() {
-        String first = ListScene.taxId();
+        String first = OrganisationSheetFixture.taxId();
         byte[] file = list.csv(HEADINGS
                 + "Alfa #;%s;Bello;C1311;Ana Roa;ana@example.org;Sí, autorizo\n".formatted(first)
                 + "Alfa # SAS;%s;Bello;C1311;Luis Roa;luis@example.org;Acepto\n".formatted(first)
-                + "Beta #;%s;Cali;1312;Eva Paz;eva@example.org;No autorizo\n".formatted(ListScene.taxId())
-                + "Gama #;%s;;0000;;;\n".formatted(ListScene.taxId())
-                + "Zeta #;%s;Bello;;Noé Gil;noe@example.org;Sí\n".formatted(ListScene.taxId()));
+                + "Beta #;%s;Cali;1312;Eva Paz;eva@example.org;No autorizo\n"
+                        .formatted(OrganisationSheetFixture.taxId())
+                + "Gama #;%s;;0000;;;\n".formatted(OrganisationSheetFixture.taxId())
+                + "Zeta #;%s;Bello;;Noé Gil;noe@example.org;Sí\n".formatted(OrganisationSheetFixture.taxId()));
         JsonNode read = list.upload(FIRMS, file);
         assertThat(read.path("contactsOutside").asInt()).isEqualTo(3);
         assertThat(read.path("warnings").findValuesAsString("code"))
@@ -91,8 +92,8 @@ class ListImportTest {
         JsonNode done = confirm(200, read, consent("doNotEnrol", List.of(6)));
         assertThat(count("notification_outbox")).isEqualTo(mails);
         assertThat(list.registered()).containsExactly("Alfa", "Beta", "Gama", "Zeta");
-        assertThat(list.actors()).containsExactly("Alfa PARTICIPANT", "Beta NOT_ADMITTED", "Gama TO_COMPLETE");
-        assertThat(scene.get(scene.path() + "/enrolments").path("items")).hasSize(3);
+        assertThat(list.participants()).containsExactly("Alfa PARTICIPANT", "Beta NOT_ADMITTED", "Gama TO_COMPLETE");
+        assertThat(fixture.get(fixture.path() + "/enrolments").path("items")).hasSize(3);
         String alfa = list.id("Alfa #");
         assertThat(codes(alfa)).isEqualTo("1311");
         assertThat(contacts(alfa)).contains("Ana Roa", "luis@example.org", "IN_WRITING");
@@ -104,11 +105,11 @@ class ListImportTest {
                 .isZero();
         list.assertNoAlarm(alfa);
 
-        assertThat(scene.page("/actors/imports")).contains(done.path("import").asString());
+        assertThat(fixture.page("/actors/imports")).contains(done.path("import").asString());
         assertThat(annul(done).has("kept")).isFalse();
         assertThat(list.registered()).isEmpty();
-        assertThat(list.actors()).isEmpty();
-        assertThat(scene.get(scene.path() + "/enrolments").path("items")).isEmpty();
+        assertThat(list.participants()).isEmpty();
+        assertThat(fixture.get(fixture.path() + "/enrolments").path("items")).isEmpty();
         list.assertNoAlarm(alfa);
         assertThat(confirm(200, list.upload(FIRMS, file), Map.of())
                         .path("imported")
@@ -118,15 +119,15 @@ class ListImportTest {
 
     @Test
     void theNitOfAFormIsTheFirmsAndItsPersonNeedsAStatedConsent() throws Exception {
-        byte[] file = ListScene.sample("google-forms-id-and-nit.csv");
+        byte[] file = OrganisationSheetFixture.sample("google-forms-id-and-nit.csv");
         JsonNode read = list.upload(FIRMS, file);
         assertThat(read.path("warnings").findValuesAsString("question")).contains("columnFor.TAX_ID");
         enrol(read);
         confirm(422, read, Map.of("consented", true));
-        confirm(422, read, consent("consentedOn", scene.today.plusDays(2)));
+        confirm(422, read, consent("consentedOn", fixture.today.plusDays(2)));
         JsonNode firms = confirm(200, read, Map.of());
         String firm = list.id("Redes del Nevado SAS");
-        assertThat(scene.get("/api/actors/" + firm).path("taxId").asString()).isEqualTo("901.555.003-2");
+        assertThat(fixture.get("/api/actors/" + firm).path("taxId").asString()).isEqualTo("901.555.003-2");
         assertThat(contacts(firm)).doesNotContain("Inés");
 
         JsonNode people = confirm(200, list.upload(FIRMS, file), consent());
@@ -134,7 +135,7 @@ class ListImportTest {
         confirm(409, list.upload(FIRMS, file), consent());
         annul(people);
         assertThat(annul(firms).has("kept")).isFalse();
-        assertThat(scene.page(list.uploadOnPage("/actors/imports", file)))
+        assertThat(fixture.page(list.uploadOnPage("/actors/imports", file)))
                 .contains("columnFor.TAX_ID", "43555111", "901555003");
     }
 
@@ -151,7 +152,7 @@ class ListImportTest {
 
     @Test
     void theCheckDigitsOfAChambersExtractAreDecidedForTheColumn() throws IOException {
-        List<ImportLine> lines = ready(list.upload(FIRMS, ListScene.sample("chamber-extract.csv")));
+        List<ImportLine> lines = ready(list.upload(FIRMS, OrganisationSheetFixture.sample("chamber-extract.csv")));
 
         assertThat(lines)
                 .extracting(ImportLine::taxId)
@@ -172,27 +173,27 @@ class ListImportTest {
 
     @Test
     void replacedValuesAreShownAndRestoredOnAnnulment() {
-        String row = "Nombre;NIT;Municipio;CIIU\nAlfa #;" + ListScene.taxId();
+        String row = "Nombre;NIT;Municipio;CIIU\nAlfa #;" + OrganisationSheetFixture.taxId();
         JsonNode original = confirm(200, list.upload(FIRMS, list.csv(row + ";Bello;1311\n")), Map.of());
         String firm = list.id("Alfa #");
 
         JsonNode read = list.upload(FIRMS, list.csv(row + ";Envigado;1312\n"));
         assertThat(read.path("replacedCodes").findValuesAsString("main")).containsExactly("1311", "1312");
-        assertThat(scene.page("/actors/imports/" + read.path("id").asString()))
+        assertThat(fixture.page("/actors/imports/" + read.path("id").asString()))
                 .contains("<del>1311", "<ins>1312", "<del>Bello</del>");
-        JsonNode corrected = scene.post(200, IMPORTS + "/" + read.path("id").asString() + "/corrections", Map.of());
+        JsonNode corrected = fixture.post(200, IMPORTS + "/" + read.path("id").asString() + "/corrections", Map.of());
         enrol(read);
         JsonNode enrolled = confirm(200, read, Map.of());
-        assertThat(list.actors()).containsExactly("Alfa PARTICIPANT");
+        assertThat(list.participants()).containsExactly("Alfa PARTICIPANT");
         assertThat(codes(firm)).isEqualTo("1312");
 
         annul(enrolled);
         annul(corrected);
-        JsonNode restored = scene.get("/api/actors/" + firm);
+        JsonNode restored = fixture.get("/api/actors/" + firm);
         assertThat(restored.path("municipality").asString()).isEqualTo("Bello");
         assertThat(restored.path("chainLinks")).isEmpty();
         assertThat(codes(firm)).isEqualTo("1311");
-        assertThat(list.actors()).isEmpty();
+        assertThat(list.participants()).isEmpty();
         list.assertNoAlarm(firm);
         annul(original);
         assertThat(list.registered()).isEmpty();
@@ -203,37 +204,38 @@ class ListImportTest {
         JsonNode read = list.upload(FIRMS, list.csv("Nombre;Municipio\nAlfa #;Bello\nBeta #;Bello\nGama #;Bello\n"));
         enrol(read);
         JsonNode done = confirm(200, read, Map.of());
-        scene.correct(200, "organisation", list.id("Alfa #"), "size", "LARGE");
-        scene.pledge(10, "contributor", "Beta " + list.mark);
+        fixture.correct(200, "organisation", list.id("Alfa #"), "size", "LARGE");
+        fixture.pledge(10, "contributor", "Beta " + list.mark);
 
         assertThat(annul(done).path("kept").valueStream())
                 .extracting(it -> list.unmarked(it.path("type").asString() + " "
                         + it.path("title").asString() + " " + it.path("reason").asString()))
                 .containsExactly("organisation Alfa CHANGED", "organisation Beta USED", "participation Beta USED");
         assertThat(list.registered()).containsExactly("Alfa", "Beta");
-        assertThat(list.actors()).containsExactly("Beta PARTICIPANT");
-        assertThat(scene.page("/confirmed-imports/" + done.path("import").asString()))
+        assertThat(list.participants()).containsExactly("Beta PARTICIPANT");
+        assertThat(fixture.page("/confirmed-imports/" + done.path("import").asString()))
                 .contains("Alfa " + list.mark);
     }
 
     @Test
     void aFirmThatWasWaitingInTheInitiativeWaitsAgain() {
-        context.getBean(Community.class).takesPart(scene.stage.initiative(), "Alfa " + list.mark, ActorKind.FIRM);
+        context.getBean(Community.class)
+                .addParticipant(fixture.stage.initiative(), "Alfa " + list.mark, ActorKind.FIRM);
         JsonNode read = list.upload(FIRMS, list.csv("Nombre\nAlfa #\n"));
         enrol(read, Map.of("chainLink", "MACHINERY", "constituted", true, "municipality", "Bello"));
         JsonNode done = confirm(200, read, Map.of());
-        assertThat(list.actors()).containsExactly("Alfa PARTICIPANT");
+        assertThat(list.participants()).containsExactly("Alfa PARTICIPANT");
 
         assertThat(annul(done).has("kept")).isFalse();
-        assertThat(list.actors()).containsExactly("Alfa TO_COMPLETE");
-        assertThat(scene.get(scene.path() + "/enrolments").path("items")).hasSize(1);
+        assertThat(list.participants()).containsExactly("Alfa TO_COMPLETE");
+        assertThat(fixture.get(fixture.path() + "/enrolments").path("items")).hasSize(1);
         list.assertNoAlarm(list.id("Alfa #"));
     }
 
     @Test
     void anEarlierDepartureOutlivesTheAnnulment() {
-        UUID initiative = scene.stage.initiative();
-        context.getBean(Community.class).takesPart(initiative, "Alfa " + list.mark, ActorKind.FIRM);
+        UUID initiative = fixture.stage.initiative();
+        context.getBean(Community.class).addParticipant(initiative, "Alfa " + list.mark, ActorKind.FIRM);
         jdbc.sql(
                         """
                         INSERT INTO enrolment (id, initiative, organisation, requested_by, requested_at, status, proposed,
@@ -249,22 +251,22 @@ class ListImportTest {
 
         annul(confirm(200, read, Map.of()));
 
-        assertThat(scene.get(scene.path() + "/enrolments").findValuesAsString("status"))
+        assertThat(fixture.get(fixture.path() + "/enrolments").findValuesAsString("status"))
                 .contains("LEFT");
     }
 
     @Test
     void onlyTheDirectorEnrolsAndASecondInitiativeNeedsAnIdentity() {
         byte[] file = list.csv("Nombre;Municipio;Eslabón;Constituida\nAlfa #;Bello;MACHINERY;Sí\n");
-        String path = FIRMS + "&initiative=" + scene.stage.initiative();
-        ListScene other = new ListScene(context);
-        list.upload(403, scene.member("PROFESSIONAL"), path, file);
-        list.upload(404, other.scene.stage.director(), path, file);
+        String path = FIRMS + "&initiative=" + fixture.stage.initiative();
+        OrganisationSheetFixture other = new OrganisationSheetFixture(context);
+        list.upload(403, fixture.member("PROFESSIONAL"), path, file);
+        list.upload(404, other.moneyFixture.stage.director(), path, file);
         confirm(200, list.upload(path, file), Map.of());
 
         assertThat(list.upload(path, file).path("verdicts").findValuesAsString("settled"))
                 .containsExactly("true");
-        assertThat(verdicts(other.upload(FIRMS + "&initiative=" + other.scene.stage.initiative(), file)))
+        assertThat(verdicts(other.upload(FIRMS + "&initiative=" + other.moneyFixture.stage.initiative(), file)))
                 .containsExactly("Alfa INCOMPLETE [NO_IDENTITY]");
     }
 
@@ -274,12 +276,12 @@ class ListImportTest {
         JsonNode read = list.upload(FIRMS, file);
         enrol(read);
         confirm(200, read, consent());
-        String contact = scene.get("/api/actors/" + list.id("Alfa #") + "/contacts")
+        String contact = fixture.get("/api/actors/" + list.id("Alfa #") + "/contacts")
                 .path("items")
                 .path(0)
                 .path("id")
                 .asString();
-        scene.post(200, "/api/contacts/" + contact + "/withdraw", Map.of());
+        fixture.post(200, "/api/contacts/" + contact + "/withdraw", Map.of());
 
         confirm(409, list.upload(FIRMS, file), consent("purpose", "NEWS"));
     }
@@ -292,10 +294,10 @@ class ListImportTest {
                         "Empresa;Contacto;Correo;Teléfono\nAlfa #;Ana Roa;;300 111 2233\nBeta #;Eva Gil;eva@example.org;\n"));
         enrol(read);
         confirm(200, read, consent("purpose", "SERVICES"));
-        String contact = scene.get("/api/actors/" + list.id("Alfa #") + "/contacts")
+        String contact = fixture.get("/api/actors/" + list.id("Alfa #") + "/contacts")
                 .at("/items/0/id")
                 .asString();
-        scene.post(200, "/api/contacts/" + contact + "/withdraw", Map.of());
+        fixture.post(200, "/api/contacts/" + contact + "/withdraw", Map.of());
 
         byte[] again = list.csv(
                 "Empresa;Contacto;Correo;Teléfono del contacto\nAlfa #;Ana Roa;ana@example.org;57 3001112233\n");
@@ -304,27 +306,27 @@ class ListImportTest {
 
     @Test
     void thePagesLeadFromTheInitiativeToItsFirms() throws Exception {
-        String upload = "/actors/imports?initiative=" + scene.stage.initiative();
-        assertThat(scene.page("/initiatives/" + scene.stage.initiative() + "/enrolments"))
+        String upload = "/actors/imports?initiative=" + fixture.stage.initiative();
+        assertThat(fixture.page("/initiatives/" + fixture.stage.initiative() + "/enrolments"))
                 .contains(upload);
-        assertThat(scene.page(upload)).contains(upload);
+        assertThat(fixture.page(upload)).contains(upload);
         String preview = list.uploadOnPage(
                 upload,
                 list.csv("Empresa;Tipo;Ciudad;Contacto;Correo\nAlfa #;Empresa;Bello;Ana Roa;ana@example.org\n"
                         + "Beta #;Empresa;Bello;;\n"));
-        assertThat(scene.page(preview)).contains("Falta el eslabón", "Ana Roa", "Ley 1581");
+        assertThat(fixture.page(preview)).contains("Falta el eslabón", "Ana Roa", "Ley 1581");
 
         list.submit(
                 preview + "/enrolment",
                 "initiative",
-                scene.stage.initiative().toString(),
+                fixture.stage.initiative().toString(),
                 "chainLink",
                 "MACHINERY",
                 "municipality",
                 "",
                 "constituted",
                 "true");
-        assertThat(scene.page(preview)).contains("agregar las 2").doesNotContain("Falta el eslabón");
+        assertThat(fixture.page(preview)).contains("agregar las 2").doesNotContain("Falta el eslabón");
         list.submit(
                 preview + "/confirm",
                 "doNotEnrol",
@@ -334,12 +336,12 @@ class ListImportTest {
                 "obtained",
                 "BY_MAIL",
                 "consentedOn",
-                scene.today.toString(),
+                fixture.today.toString(),
                 "consented",
                 "true");
-        assertThat(list.actors()).containsExactly("Alfa PARTICIPANT");
+        assertThat(list.participants()).containsExactly("Alfa PARTICIPANT");
         assertThat(contacts(list.id("Alfa #"))).contains("Ana Roa");
-        assertThat(scene.page(preview)).contains("/confirmed-imports/");
+        assertThat(fixture.page(preview)).contains("/confirmed-imports/");
     }
 
     /** More rows than a batch, and more entries than the audit log holds in memory. */
@@ -352,10 +354,10 @@ class ListImportTest {
                 .forEach(it -> file.append("Firma # ").append(it).append(";1311\n"));
         JsonNode read = list.upload(FIRMS, list.csv(file + "Firma # 0;1311\n"));
         assertThat(read.path("bad").asInt()).isOne();
-        scene.post(
+        fixture.post(
                 400,
                 IMPORTS + "/" + read.path("id").asString() + "/enrolment",
-                Map.of("initiative", scene.stage.initiative()));
+                Map.of("initiative", fixture.stage.initiative()));
 
         JsonNode done = confirm(200, read, Map.of());
         assertThat(list.registered()).hasSize(rows);
@@ -370,13 +372,13 @@ class ListImportTest {
 
     private JsonNode enrol(JsonNode read, Map<String, Object> stated) {
         Map<String, Object> body = new HashMap<>(stated);
-        body.put("initiative", scene.stage.initiative());
-        return scene.post(200, IMPORTS + "/" + read.path("id").asString() + "/enrolment", body);
+        body.put("initiative", fixture.stage.initiative());
+        return fixture.post(200, IMPORTS + "/" + read.path("id").asString() + "/enrolment", body);
     }
 
     private Map<String, Object> consent(Object... changes) {
         Map<String, Object> body = new HashMap<>(Map.of(
-                "purpose", "PARTICIPATION", "obtained", "IN_WRITING", "consentedOn", scene.today, "consented", true));
+                "purpose", "PARTICIPATION", "obtained", "IN_WRITING", "consentedOn", fixture.today, "consented", true));
         for (int i = 0; i < changes.length; i += 2) {
             body.put((String) changes[i], changes[i + 1]);
         }
@@ -384,11 +386,11 @@ class ListImportTest {
     }
 
     private JsonNode confirm(int status, JsonNode read, Map<String, Object> body) {
-        return scene.post(status, IMPORTS + "/" + read.path("id").asString() + "/confirm", body);
+        return fixture.post(status, IMPORTS + "/" + read.path("id").asString() + "/confirm", body);
     }
 
     private JsonNode annul(JsonNode confirmed) {
-        return scene.annul(200, "import", confirmed.path("import").asString());
+        return fixture.annul(200, "import", confirmed.path("import").asString());
     }
 
     private List<String> verdicts(JsonNode read) {
@@ -406,13 +408,13 @@ class ListImportTest {
     }
 
     private String codes(String firm) {
-        return scene.get("/api/actors/" + firm + "/activity-codes")
+        return fixture.get("/api/actors/" + firm + "/activity-codes")
                 .path("mainCode")
                 .asString();
     }
 
     private String contacts(String firm) {
-        return scene.get("/api/actors/" + firm + "/contacts").toString();
+        return fixture.get("/api/actors/" + firm + "/contacts").toString();
     }
 
     private long count(String table) {

@@ -28,7 +28,7 @@ public final class ServedDatabase {
     }
 
     /** Creates an empty database on the same server, unless one with that name exists. */
-    public void make(String name) throws SQLException, IOException {
+    public void createDatabase(String name) throws SQLException, IOException {
         try (Connection superuser = superuser("postgres");
                 Statement statement = superuser.createStatement()) {
             if (!statement

@@ -57,12 +57,12 @@ public final class TestServer {
     }
 
     /** Starts the server as the application does, in the data folder that an application will use. */
-    public static TestServer startAsAtWork(Path data) {
+    public static TestServer startAsInProduction(Path data) {
         return new TestServer(EmbeddedDatabase.open(data));
     }
 
     /** Starts the server with settings for bulk loading. They are not crash-safe, but the data can be regenerated. */
-    public static TestServer startToLoad(Path data) {
+    public static TestServer startForBulkLoad(Path data) {
         Map<String, String> settings = new HashMap<>(EmbeddedDatabase.SETTINGS);
         settings.putAll(QUICK);
         settings.putAll(Map.of(

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.identity.TestPeople;
 import org.hito.identity.erasure.DataErased;
 import org.hito.platform.MovableClock;
@@ -63,7 +63,7 @@ class IdempotencyTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     JdbcClient jdbc;
@@ -75,29 +75,29 @@ class IdempotencyTest {
     IdempotentRequests requests;
 
     private final String key = UUID.randomUUID().toString();
-    private CreationScene.Stage stage;
+    private CreationFixture.Stage stage;
     private RequestPostProcessor director;
     private String task;
 
     @BeforeEach
     void register() {
-        stage = scene.registered();
+        stage = fixture.registered();
         director = as.person(stage.director());
-        task = scene.open(stage).get(0).id();
+        task = fixture.open(stage).get(0).id();
     }
 
     @Test
     void aRetryGetsTheFirstResponseAndAnotherRequestAConflict() {
         Answer.of(mvc, 422, comment(""));
         String first = Answer.of(mvc, 201, comment("Hola"));
-        List<String> auditLog = scene.trail(stage);
+        List<String> auditLog = fixture.auditEvents(stage);
 
         assertThat(Answer.of(mvc, 201, comment("").content("{ \"mentions\": [], \"text\": \"Hola\" }")))
                 .isEqualTo(first);
         assertThat(Answer.of(mvc, 409, comment("Otro")))
                 .contains("Idempotency-Key", "urn:hito:problem:idempotency-key-reused");
         Answer.of(mvc, 409, keyed("/api/tasks/" + task + "/claim").with(director));
-        assertThat(scene.trail(stage)).isEqualTo(auditLog);
+        assertThat(fixture.auditEvents(stage)).isEqualTo(auditLog);
         assertThat(comments()).isOne();
     }
 
@@ -108,7 +108,7 @@ class IdempotencyTest {
 
         Answer.of(mvc, 401, keyed(path));
         assertThat(isReplay(keyed(path).with(as.person(stage.director())))).isTrue();
-        assertThat(isReplay(keyed(path).with(as.person(scene.person("other", "DIRECTOR")))))
+        assertThat(isReplay(keyed(path).with(as.person(fixture.person("other", "DIRECTOR")))))
                 .isFalse();
         Answer.of(mvc, 400, post(path).with(director).header(Idempotency.HEADER, "k".repeat(201)));
         clock.advance(IdempotencyKeys.API_LIFETIME.plusSeconds(1));
@@ -215,11 +215,11 @@ class IdempotencyTest {
     @Test
     void anUploadIsComparedByItsContent() {
         String first = Answer.of(mvc, 201, upload("uno"));
-        List<String> auditLog = scene.trail(stage);
+        List<String> auditLog = fixture.auditEvents(stage);
 
         assertThat(Answer.of(mvc, 201, upload("uno"))).isEqualTo(first);
         Answer.of(mvc, 409, upload("dos"));
-        assertThat(scene.trail(stage)).isEqualTo(auditLog);
+        assertThat(fixture.auditEvents(stage)).isEqualTo(auditLog);
     }
 
     @Test
@@ -259,8 +259,8 @@ class IdempotencyTest {
 
     @Test
     void linksAreNotStoredAndIdentifyAnAnonymousCaller() {
-        RequestPostProcessor admin = as.person(scene.person("admin", "ADMINISTRATOR"));
-        for (UUID person : List.of(stage.director(), scene.person("other", null))) {
+        RequestPostProcessor admin = as.person(fixture.person("admin", "ADMINISTRATOR"));
+        for (UUID person : List.of(stage.director(), fixture.person("other", null))) {
             var link =
                     post("/api/people/" + person + "/password-link").with(admin).header(Idempotency.HEADER, person);
             String token =
@@ -279,7 +279,7 @@ class IdempotencyTest {
 
     @Test
     void aTaskCompletionCostsTwoStatementsAndARequestWithoutKeyNone(@Autowired HandleTask tasks) throws Exception {
-        var form = scene.as(stage.director(), () -> tasks.form(task));
+        var form = fixture.as(stage.director(), () -> tasks.form(task));
         var complete = keyed("/api/tasks/" + task + "/complete")
                 .with(director)
                 .content("{\"data\":" + stage.client().answer(form.schema(), form.data()) + "}");
@@ -343,7 +343,9 @@ class IdempotencyTest {
     }
 
     private long comments() {
-        return scene.trail(stage).stream().filter(it -> it.contains("comment")).count();
+        return fixture.auditEvents(stage).stream()
+                .filter(it -> it.contains("comment"))
+                .count();
     }
 
     private String stored() {

@@ -22,8 +22,8 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityProfile;
 import org.hito.platform.PageLimit;
@@ -86,7 +86,7 @@ class ListsTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     JdbcClient jdbc;
@@ -236,7 +236,7 @@ class ListsTest {
 
     @Test
     void thePageAndItsExportFollowTheUrl() throws Exception {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         todos(stage, 60);
         String path = "/initiatives/" + stage.initiative() + "/todos?sort=-title&q=tarea&done=false";
 
@@ -259,7 +259,7 @@ class ListsTest {
 
     @Test
     void theFirstPageReadsNoMoreRowsThanItCounts() throws Exception {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         todos(stage, 5 * SqlSource.COUNT_LIMIT);
         try (Connection superuser = TestPostgres.asSuperuser(environment.getRequiredProperty("spring.datasource.url"));
                 Statement statement = superuser.createStatement()) {
@@ -291,9 +291,9 @@ class ListsTest {
 
     @Test
     void aBulkActionRunsTheCommandForEachRow() throws Exception {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         List<String> own = todos(stage, 2);
-        String foreign = todos(scene.registered(), 1).get(0);
+        String foreign = todos(fixture.registered(), 1).get(0);
 
         mvc.perform(complete(stage, "/todos?sort=title", own.get(0), foreign, own.get(1)))
                 .andExpect(redirectedUrl("/todos?sort=title"))
@@ -303,7 +303,7 @@ class ListsTest {
                         .query(String.class)
                         .list())
                 .containsExactlyInAnyOrderElementsOf(own);
-        assertThat(scene.trail(stage))
+        assertThat(fixture.auditEvents(stage))
                 .filteredOn(it -> it.endsWith("completed"))
                 .hasSize(2);
         mvc.perform(complete(stage, "/todos", foreign)).andExpect(status().isNotFound());

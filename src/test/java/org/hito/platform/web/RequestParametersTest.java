@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
@@ -46,7 +46,7 @@ class RequestParametersTest {
     As as;
 
     @Autowired
-    CreationScene creation;
+    CreationFixture creation;
 
     @Autowired
     @Qualifier("requestMappingHandlerMapping")
@@ -54,7 +54,7 @@ class RequestParametersTest {
 
     @Test
     void aReleasedRouteReportsUnknownParametersAndAnswersAsWithoutThem() throws Exception {
-        CreationScene.Stage stage = creation.registered();
+        CreationFixture.Stage stage = creation.registered();
         String initiative = "/api/initiatives/" + stage.initiative();
         for (String path : List.of("/api/actors", initiative, initiative + "/status")) {
             MockHttpServletResponse plain = send(stage.director(), get(path + "?lang=en"));
@@ -109,7 +109,7 @@ class RequestParametersTest {
 
     @Test
     void aNewerRouteRejectsUnknownParameters() throws Exception {
-        CreationScene.Stage stage = creation.registered();
+        CreationFixture.Stage stage = creation.registered();
         String team = "/api/initiatives/" + stage.initiative() + "/team";
 
         assertThat(send(stage.director(), get(team + "?lang=en")).getStatus()).isEqualTo(200);
@@ -174,7 +174,7 @@ class RequestParametersTest {
 
     @Test
     void theFirstAndLastAcceptedDatesCauseNoServerError() throws Exception {
-        CreationScene.Stage stage = creation.registered();
+        CreationFixture.Stage stage = creation.registered();
         List<String> failed = new ArrayList<>();
         int checked = 0;
         for (var path : document().path("paths").properties()) {

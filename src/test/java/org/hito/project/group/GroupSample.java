@@ -3,7 +3,7 @@ package org.hito.project.group;
 import java.util.List;
 import java.util.Map;
 import org.hito.annulment.RecordSample;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 
 /** Test data for annulling records: a working group without projects. */
 class GroupSample implements RecordSample {
@@ -14,11 +14,11 @@ class GroupSample implements RecordSample {
     }
 
     @Override
-    public Mistake prepare(MoneyScene scene) {
+    public Mistake prepare(MoneyFixture fixture) {
         Map<String, Object> data =
-                Map.of("theme", "Empaques verdes", "purpose", "Reciclar", "members", List.of(scene.stage.director()));
+                Map.of("theme", "Empaques verdes", "purpose", "Reciclar", "members", List.of(fixture.stage.director()));
         return new Mistake(
-                () -> scene.submit(201, scene.path() + "/groups", data)
+                () -> fixture.submit(201, fixture.path() + "/groups", data)
                         .path("id")
                         .asString(),
                 Map.of(),
@@ -28,7 +28,7 @@ class GroupSample implements RecordSample {
     }
 
     @Override
-    public List<String> unchanged(MoneyScene scene) {
-        return List.of(scene.path() + "/groups");
+    public List<String> unchanged(MoneyFixture fixture) {
+        return List.of(fixture.path() + "/groups");
     }
 }

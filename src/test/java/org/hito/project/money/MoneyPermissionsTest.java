@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.project.register.Budget;
 import org.hito.project.register.ExpectedResult;
 import org.hito.project.register.GateOutcome;
@@ -54,7 +54,7 @@ class MoneyPermissionsTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     Projects projects;
@@ -67,10 +67,10 @@ class MoneyPermissionsTest {
 
     @BeforeEach
     void aProjectWithTenPesosOfItsOwn() {
-        stage = scene.registered();
-        project = scene.as(
+        stage = fixture.registered();
+        project = fixture.as(
                 stage.director(),
-                () -> scene.inTransaction(() -> projects.add(
+                () -> fixture.inTransaction(() -> projects.add(
                                 new Proposal(
                                         stage.initiative(),
                                         null,
@@ -126,11 +126,11 @@ class MoneyPermissionsTest {
         people.put("director", stage.director());
         people.put("professional", member("PROFESSIONAL"));
         people.put("secretary", member("SECRETARY"));
-        people.put("chair", scene.chair(stage));
-        people.put("adviser", scene.adviser(stage));
-        people.put("auditor", scene.person("auditor", "AUDITOR"));
-        people.put("administrator", scene.person("administrator", "ADMINISTRATOR"));
-        people.put("stranger", scene.person("stranger", "DIRECTOR"));
+        people.put("chair", fixture.chair(stage));
+        people.put("adviser", fixture.adviser(stage));
+        people.put("auditor", fixture.person("auditor", "AUDITOR"));
+        people.put("administrator", fixture.person("administrator", "ADMINISTRATOR"));
+        people.put("stranger", fixture.person("stranger", "DIRECTOR"));
         Map<String, Supplier<String>> contributions =
                 Map.of("promised", () -> promised("INITIATIVE"), "received", () -> received(project.toString()));
 
@@ -168,7 +168,7 @@ class MoneyPermissionsTest {
                 .hasSize(4)
                 .contains("project.spending-refused BEYOND_RELEASED", "access.refused problem.beyond-released");
 
-        UUID auditor = scene.person("auditor", "AUDITOR");
+        UUID auditor = fixture.person("auditor", "AUDITOR");
         String refused = Answer.of(
                 mvc,
                 200,
@@ -194,7 +194,7 @@ class MoneyPermissionsTest {
                                         .param(stage.director())
                                         .query(String.class)
                                         .single())
-                        .with(as.person(scene.person("auditor", "AUDITOR"))));
+                        .with(as.person(fixture.person("auditor", "AUDITOR"))));
         assertThat(JsonPath.<List<String>>read(found, "$.items[*].summary"))
                 .singleElement()
                 .asString()
@@ -306,7 +306,7 @@ class MoneyPermissionsTest {
     }
 
     private UUID member(String role) {
-        UUID person = scene.person(role.toLowerCase(java.util.Locale.ROOT), role);
+        UUID person = fixture.person(role.toLowerCase(java.util.Locale.ROOT), role);
         jdbc.sql("INSERT INTO initiative_member (initiative, person, role, since) VALUES (?, ?, ?, past_change())")
                 .params(stage.initiative(), person, role)
                 .update();
@@ -348,9 +348,9 @@ class MoneyPermissionsTest {
     }
 
     private void change(Consumer<Project> change) {
-        scene.as(
+        fixture.as(
                 stage.director(),
-                () -> scene.inTransaction(() -> projects.change(project, it -> {
+                () -> fixture.inTransaction(() -> projects.change(project, it -> {
                     change.accept(it);
                     return it;
                 })));

@@ -11,8 +11,8 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.project.assessment.Assessment;
 import org.hito.project.assessment.Assessments;
 import org.hito.project.register.Budget;
@@ -55,7 +55,7 @@ class ProjectContributionRulesTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     Projects projects;
@@ -68,10 +68,10 @@ class ProjectContributionRulesTest {
 
     @BeforeEach
     void aProjectWhoseScreeningIsPaid() {
-        stage = scene.registered();
-        project = scene.as(
+        stage = fixture.registered();
+        project = fixture.as(
                 stage.director(),
-                () -> scene.inTransaction(() -> projects.add(
+                () -> fixture.inTransaction(() -> projects.add(
                                 new Proposal(
                                         stage.initiative(),
                                         null,
@@ -158,7 +158,7 @@ class ProjectContributionRulesTest {
                 List.of(BudgetPart.planned(Purpose.EXECUTION, "uno", BigDecimal.TEN)),
                 List.of(),
                 List.of())));
-        scene.inTransaction(() -> {
+        fixture.inTransaction(() -> {
             assessments.store(project, ASSESSED);
             return project;
         });
@@ -173,13 +173,13 @@ class ProjectContributionRulesTest {
 
     private void pass(Gate gate, Gate next) {
         change(it -> it.decide(GateOutcome.GO, null, true, NOW));
-        scene.inTransaction(() -> projects.enter(project, next, gate));
+        fixture.inTransaction(() -> projects.enter(project, next, gate));
     }
 
     private void change(Consumer<Project> change) {
-        scene.as(
+        fixture.as(
                 stage.director(),
-                () -> scene.inTransaction(() -> projects.change(project, it -> {
+                () -> fixture.inTransaction(() -> projects.change(project, it -> {
                     change.accept(it);
                     return it;
                 })));

@@ -3,7 +3,7 @@ package org.hito.project.register;
 import java.util.List;
 import java.util.Map;
 import org.hito.annulment.RecordSample;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 import org.hito.journey.SchemaFiller;
 import org.hito.testing.TestClock;
 import tools.jackson.databind.node.ObjectNode;
@@ -17,12 +17,12 @@ class ProjectSample implements RecordSample {
     }
 
     @Override
-    public Mistake prepare(MoneyScene scene) {
+    public Mistake prepare(MoneyFixture fixture) {
         ObjectNode data = new SchemaFiller(() -> "", (field, initial, list, row) -> null, TestClock.running())
-                .fill(scene.get("/api/forms/propose-project?initiative=" + scene.stage.initiative()))
+                .fill(fixture.get("/api/forms/propose-project?initiative=" + fixture.stage.initiative()))
                 .put("name", "Sello de orijen");
         return new Mistake(
-                () -> scene.post(201, scene.path() + "/projects", Map.of("data", data))
+                () -> fixture.post(201, fixture.path() + "/projects", Map.of("data", data))
                         .path("id")
                         .asString(),
                 Map.of("name", "Marca regional"),
@@ -32,7 +32,7 @@ class ProjectSample implements RecordSample {
     }
 
     @Override
-    public List<String> unchanged(MoneyScene scene) {
+    public List<String> unchanged(MoneyFixture fixture) {
         return List.of("/api/projects", "/api/tasks");
     }
 }

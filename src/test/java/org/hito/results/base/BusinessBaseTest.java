@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.organisation.register.KnownFirm;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.TaxId;
@@ -49,7 +49,7 @@ class BusinessBaseTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     ParticipantRegister register;
@@ -63,7 +63,7 @@ class BusinessBaseTest {
 
     @BeforeEach
     void twoFirmsParticipate() {
-        stage = scene.registered();
+        stage = fixture.registered();
         base = "/initiatives/" + stage.initiative() + "/business-base";
         firm = participant(nit);
         closingFirm = participant(closingNit);
@@ -91,7 +91,7 @@ class BusinessBaseTest {
     @Test
     void onlyTheTeamLearnsWhichParticipantIsCancelled() {
         load(201, "2026-03-01", active(nit) + nit + ";CANCELADA;9999;CALI\n" + closingNit + ";CANCELADA;9999;CALI\n");
-        UUID adviser = scene.adviser(stage);
+        UUID adviser = fixture.adviser(stage);
 
         assertThat(page(base, stage.director()))
                 .contains("Matrícula cancelada", closingFirm)
@@ -100,7 +100,8 @@ class BusinessBaseTest {
         assertThat(page("/actors/" + firm, stage.director())).doesNotContain("figura cancelada");
         assertThat(page(base, adviser)).contains("Empresas activas").doesNotContain(closingFirm);
         Answer.of(mvc, 403, post("/api" + extract(0) + "/withdraw").with(as.person(adviser)));
-        Answer.of(mvc, 404, get("/api" + base).with(as.person(scene.registered().director())));
+        Answer.of(
+                mvc, 404, get("/api" + base).with(as.person(fixture.registered().director())));
     }
 
     @Test
@@ -164,7 +165,7 @@ class BusinessBaseTest {
         submit(200, base + "/codes", "'codes':'351, 4321','chambers':'Ibagué'");
         String upload = uploadOnPage(sample("chamber-extract.csv"));
         assertThat(page(base, stage.director())).contains("«MA»", "«IA»");
-        assertThat(page(base, scene.adviser(stage))).doesNotContain(upload);
+        assertThat(page(base, fixture.adviser(stage))).doesNotContain(upload);
 
         assertThat(answer(400, upload, "status.MA", "ACTIVE")).contains("Responda las preguntas", "checked");
         assertThat(answer(400, upload, "status.MA", "ACTIVE", "status.IA", "OTHER"))
@@ -181,14 +182,14 @@ class BusinessBaseTest {
 
     @Test
     void onlyTheTeamLearnsWhichParticipantHasNotRenewed() {
-        String code = scene.initiative(stage).economicActivity();
+        String code = fixture.initiative(stage).economicActivity();
         String rows = nit + ";ACTIVA;" + code + ";2026\n" + closingNit + ";ACTIVA;" + code + ";2019\n";
         upload(201, csv("NIT;Estado;CIIU;Último año renovado\n" + rows), "asOf", "2026-06-01");
 
         assertThat(read(base).path("participantsNotRenewed").findValuesAsString("organisation"))
                 .containsExactly(closingFirm);
         assertThat(page(base, stage.director())).contains("no han renovado", closingFirm);
-        assertThat(page(base, scene.adviser(stage))).contains("sin renovar").doesNotContain(closingFirm);
+        assertThat(page(base, fixture.adviser(stage))).contains("sin renovar").doesNotContain(closingFirm);
     }
 
     @Test
@@ -217,7 +218,7 @@ class BusinessBaseTest {
         String annul = "/api/records/import/" + batch + "/annul";
         String grounds = "{\"grounds\":\"Era el archivo de otra cámara\"}";
 
-        Answer.of(mvc, 404, post(annul).with(as.person(scene.adviser(stage))), grounds);
+        Answer.of(mvc, 404, post(annul).with(as.person(fixture.adviser(stage))), grounds);
         Answer.of(mvc, 200, post(annul).with(as.person(stage.director())), grounds);
 
         assertThat(read(base)).isEqualTo(before);
@@ -258,8 +259,8 @@ class BusinessBaseTest {
                 .singleElement()
                 .asString()
                 .startsWith("\"ana@" + nit + ".example\",\"'=Nombre\"");
-        assertThat(scene.trail(stage)).anyMatch(it -> it.contains("actor.subscribers-exported"));
-        Answer.of(mvc, 403, get(csv).with(as.person(scene.adviser(stage))));
+        assertThat(fixture.auditEvents(stage)).anyMatch(it -> it.contains("actor.subscribers-exported"));
+        Answer.of(mvc, 403, get(csv).with(as.person(fixture.adviser(stage))));
     }
 
     private String indicator() {
@@ -291,14 +292,14 @@ class BusinessBaseTest {
                 201,
                 "/actors",
                 "'name':'%s','taxId':'%s',%s".formatted(name, new TaxId(String.valueOf(taxId)), KnownFirm.JSON));
-        return scene.inTransaction(() -> {
+        return fixture.inTransaction(() -> {
             register.register(stage.initiative(), List.of(KnownFirm.named(name)));
             return created.path("id").asString();
         });
     }
 
     private String active(int taxId) {
-        return taxId + ";ACTIVA;" + scene.initiative(stage).economicActivity() + ";MEDELLIN\n";
+        return taxId + ";ACTIVA;" + fixture.initiative(stage).economicActivity() + ";MEDELLIN\n";
     }
 
     private List<Double> numbers() {

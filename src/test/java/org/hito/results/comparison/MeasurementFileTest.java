@@ -17,8 +17,8 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
@@ -50,14 +50,14 @@ class MeasurementFileTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     JdbcClient jdbc;
 
     @Test
     void workbookIsPreviewedByLineAndInvalidLinesRemainForCorrection() throws IOException {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String indicator = indicator(stage, "Empleos formales");
         MockMultipartFile file = new MockMultipartFile("file", "indicadores.xlsx", null, workbook());
         String path = "/initiatives/" + stage.initiative() + "/results/lines";
@@ -102,7 +102,7 @@ class MeasurementFileTest {
 
     @Test
     void the_page_asks_for_the_block_first_and_then_for_the_column() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         indicator(stage, "Empleos");
         String block = "Fecha;Periodo;Empleos\n15/10/2025;2025-09;";
         String path = "/initiatives/" + stage.initiative() + "/results/lines/look";
@@ -124,7 +124,7 @@ class MeasurementFileTest {
 
     @Test
     void the_preview_names_each_value_that_it_replaces() throws IOException {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         indicator(stage, "Ahorro en compras");
         send(200, "", "Ahorro en compras;2026-04-03;7", stage);
         MockMultipartFile file = new MockMultipartFile(
@@ -151,7 +151,7 @@ class MeasurementFileTest {
 
     @Test
     void importsYearColumnsAndReadsPercentCellsAsPercentages() throws IOException {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String share = indicator(stage, "Empresas que exportan");
         indicator(stage, "Ventas");
         ByteArrayOutputStream file = new ByteArrayOutputStream();
@@ -185,7 +185,7 @@ class MeasurementFileTest {
 
     @Test
     void firmsAreComparedInGroupsAndNeverShownIndividually() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         indicator(stage, "Ventas");
         indicator(stage, "Empleos");
         StringBuilder sheet = new StringBuilder("Encuesta de la cámara;;;;\nRazón social;Año;Empleos;Ventas;Notas\n");
@@ -205,7 +205,7 @@ class MeasurementFileTest {
         assertThat(JsonPath.<List<Object>>read(read, "$.lines[*].errors[*]")).isEmpty();
         send(200, "", JsonPath.read(read, "$.text"), stage);
 
-        UUID adviser = scene.adviser(stage);
+        UUID adviser = fixture.adviser(stage);
         String compared = api("/api/initiatives/" + stage.initiative() + "/comparison", adviser);
         assertThat(JsonPath.<List<Integer>>read(compared, "$.indicators[?(@.name=='Empleos')].tookPart.median"))
                 .containsExactly(39);
@@ -233,7 +233,7 @@ class MeasurementFileTest {
 
     @Test
     void previewTextIncludesTheAnswersToImportQuestions() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String sales = indicator(stage, "Ventas");
         byte[] file = "Fecha;Bruto;Neto\n03/04/2024;9;6.164".getBytes(StandardCharsets.UTF_8);
 
@@ -255,7 +255,7 @@ class MeasurementFileTest {
 
     @Test
     void a_value_far_from_the_others_in_its_file_is_flagged() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         indicator(stage, "Ventas");
 
         String read =
@@ -267,7 +267,7 @@ class MeasurementFileTest {
 
     @Test
     void reimportingAnExportDoesNotRestoreAReplacedValue() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String sales = indicator(stage, "Ventas");
         send(200, "", "Ventas;2024;7", stage);
         send(200, "", "Ventas;2024;8", stage);
@@ -285,7 +285,7 @@ class MeasurementFileTest {
 
     @Test
     void duplicateDatesAreReportedAndNotCountedAsRecorded() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         indicator(stage, "Ventas");
         String conflict = "Ventas;2024;7\nVentas;2024-12-31;8";
         String text = "Ventas;2023;5\nVentas;2023;5,0\n" + conflict;
@@ -301,7 +301,7 @@ class MeasurementFileTest {
 
     @Test
     void unimportedLinesKeepTheDecimalSignOfTheirColumn() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         indicator(stage, "Ventas");
 
         String partly = send(200, "/right", "Ventas;2023;7.25\nBentas;2024;6.164", stage);
@@ -311,7 +311,7 @@ class MeasurementFileTest {
 
     @Test
     void a_preview_that_is_out_of_date_is_shown_again_instead_of_recorded() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String stored = "/api/indicators/" + indicator(stage, "Ventas") + "/measurements";
         String path = "/initiatives/" + stage.initiative() + "/results/lines";
         String preview = next(post(path + "/look").param("text", "Ventas;2024;7"), stage);
@@ -320,7 +320,7 @@ class MeasurementFileTest {
 
         assertThat(next(confirmation(path, before), stage)).isEqualTo(preview);
         assertThat(list(api(stored, stage.director()), "items[*].value")).containsExactly(8);
-        page(404, get(preview), scene.registered());
+        page(404, get(preview), fixture.registered());
         assertThat(next(confirmation(path, page(200, get(preview), stage)), stage))
                 .endsWith("/results");
         assertThat(list(api(stored, stage.director()), "items[*].value")).containsExactly(7);
@@ -328,7 +328,7 @@ class MeasurementFileTest {
 
     @Test
     void merged_headings_saved_by_libreoffice_are_imported_unedited() throws IOException {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         indicator(stage, "Exportaciones");
         indicator(stage, "Ahorro en compras");
         String name = "spreadsheets/libreoffice-merged-quarters.";
@@ -344,7 +344,7 @@ class MeasurementFileTest {
     @ParameterizedTest
     @ValueSource(strings = {"es", "en"})
     void an_export_is_accepted_back_unchanged_and_has_no_values_of_firms(String language) {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         indicator(stage, "Ventas");
         send(
                 200,
@@ -367,8 +367,9 @@ class MeasurementFileTest {
             assertThat(JsonPath.<Integer>read(send(200, "", JsonPath.read(read, "$.text"), stage), "$.recorded"))
                     .isZero();
         }
-        assertThat(api(path + "csv", scene.adviser(stage))).contains("\"'=1+1\"");
-        Answer.of(mvc, 404, get(path + "csv").with(as.person(scene.registered().director())));
+        assertThat(api(path + "csv", fixture.adviser(stage))).contains("\"'=1+1\"");
+        Answer.of(
+                mvc, 404, get(path + "csv").with(as.person(fixture.registered().director())));
     }
 
     private String preview(String query, byte[] file, Stage stage) {

@@ -7,8 +7,8 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import com.jayway.jsonpath.JsonPath;
 import java.util.List;
 import java.util.UUID;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
@@ -36,13 +36,13 @@ class EvaluationDesignTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Test
     void designIsVersionedAndOnlyTheTeamCanChangeIt() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String design = "/api/initiatives/" + stage.initiative() + "/evaluation-design";
-        UUID adviser = scene.adviser(stage);
+        UUID adviser = fixture.adviser(stage);
         Answer.of(mvc, 404, get(design).with(as.person(adviser)));
 
         write(200, design, stage.director(), "Las ruedas de negocios", "IMMEDIATE");
@@ -62,7 +62,7 @@ class EvaluationDesignTest {
                 .contains(
                         "La certificación de talleres", "resultados intermedios", "Ningún indicador llega", "Versión 1")
                 .doesNotContain("/design/change");
-        Answer.of(mvc, 404, get(design).with(as.person(scene.registered().director())));
+        Answer.of(mvc, 404, get(design).with(as.person(fixture.registered().director())));
     }
 
     private void write(int status, String design, UUID person, String what, String level) {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.annulment.RecordSample;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
@@ -20,15 +20,15 @@ public class IndicatorSample implements RecordSample {
     }
 
     @Override
-    public Mistake prepare(MoneyScene scene) {
+    public Mistake prepare(MoneyFixture fixture) {
         Map<String, Object> correction = Map.of(
                 "name", "Toneladas desechadas",
                 "unit", "toneladas",
                 "direction", "DOWN",
-                "responsible", username(scene, scene.member("PROFESSIONAL")),
-                "targets", List.of(Map.of("value", 4.5, "by", scene.today.plusYears(2))));
+                "responsible", username(fixture, fixture.member("PROFESSIONAL")),
+                "targets", List.of(Map.of("value", 4.5, "by", fixture.today.plusYears(2))));
         return new Mistake(
-                () -> define(scene, "Kilos reciclados"),
+                () -> define(fixture, "Kilos reciclados"),
                 correction,
                 id -> "/indicators/" + id,
                 "Kilos reciclados",
@@ -36,12 +36,12 @@ public class IndicatorSample implements RecordSample {
     }
 
     @Override
-    public List<String> unchanged(MoneyScene scene) {
-        return List.of(scene.path() + "/indicators");
+    public List<String> unchanged(MoneyFixture fixture) {
+        return List.of(fixture.path() + "/indicators");
     }
 
     /** An indicator with a baseline of 10, a past target of 12 and a future one of 20. Returns its id. */
-    public static String define(MoneyScene scene, String name) {
+    public static String define(MoneyFixture fixture, String name) {
         Map<String, Object> data = new HashMap<>(Map.of(
                 "subject", "INITIATIVE",
                 "name", name,
@@ -50,29 +50,31 @@ public class IndicatorSample implements RecordSample {
                 "area", "FIRMS",
                 "level", "FINAL",
                 "source", "Encuesta",
-                "responsible", username(scene, scene.stage.director()),
+                "responsible", username(fixture, fixture.stage.director()),
                 "frequency", "MONTHLY",
-                "targets", targets(scene, 12, 20)));
+                "targets", targets(fixture, 12, 20)));
         data.putAll(Map.of(
                 "known",
                 "YES",
                 "baseline",
                 10,
                 "baselineDate",
-                scene.today.minusYears(1),
+                fixture.today.minusYears(1),
                 "baselineSource",
                 "Registro"));
-        return scene.submit(201, scene.path() + "/indicators", data).path("id").asString();
+        return fixture.submit(201, fixture.path() + "/indicators", data)
+                .path("id")
+                .asString();
     }
 
-    static List<Map<String, Object>> targets(MoneyScene scene, int past, int future) {
+    static List<Map<String, Object>> targets(MoneyFixture fixture, int past, int future) {
         return List.of(
-                Map.of("value", past, "by", scene.today.minusMonths(1)),
-                Map.of("value", future, "by", scene.today.plusYears(1)));
+                Map.of("value", past, "by", fixture.today.minusMonths(1)),
+                Map.of("value", future, "by", fixture.today.plusYears(1)));
     }
 
-    private static String username(MoneyScene scene, UUID person) {
-        return scene.bean(JdbcClient.class)
+    private static String username(MoneyFixture fixture, UUID person) {
+        return fixture.bean(JdbcClient.class)
                 .sql("SELECT username FROM person WHERE id = ?")
                 .param(person)
                 .query(String.class)

@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import org.hito.annulment.RecordSample;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 
 /**
  * Test data for {@code EveryRecordTypeTest}, which corrects and annuls each type of record: a measurement entered with
@@ -18,13 +18,13 @@ class MeasurementSample implements RecordSample {
     }
 
     @Override
-    public Mistake prepare(MoneyScene scene) {
-        String wrong = IndicatorSample.define(scene, "Empresas certificadas");
-        String right = IndicatorSample.define(scene, "Empresas exportadoras");
+    public Mistake prepare(MoneyFixture fixture) {
+        String wrong = IndicatorSample.define(fixture, "Empresas certificadas");
+        String right = IndicatorSample.define(fixture, "Empresas exportadoras");
         Map<String, Object> correction =
-                Map.of("indicator", right, "value", 14, "day", scene.today.minusDays(9), "source", "Censo propio");
+                Map.of("indicator", right, "value", 14, "day", fixture.today.minusDays(9), "source", "Censo propio");
         return new Mistake(
-                () -> measure(scene, wrong, 12, scene.today),
+                () -> measure(fixture, wrong, 12, fixture.today),
                 correction,
                 id -> "/indicators/" + wrong,
                 "Sondeo rápido",
@@ -32,14 +32,14 @@ class MeasurementSample implements RecordSample {
     }
 
     @Override
-    public List<String> unchanged(MoneyScene scene) {
-        return List.of(scene.path() + "/indicators");
+    public List<String> unchanged(MoneyFixture fixture) {
+        return List.of(fixture.path() + "/indicators");
     }
 
     /** Returns the id of the measurement. */
-    static String measure(MoneyScene scene, String indicator, int value, LocalDate day) {
+    static String measure(MoneyFixture fixture, String indicator, int value, LocalDate day) {
         Map<String, Object> data = Map.of("value", value, "day", day, "source", "Sondeo rápido");
-        return scene.submit(201, "/api/indicators/" + indicator + "/measurements", data)
+        return fixture.submit(201, "/api/indicators/" + indicator + "/measurements", data)
                 .path("id")
                 .asString();
     }

@@ -11,8 +11,8 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
 import org.hito.council.round.Round;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene;
-import org.hito.finance.MoneyScene;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.finance.MoneyFixture;
 import org.hito.initiative.Initiatives;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.AfterEach;
@@ -39,67 +39,68 @@ class ResultCorrectionTest {
     JdbcClient jdbc;
 
     @Autowired
-    CreationScene creation;
+    CreationFixture creation;
 
-    private MoneyScene scene;
+    private MoneyFixture fixture;
     private String indicator;
 
     @BeforeEach
     void defineIndicator() {
-        scene = new MoneyScene(context);
-        indicator = IndicatorSample.define(scene, "Empresas certificadas");
+        fixture = new MoneyFixture(context);
+        indicator = IndicatorSample.define(fixture, "Empresas certificadas");
     }
 
     @AfterEach
     void raisesNoAlarm() {
         assertThat(check.in(
-                        Set.of(AuditStream.initiative(scene.stage.initiative())),
+                        Set.of(AuditStream.initiative(fixture.stage.initiative())),
                         Set.of("indicator", "measurement", "annulment")))
                 .isEmpty();
     }
 
     @Test
     void changingUnitDirectionOrPastTargetOfAMeasuredIndicatorNeedsTheCouncil() {
-        measure(12, scene.today);
-        assertThat(scene.page("/records/indicator/" + indicator + "/correct")).contains("el cambio pasa al consejo");
+        measure(12, fixture.today);
+        assertThat(fixture.page("/records/indicator/" + indicator + "/correct")).contains("el cambio pasa al consejo");
 
         JsonNode asked = correct("name", "Sellos", "unit", "sedes", "direction", "DOWN", "targets", targets(11, 20));
 
-        Round round = creation.openRound(scene.stage);
+        Round round = creation.openRound(fixture.stage);
         assertThat(asked.path("councilItem").asString())
                 .isEqualTo(round.item().id().toString());
-        assertThat(scene.api.page(creation.chair(scene.stage), "/rounds/" + round.id()))
-                .contains("de «empresas» a «sedes»", "de «Aumentar» a «Disminuir»", "11 (", MoneyScene.GROUNDS);
-        assertThat(scene.page("/indicators/" + indicator)).contains("en estudio del consejo", "/rounds/" + round.id());
+        assertThat(fixture.api.page(creation.chair(fixture.stage), "/rounds/" + round.id()))
+                .contains("de «empresas» a «sedes»", "de «Aumentar» a «Disminuir»", "11 (", MoneyFixture.GROUNDS);
+        assertThat(fixture.page("/indicators/" + indicator))
+                .contains("en estudio del consejo", "/rounds/" + round.id());
         assertThat(read().path("name").asString()).isEqualTo("Sellos");
         assertThat(read().path("unit").asString()).isEqualTo("empresas");
         assertThat(read().at("/targets/0/value").asInt()).isEqualTo(12);
         assertThat(read().path("may").toString()).doesNotContain("change");
-        scene.correct(409, "indicator", indicator, "unit", "plantas");
-        scene.annul(409, "indicator", indicator);
+        fixture.correct(409, "indicator", indicator, "unit", "plantas");
+        fixture.annul(409, "indicator", indicator);
         correct("targets", targets(12, 25));
         raisesNoAlarm();
 
-        creation.council(scene.stage, Vote.APPROVE);
+        creation.council(fixture.stage, Vote.APPROVE);
 
         assertThat(read().path("unit").asString()).isEqualTo("sedes");
         assertThat(read().path("direction").asString()).isEqualTo("DOWN");
         assertThat(read().path("targets").findValuesAsString("value")).containsExactly("11", "25");
-        assertThat(scene.page("/records/indicator/" + indicator)).contains("empresas", MoneyScene.GROUNDS);
-        assertThat(scene.page("/indicators/" + indicator)).doesNotContain("en estudio del consejo");
+        assertThat(fixture.page("/records/indicator/" + indicator)).contains("empresas", MoneyFixture.GROUNDS);
+        assertThat(fixture.page("/indicators/" + indicator)).doesNotContain("en estudio del consejo");
         assertThat(history()).contains("aprobar una corrección", "El consejo aprobó el cambio");
     }
 
     @Test
     void aRejectedOrRecalledRequestChangesNothing() {
-        measure(12, scene.today);
+        measure(12, fixture.today);
         correct("targets", targets(11, 20));
-        creation.council(scene.stage, Vote.REJECT);
-        scene.annul(200, "indicator", indicator);
+        creation.council(fixture.stage, Vote.REJECT);
+        fixture.annul(200, "indicator", indicator);
         recall();
         proposeBaseline();
-        scene.correct(409, "indicator", indicator, "unit", "sedes");
-        assertThat(scene.page("/records/indicator/" + indicator))
+        fixture.correct(409, "indicator", indicator, "unit", "sedes");
+        assertThat(fixture.page("/records/indicator/" + indicator))
                 .contains("ya estudia un cambio de línea base")
                 .doesNotContain(indicator + "/annul");
         recall();
@@ -112,56 +113,60 @@ class ResultCorrectionTest {
     @Test
     void theCouncilDecidesOnTheAnnulmentOfAMeasuredIndicator() {
         proposeBaseline();
-        creation.council(scene.stage, Vote.APPROVE);
-        measure(12, scene.today);
+        creation.council(fixture.stage, Vote.APPROVE);
+        measure(12, fixture.today);
         String annul = "/records/indicator/" + indicator + "/annul";
-        assertThat(scene.page(annul)).contains("necesita la aprobación del consejo");
+        assertThat(fixture.page(annul)).contains("necesita la aprobación del consejo");
 
-        scene.send(302, annul, "grounds", MoneyScene.GROUNDS);
-        assertThat(creation.openRound(scene.stage).item().title())
+        fixture.send(302, annul, "grounds", MoneyFixture.GROUNDS);
+        assertThat(creation.openRound(fixture.stage).item().title())
                 .isEqualTo("Anulación del indicador Empresas certificadas");
         assertThat(read().at("/last/value").asInt()).isEqualTo(12);
-        creation.council(scene.stage, Vote.APPROVE);
+        creation.council(fixture.stage, Vote.APPROVE);
 
-        scene.api.call(404, scene.stage.director(), "GET /api/indicators/" + indicator, null);
-        assertThat(scene.page("/records/indicator/" + indicator)).contains(MoneyScene.GROUNDS);
-        assertThat(scene.get("/api/notices").toString()).contains("ya se aplicó");
+        fixture.api.call(404, fixture.stage.director(), "GET /api/indicators/" + indicator, null);
+        assertThat(fixture.page("/records/indicator/" + indicator)).contains(MoneyFixture.GROUNDS);
+        assertThat(fixture.get("/api/notices").toString()).contains("ya se aplicó");
         assertThat(history()).contains("aprobar la anulación");
     }
 
     @Test
     void nameSourceAndFutureTargetOfAMeasuredIndicatorAreCorrectedAtOnce() {
-        String measurement = measure(12, scene.today);
-        scene.correct(200, "indicator", indicator, "targets", IndicatorSample.targets(scene, 12, 25));
-        scene.correct(200, "indicator", indicator, "name", "Empresas con sello", "source", "Auditoría");
+        String measurement = measure(12, fixture.today);
+        fixture.correct(200, "indicator", indicator, "targets", IndicatorSample.targets(fixture, 12, 25));
+        fixture.correct(200, "indicator", indicator, "name", "Empresas con sello", "source", "Auditoría");
 
         assertThat(read().at("/targets/1/value").asInt()).isEqualTo(25);
-        assertThat(scene.page("/indicators/" + indicator))
+        assertThat(fixture.page("/indicators/" + indicator))
                 .contains("/records/measurement/" + measurement, "/records/indicator/" + indicator + "/correct");
-        assertThat(scene.page("/records/indicator/" + indicator + "/correct")).doesNotContain("Punto de partida");
+        assertThat(fixture.page("/records/indicator/" + indicator + "/correct")).doesNotContain("Punto de partida");
     }
 
     @Test
     void twoIndicatorsCannotShareAName() {
-        IndicatorSample.define(scene, "Empleos");
+        IndicatorSample.define(fixture, "Empleos");
 
-        scene.correct(422, "indicator", indicator, "name", "EMPLEOS");
-        scene.correct(200, "indicator", indicator, "name", "Empresas Certificadas");
+        fixture.correct(422, "indicator", indicator, "name", "EMPLEOS");
+        fixture.correct(200, "indicator", indicator, "name", "Empresas Certificadas");
     }
 
     @Test
     void aMeasurementMovesOnlyWithinItsInitiativeAndAfterTheBaseline() {
-        String measurement = measure(12, scene.today);
-        String other = IndicatorSample.define(scene, "Empleos");
+        String measurement = measure(12, fixture.today);
+        String other = IndicatorSample.define(fixture, "Empleos");
 
-        scene.correct(
-                422, "measurement", measurement, "indicator", IndicatorSample.define(new MoneyScene(context), "Ajeno"));
-        scene.correct(422, "measurement", measurement, "day", scene.today.plusDays(2));
-        scene.correct(422, "measurement", measurement, "day", scene.today.minusYears(2));
-        scene.correct(200, "measurement", measurement, "indicator", other);
+        fixture.correct(
+                422,
+                "measurement",
+                measurement,
+                "indicator",
+                IndicatorSample.define(new MoneyFixture(context), "Ajeno"));
+        fixture.correct(422, "measurement", measurement, "day", fixture.today.plusDays(2));
+        fixture.correct(422, "measurement", measurement, "day", fixture.today.minusYears(2));
+        fixture.correct(200, "measurement", measurement, "indicator", other);
 
         assertThat(read().hasNonNull("last")).isFalse();
-        assertThat(scene.get("/api/indicators/" + other).at("/last/value").asInt())
+        assertThat(fixture.get("/api/indicators/" + other).at("/last/value").asInt())
                 .isEqualTo(12);
         assertThat(check.on("/indicators/" + indicator)).isEmpty();
         assertThat(check.on("/indicators/" + other)).isEmpty();
@@ -169,47 +174,47 @@ class ResultCorrectionTest {
 
     @Test
     void aMovedMeasurementReplacesTheOneOfItsNewDateUntilItIsAnnulled() {
-        String moved = measure(12, scene.today);
-        measure(13, scene.today.minusDays(5));
+        String moved = measure(12, fixture.today);
+        measure(13, fixture.today.minusDays(5));
 
-        scene.correct(200, "measurement", moved, "day", scene.today.minusDays(5));
+        fixture.correct(200, "measurement", moved, "day", fixture.today.minusDays(5));
         assertThat(read().at("/last/value").asInt()).isEqualTo(12);
 
-        scene.annul(200, "measurement", moved);
+        fixture.annul(200, "measurement", moved);
         assertThat(read().at("/last/value").asInt()).isEqualTo(13);
     }
 
     @Test
     void theMeasuringTaskFollowsTheCorrectedDate() {
-        String measurement = measure(12, scene.today);
+        String measurement = measure(12, fixture.today);
         String status = context.getBean(Initiatives.class)
-                .get(scene.stage.initiative())
+                .get(fixture.stage.initiative())
                 .status()
                 .name();
         jdbc.sql("UPDATE initiative SET status = 'OPERATING' WHERE id = ?")
-                .param(scene.stage.initiative())
+                .param(fixture.stage.initiative())
                 .update();
         try {
-            scene.correct(200, "measurement", measurement, "day", scene.today.minusMonths(3));
+            fixture.correct(200, "measurement", measurement, "day", fixture.today.minusMonths(3));
             assertThat(openTasks()).isOne();
 
-            scene.annul(200, "measurement", measurement);
+            fixture.annul(200, "measurement", measurement);
             assertThat(openTasks()).isZero();
-            scene.annul(200, "indicator", indicator);
-            scene.page("/initiatives/" + scene.stage.initiative() + "/history");
+            fixture.annul(200, "indicator", indicator);
+            fixture.page("/initiatives/" + fixture.stage.initiative() + "/history");
         } finally {
             jdbc.sql("UPDATE initiative SET status = ? WHERE id = ?")
-                    .params(status, scene.stage.initiative())
+                    .params(status, fixture.stage.initiative())
                     .update();
         }
     }
 
     private JsonNode correct(Object... changes) {
-        return scene.correct(200, "indicator", indicator, changes);
+        return fixture.correct(200, "indicator", indicator, changes);
     }
 
     private List<Map<String, Object>> targets(int past, int future) {
-        return IndicatorSample.targets(scene, past, future);
+        return IndicatorSample.targets(fixture, past, future);
     }
 
     private void proposeBaseline() {
@@ -217,25 +222,25 @@ class ResultCorrectionTest {
                 "baseline",
                 8,
                 "baselineDate",
-                scene.today.minusMonths(2),
+                fixture.today.minusMonths(2),
                 "baselineSource",
                 "Censo",
                 "grounds",
                 "Hay un censo.",
                 "targets",
                 targets(12, 20));
-        scene.submit(200, "/api/indicators/" + indicator + "/baseline-changes", data);
+        fixture.submit(200, "/api/indicators/" + indicator + "/baseline-changes", data);
     }
 
     private void recall() {
-        scene.post(
+        fixture.post(
                 200,
-                "/api/rounds/" + creation.openRound(scene.stage).id() + "/recall",
+                "/api/rounds/" + creation.openRound(fixture.stage).id() + "/recall",
                 Map.of("grounds", "Fue un error."));
     }
 
     private String history() {
-        return scene.page("/initiatives/" + scene.stage.initiative() + "/history");
+        return fixture.page("/initiatives/" + fixture.stage.initiative() + "/history");
     }
 
     private long openTasks() {
@@ -246,10 +251,10 @@ class ResultCorrectionTest {
     }
 
     private String measure(int value, LocalDate day) {
-        return MeasurementSample.measure(scene, indicator, value, day);
+        return MeasurementSample.measure(fixture, indicator, value, day);
     }
 
     private JsonNode read() {
-        return scene.get("/api/indicators/" + indicator);
+        return fixture.get("/api/indicators/" + indicator);
     }
 }

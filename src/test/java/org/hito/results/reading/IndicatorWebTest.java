@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.results.indicator.Indicators;
 import org.hito.results.measurement.LateMeasurements;
 import org.hito.testing.Answer;
@@ -41,7 +41,7 @@ class IndicatorWebTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     LateMeasurements late;
@@ -57,7 +57,7 @@ class IndicatorWebTest {
 
     @Test
     void an_indicator_without_baseline_gets_one_is_measured_and_read() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         UUID director = stage.director();
         String results = "/initiatives/" + stage.initiative() + "/results";
         assertThat(page(200, get(results), director)).contains("Todavía no hay indicadores", results + "/new");
@@ -76,7 +76,7 @@ class IndicatorWebTest {
         api(409, baseline(id, 50), director);
         page(409, get("/indicators/" + id + "/baseline"), director);
 
-        String file = scene.upload(stage);
+        String file = fixture.upload(stage);
         api(422, measurement(id, TODAY.minusYears(3), 20, file), director);
         api(422, measurement(id, TODAY.plusDays(9), 20, file), director);
         api(201, measurement(id, TODAY, 20, file), director);
@@ -97,7 +97,7 @@ class IndicatorWebTest {
         assertThat(page).contains("En meta", "<polyline", "evidencia.pdf", "Firmas certificadas");
         assertThat(page(200, get(results), director))
                 .contains("1 de 1 indicadores", "Todavía no hay indicadores del cluster");
-        assertThat(scene.trail(stage))
+        assertThat(fixture.auditEvents(stage))
                 .contains(
                         "results.indicator-defined",
                         "results.baseline-frozen",
@@ -107,7 +107,7 @@ class IndicatorWebTest {
 
     @Test
     void baselineChangeNeedsCouncilApprovalAndStartsANewSeries() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         UUID director = stage.director();
         String results = "/initiatives/" + stage.initiative() + "/results";
         page(302, defined(results, director).param("known", "NO"), director);
@@ -115,7 +115,7 @@ class IndicatorWebTest {
                 api(200, get("/api" + results.replace("results", "indicators")), director), "$.items[0].id");
         api(409, change(id, TODAY, 5), director);
         api(200, baseline(id, 10), director);
-        api(201, measurement(id, TODAY, 55, scene.upload(stage)), director);
+        api(201, measurement(id, TODAY, 55, fixture.upload(stage)), director);
 
         api(422, change(id, TODAY.minusYears(2), 5), director);
         String asked = api(200, change(id, TODAY, 5), director);
@@ -124,7 +124,7 @@ class IndicatorWebTest {
         api(409, change(id, TODAY, 5), director);
         assertThat(page(200, get("/indicators/" + id), director)).contains("está en estudio del consejo", "/rounds/");
 
-        scene.council(stage, Vote.APPROVE);
+        fixture.council(stage, Vote.APPROVE);
 
         String adopted = api(200, get("/api/indicators/" + id), director);
         assertThat(JsonPath.<Integer>read(adopted, "$.series")).isEqualTo(2);
@@ -137,15 +137,16 @@ class IndicatorWebTest {
         assertThat(page(200, get("/indicators/" + id), director)).contains("course-break", "Nueva línea base");
 
         api(200, change(id, TODAY, 9), director);
-        scene.council(stage, Vote.REJECT);
+        fixture.council(stage, Vote.REJECT);
         assertThat(JsonPath.<Integer>read(api(200, get("/api/indicators/" + id), director), "$.baseline.value"))
                 .isEqualTo(5);
-        assertThat(scene.trail(stage)).contains("results.baseline-change-adopted", "results.baseline-change-refused");
+        assertThat(fixture.auditEvents(stage))
+                .contains("results.baseline-change-adopted", "results.baseline-change-refused");
     }
 
     @Test
     void a_vote_on_another_baseline_ends_with_its_initiative() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         UUID director = stage.director();
         String initiative = "/initiatives/" + stage.initiative();
         page(302, defined(initiative + "/results", director).param("known", "NO"), director);
@@ -153,7 +154,7 @@ class IndicatorWebTest {
         api(200, baseline(id, 10), director);
         api(200, change(id, TODAY, 5), director);
         MockHttpServletRequestBuilder tasks = get("/api/tasks?initiative=" + stage.initiative());
-        UUID chair = scene.chair(stage);
+        UUID chair = fixture.chair(stage);
         assertThat(JsonPath.<List<Object>>read(api(200, tasks, chair), "$.items"))
                 .hasSize(1);
 
@@ -170,7 +171,7 @@ class IndicatorWebTest {
 
     @Test
     void targets_are_added_for_later_days_only() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         UUID director = stage.director();
         String results = "/initiatives/" + stage.initiative() + "/results";
         page(302, defined(results, director).param("known", "NO"), director);
@@ -184,7 +185,7 @@ class IndicatorWebTest {
 
     @Test
     void a_late_measurement_is_a_task_until_somebody_measures() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         UUID director = stage.director();
         String results = "/initiatives/" + stage.initiative() + "/results";
         page(302, defined(results, director).param("known", "NO"), director);
@@ -193,31 +194,31 @@ class IndicatorWebTest {
                 .param(stage.initiative())
                 .update();
         late.openOverdueTasks();
-        assertThat(scene.waiting(stage)).doesNotContain(TASK);
+        assertThat(fixture.openSteps(stage)).doesNotContain(TASK);
 
         jdbc.sql("UPDATE results_indicator SET defined_at = defined_at - interval '2 years' WHERE initiative = ?")
                 .param(stage.initiative())
                 .update();
         late.openOverdueTasks();
         late.openOverdueTasks();
-        assertThat(scene.waiting(stage)).filteredOn(TASK::equals).hasSize(2);
+        assertThat(fixture.openSteps(stage)).filteredOn(TASK::equals).hasSize(2);
 
-        scene.workOn(stage, TASK);
-        assertThat(scene.waiting(stage)).containsOnlyOnce(TASK);
+        fixture.workOn(stage, TASK);
+        assertThat(fixture.openSteps(stage)).containsOnlyOnce(TASK);
 
         String list = api(200, get("/api" + results.replace("results", "indicators")), director);
         for (String id : JsonPath.<List<String>>read(list, "$.items[*].id")) {
-            api(201, measurement(id, TODAY, 20, scene.upload(stage)), director);
+            api(201, measurement(id, TODAY, 20, fixture.upload(stage)), director);
         }
-        assertThat(scene.waiting(stage)).doesNotContain(TASK);
+        assertThat(fixture.openSteps(stage)).doesNotContain(TASK);
     }
 
     @Test
     void an_implausible_measurement_is_asked_about_in_forms_and_imports() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         UUID director = stage.director();
         String id = percentage(stage);
-        String file = scene.upload(stage);
+        String file = fixture.upload(stage);
 
         assertThat(page(200, typed("/indicators/" + id + "/measurements", "325,5 millones"), director))
                 .contains("nunca ha pasado de 100", "_warned");
@@ -236,7 +237,7 @@ class IndicatorWebTest {
 
     @Test
     void a_task_records_an_implausible_measurement_only_after_confirmation() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String id = percentage(stage);
         jdbc.sql("UPDATE initiative SET status = 'OPERATING' WHERE id = ?")
                 .param(stage.initiative())
@@ -246,10 +247,12 @@ class IndicatorWebTest {
                 .update();
         late.openOverdueTasks();
         String task = "/tasks/"
-                + scene.open(stage).get(scene.waiting(stage).indexOf(TASK)).id();
+                + fixture.open(stage)
+                        .get(fixture.openSteps(stage).indexOf(TASK))
+                        .id();
 
         String asked = page(200, typed(task, "325"), stage.director());
-        assertThat(scene.waiting(stage)).contains(TASK);
+        assertThat(fixture.openSteps(stage)).contains(TASK);
         String doubt = HtmlUtils.htmlUnescape(
                 asked.split("name=\"_warned\" value=\"")[1].split("\"")[0]);
         page(200, typed(task, "325").param("_warned", doubt), stage.director());
@@ -278,7 +281,7 @@ class IndicatorWebTest {
 
     @Test
     void measurements_come_from_a_spreadsheet_all_or_none() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         UUID director = stage.director();
         String results = "/initiatives/" + stage.initiative() + "/results";
         page(302, defined(results, director).param("known", "NO"), director);
@@ -298,22 +301,22 @@ class IndicatorWebTest {
         String sent = "{\"text\":\"Firmas certificadas;%s;7;Censo\"}".formatted(TODAY);
         assertThat(api(200, post(path).contentType("application/json").content(sent), director))
                 .contains("\"recorded\":1", "OUTLIER");
-        api(403, post(path).contentType("application/json").content(sent), scene.chair(stage));
+        api(403, post(path).contentType("application/json").content(sent), fixture.chair(stage));
     }
 
     @Test
     void advisersAndCouncilCanReadAnIndicatorAndItsEvidenceButOutsidersCannot() {
-        Stage stage = scene.registered();
-        UUID adviser = scene.adviser(stage);
+        Stage stage = fixture.registered();
+        UUID adviser = fixture.adviser(stage);
         String results = "/initiatives/" + stage.initiative() + "/results";
         page(302, defined(results, stage.director()).param("known", "NO"), stage.director());
         String id = JsonPath.read(
                 api(200, get("/api" + results.replace("results", "indicators")), adviser), "$.items[0].id");
-        String file = scene.upload(stage);
+        String file = fixture.upload(stage);
         api(404, get("/api/documents/" + file), adviser);
         api(201, measurement(id, TODAY, 20, file), stage.director());
 
-        for (UUID reader : List.of(adviser, scene.chair(stage))) {
+        for (UUID reader : List.of(adviser, fixture.chair(stage))) {
             assertThat(page(200, get("/indicators/" + id), reader))
                     .contains("Firmas certificadas", "evidencia.pdf")
                     .doesNotContain("Registrar una medición", "Fijar la línea base");
@@ -321,7 +324,7 @@ class IndicatorWebTest {
             api(403, measurement(id, TODAY, 20, file), reader);
             api(403, get("/api/forms/define-indicator?initiative=" + stage.initiative()), reader);
         }
-        UUID stranger = scene.registered().director();
+        UUID stranger = fixture.registered().director();
         page(404, get("/indicators/" + id), stranger);
         api(404, measurement(id, TODAY, 20, file), stranger);
         api(404, get("/api/forms/record-measurement?about=" + id), stranger);

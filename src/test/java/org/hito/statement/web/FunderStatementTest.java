@@ -19,8 +19,8 @@ import org.apache.pdfbox.text.PDFTextStripper;
 import org.dhatim.fastexcel.reader.CellType;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Row;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.platform.CommunityCalendar;
 import org.hito.project.register.Budget;
 import org.hito.project.register.ExpectedResult;
@@ -58,7 +58,7 @@ class FunderStatementTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     Projects projects;
@@ -79,7 +79,7 @@ class FunderStatementTest {
 
     @BeforeEach
     void anInitiative() {
-        stage = scene.registered();
+        stage = fixture.registered();
     }
 
     @ParameterizedTest
@@ -121,11 +121,11 @@ class FunderStatementTest {
         String theirs = pledge(other, project, Map.of("purpose", "Reservado"));
         move(theirs, "receipts", 7_654_321, "Reservado");
         move(theirs, "spendings", 7_653_321, "Reservado");
-        spend(project, 1000, scene.upload(stage));
+        spend(project, 1000, fixture.upload(stage));
 
         JsonNode statement = read(funder.statement());
         byte[] pdf = download(funder.statement() + ".pdf");
-        PdfUa.mustHold(pdf);
+        PdfUa.assertConforms(pdf);
         try (PDDocument paper = Loader.loadPDF(pdf);
                 ReadableWorkbook workbook =
                         new ReadableWorkbook(new ByteArrayInputStream(download(funder.statement() + ".xlsx")))) {
@@ -218,13 +218,13 @@ class FunderStatementTest {
         Giver funder = funder();
         String foreign = pledge(funder, "INITIATIVE", Map.of());
         UUID foreignInitiative = stage.initiative();
-        stage = scene.registered();
+        stage = fixture.registered();
         String own = pledge(funder, "INITIATIVE", Map.of());
 
         assertThat(read(funder.statement()).toString())
                 .contains(own)
                 .doesNotContain(foreign, foreignInitiative.toString());
-        UUID outsider = scene.person("outsider", "DIRECTOR");
+        UUID outsider = fixture.person("outsider", "DIRECTOR");
         for (String format : List.of("", ".pdf", ".xlsx")) {
             String path = funder.statement() + format;
             Answer.of(mvc, 404, get(path).with(as.person(outsider)));
@@ -267,9 +267,9 @@ class FunderStatementTest {
                         BigDecimal.ONE,
                         BigDecimal.valueOf(500_000_000),
                         BigDecimal.ONE));
-        return scene.as(
+        return fixture.as(
                 stage.director(),
-                () -> scene.inTransaction(() -> {
+                () -> fixture.inTransaction(() -> {
                     UUID id = projects.add(proposal, stage.director()).id();
                     projects.change(id, it -> {
                         it.decide(GateOutcome.GO, null, true, calendar.startOf(calendar.today()));

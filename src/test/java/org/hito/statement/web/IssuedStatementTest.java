@@ -24,8 +24,8 @@ import org.hito.assurance.proof.UnpackedProof;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
-import org.hito.creation.phase.CreationScene;
-import org.hito.finance.MoneyScene;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.finance.MoneyFixture;
 import org.hito.journey.DownloadedText;
 import org.hito.platform.Sha256;
 import org.hito.testing.Answer;
@@ -55,16 +55,16 @@ class IssuedStatementTest {
     ApplicationContext context;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
-    private MoneyScene money;
+    private MoneyFixture money;
     private JsonNode funder;
     private String path;
     private LocalDate past;
 
     @BeforeEach
     void aFunder() {
-        money = new MoneyScene(context);
+        money = new MoneyFixture(context);
         funder = money.organisation("ACADEMIA");
         path = "/actors/" + id(funder) + "/statement";
         past = money.today.minusDays(20);
@@ -110,7 +110,7 @@ class IssuedStatementTest {
 
         JsonNode next = issue(Map.of("from", past.plusDays(6)));
         assertThat(JSON.readTree(file(next, "json")).path("differences")).hasSize(3);
-        PdfUa.mustHold(file(next, "pdf"));
+        PdfUa.assertConforms(file(next, "pdf"));
         assertThat(DownloadedText.of(file(next, "pdf"))).contains("Olvidado");
         assertThat(lastSheet(next, 0)).hasSizeGreaterThan(3).anyMatch(it -> it.toString()
                 .contains("Olvidado"));
@@ -232,31 +232,32 @@ class IssuedStatementTest {
         UUID secretary = money.member("SECRETARY");
         money.api.call(403, secretary, "POST /api" + path + "s", Map.of());
         JsonNode narrow = issue(Map.of());
-        money.api.call(403, secretary, annulment(narrow), Map.of("grounds", MoneyScene.GROUNDS));
+        money.api.call(403, secretary, annulment(narrow), Map.of("grounds", MoneyFixture.GROUNDS));
 
-        MoneyScene second = new MoneyScene(context);
+        MoneyFixture second = new MoneyFixture(context);
         second.pledge(100, "contributor", name(funder));
-        UUID both = scene.person("both", "PROFESSIONAL");
+        UUID both = fixture.person("both", "PROFESSIONAL");
         money.api.call(
                 200,
-                scene.person("admin", "ADMINISTRATOR"),
+                fixture.person("admin", "ADMINISTRATOR"),
                 "PATCH /api/people/" + both,
                 Map.of("roles", List.of("PROFESSIONAL", "SECRETARY")));
         join(money, both, "PROFESSIONAL");
         join(second, both, "SECRETARY");
         money.api.call(403, both, "POST /api" + path + "s", Map.of());
-        UUID issuer = scene.person("issuer", "PROFESSIONAL");
+        UUID issuer = fixture.person("issuer", "PROFESSIONAL");
         join(money, issuer, "PROFESSIONAL");
         join(second, issuer, "PROFESSIONAL");
         JsonNode wide = money.api.call(201, issuer, "POST /api" + path + "s", Map.of());
 
         String address = "GET /api" + path + "s/" + id(wide);
-        money.api.call(200, scene.person("auditor", "AUDITOR"), address + "/json", null);
+        money.api.call(200, fixture.person("auditor", "AUDITOR"), address + "/json", null);
         money.api.call(404, both, address + "/csv", null);
-        for (UUID reader : List.of(money.stage.director(), second.stage.director(), scene.person("out", "DIRECTOR"))) {
+        for (UUID reader :
+                List.of(money.stage.director(), second.stage.director(), fixture.person("out", "DIRECTOR"))) {
             money.api.call(404, reader, address, null);
             money.api.call(404, reader, address + "/json", null);
-            money.api.call(404, reader, annulment(wide), Map.of("grounds", MoneyScene.GROUNDS));
+            money.api.call(404, reader, annulment(wide), Map.of("grounds", MoneyFixture.GROUNDS));
         }
         assertThat(money.get("/api" + path + "s").path("items").findValuesAsString("id"))
                 .containsExactly(id(narrow));
@@ -315,7 +316,7 @@ class IssuedStatementTest {
 
         UnpackedProof proof = UnpackedProof.of(download("/api" + path + "/proof.zip"), folder);
         UnpackedProof.Verdict verdict = proof.verify();
-        assertThat(verdict.exit()).as(verdict.says()).isZero();
+        assertThat(verdict.exitCode()).as(verdict.output()).isZero();
         assertThat(proof.files()).isNotEmpty();
         for (String file : proof.files()) {
             assertThat(Files.readString(folder.resolve(file), StandardCharsets.ISO_8859_1))
@@ -376,7 +377,7 @@ class IssuedStatementTest {
         }
     }
 
-    private void join(MoneyScene other, UUID person, String role) {
+    private void join(MoneyFixture other, UUID person, String role) {
         String username = context.getBean(JdbcClient.class)
                 .sql("SELECT username FROM person WHERE id = ?")
                 .param(person)

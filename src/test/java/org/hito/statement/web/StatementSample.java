@@ -2,7 +2,7 @@ package org.hito.statement.web;
 
 import java.util.Map;
 import org.hito.annulment.RecordSample;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -17,11 +17,11 @@ class StatementSample implements RecordSample {
     }
 
     @Override
-    public Mistake prepare(MoneyScene scene) {
-        JsonNode funder = scene.organisation("ACADEMIA");
-        scene.pledge(9_000, "contributor", funder.path("name").asString());
+    public Mistake prepare(MoneyFixture fixture) {
+        JsonNode funder = fixture.organisation("ACADEMIA");
+        fixture.pledge(9_000, "contributor", funder.path("name").asString());
         String path = "/api/actors/" + funder.path("id").asString() + "/statements";
         return new Mistake(
-                () -> scene.post(201, path, Map.of()).path("id").asString(), Map.of(), null, "estado", "cuenta");
+                () -> fixture.post(201, path, Map.of()).path("id").asString(), Map.of(), null, "estado", "cuenta");
     }
 }

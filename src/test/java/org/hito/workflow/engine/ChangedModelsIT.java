@@ -17,7 +17,7 @@ import org.camunda.bpm.engine.TaskService;
 import org.camunda.bpm.engine.runtime.Job;
 import org.camunda.bpm.engine.task.Task;
 import org.hito.admin.JobRunner;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.platform.startup.StartupRefused;
 import org.hito.testing.Answer;
 import org.hito.testing.AtDepth;
@@ -59,7 +59,7 @@ class ChangedModelsIT extends ReleaseTestBase {
                                 .formatted(STEP),
                         "i18n/forms_en.properties",
                         "creation.formulate-hypothesis=Earlier form"));
-        CreationScene.Stage stage = creation.registered();
+        CreationFixture.Stage stage = creation.registered();
         Task task = task(stage);
         String xml = "/models/phase-mobilisation?version="
                 + repository.getProcessDefinition(task.getProcessDefinitionId()).getVersion();
@@ -127,7 +127,7 @@ class ChangedModelsIT extends ReleaseTestBase {
                 <bpmn:sequenceFlow id="Flow_Timeout" sourceRef="Timeout" targetRef="UserTask_AssessEnvironment" />
                 """;
         deploy(shipped(MODEL).replace("</bpmn:process>", timer + "</bpmn:process>"), Map.of());
-        CreationScene.Stage stage = creation.registered();
+        CreationFixture.Stage stage = creation.registered();
         Job job = management
                 .createJobQuery()
                 .processInstanceId(task(stage).getProcessInstanceId())
@@ -148,13 +148,13 @@ class ChangedModelsIT extends ReleaseTestBase {
         activateUnchecked(files);
     }
 
-    private Task task(CreationScene.Stage stage) {
+    private Task task(CreationFixture.Stage stage) {
         return tasks.createTaskQuery()
                 .processInstanceBusinessKey(stage.initiative().toString())
                 .singleResult();
     }
 
-    private String page(CreationScene.Stage stage, String path, String language) {
+    private String page(CreationFixture.Stage stage, String path, String language) {
         return Answer.of(mvc, 200, get(path).param("lang", language).with(as.visitor(stage.director())));
     }
 }

@@ -19,7 +19,7 @@ import org.camunda.bpm.engine.ProcessEngineException;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Seat;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.platform.AfterRequest;
 import org.hito.testing.Answer;
 import org.hito.testing.AtDepth;
@@ -96,7 +96,7 @@ class ModelIncidentsIT extends ReleaseTestBase {
     void a_deciding_vote_that_fails_can_be_cast_again_once_the_next_phase_is_fixed() {
         activateUnchecked(failingAtStart("phase-strategy"));
         Stage stage = creation.registered();
-        creation.workUntilNothingWaits(stage);
+        creation.completeAllSteps(stage);
         List<UUID> members = bodies.seats(creation.initiative(stage).body()).stream()
                 .map(Seat::holder)
                 .toList();
@@ -110,7 +110,7 @@ class ModelIncidentsIT extends ReleaseTestBase {
         activate(Map.of());
         vote(stage, members.get(1), 302);
         assertThat(open(stage)).isEmpty();
-        assertThat(creation.waiting(stage)).isNotEmpty();
+        assertThat(creation.openSteps(stage)).isNotEmpty();
     }
 
     @Test
@@ -134,7 +134,7 @@ class ModelIncidentsIT extends ReleaseTestBase {
     @Test
     void a_failed_message_is_an_incident_while_the_process_waits_for_it() {
         Stage stage = creation.registered();
-        creation.workUntilNothingWaits(stage);
+        creation.completeAllSteps(stage);
         String item = creation.openRound(stage).item().id().toString();
         String instance = processes.node("council-approval", item).orElseThrow().id();
 

@@ -15,7 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.RuntimeService;
-import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.platform.startup.StartupRefused;
 import org.hito.platform.web.SearchableMessageSource;
 import org.hito.testing.AtDepth;
@@ -58,7 +58,7 @@ class RegionModelsIT extends ReleaseTestBase {
     void regionalModelsSurviveUpgradesAndRunningInstancesKeepTheirVersion() {
         SortedMap<String, byte[]> standard = ShippedModels.files();
         deployment.start(REGION.toString(), standard);
-        CreationScene.Stage stage = creation.registered();
+        CreationFixture.Stage stage = creation.registered();
         String running = definition(stage);
 
         for (int jar = 1; jar <= 3; jar++) {
@@ -91,7 +91,7 @@ class RegionModelsIT extends ReleaseTestBase {
         deployment.start("none", ShippedModels.files());
     }
 
-    private String definition(CreationScene.Stage stage) {
+    private String definition(CreationFixture.Stage stage) {
         return runtime.createProcessInstanceQuery()
                 .processInstanceBusinessKey(stage.initiative().toString(), "phase-mobilisation")
                 .singleResult()

@@ -24,7 +24,7 @@ import org.camunda.bpm.engine.RuntimeService;
 import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.identity.TokenScope;
 import org.hito.identity.Tokens;
 import org.hito.project.proposal.ProposeProjectStart;
@@ -102,7 +102,7 @@ class ExternalTasksIT extends ReleaseTestBase {
                             .limit(4)
                             .toList())
                     .get(2, TimeUnit.MINUTES);
-            assertThat(stages).as("%s", log).flatMap(creation::waiting).containsExactly(NEXT, "extra0", "rejected");
+            assertThat(stages).as("%s", log).flatMap(creation::openSteps).containsExactly(NEXT, "extra0", "rejected");
         } finally {
             worker.destroyForcibly().waitFor();
             // The worker's last long poll must not take the tasks of the next test.
@@ -125,11 +125,11 @@ class ExternalTasksIT extends ReleaseTestBase {
     void aWorkerReachesOnlyItsTopicsAndTheMappedVariables() {
         activate(asking(AMOUNT).accounting().files());
         Stage stage = waiting(7);
-        List<String> logged = creation.trail(stage);
+        List<String> logged = creation.auditEvents(stage);
         assertThat(fetch("'processVariables':{'round':1,'initiativeId':'" + stage.initiative() + "'}"))
                 .isEmpty();
         assertThat(fetch("'businessKey':'other'")).isEmpty();
-        assertThat(creation.trail(stage)).isEqualTo(logged);
+        assertThat(creation.auditEvents(stage)).isEqualTo(logged);
 
         JsonNode task = fetch(
                         """
@@ -202,7 +202,7 @@ class ExternalTasksIT extends ReleaseTestBase {
         Answer.of(mvc, 401, get("/api/tables").with(httpBasic("worker", token)));
         lockAsOther(204, id, token);
         call(400, id + "/complete", FUNDED);
-        assertThat(creation.trail(stage)).containsOnlyOnce("external-task.fetched");
+        assertThat(creation.auditEvents(stage)).containsOnlyOnce("external-task.fetched");
 
         call(204, id + "/unlock");
         call(204, lock, "'lockDuration':1000");
@@ -214,7 +214,7 @@ class ExternalTasksIT extends ReleaseTestBase {
         call(409, lock, "'lockDuration':1000");
         command(stage, "resume");
         call(204, lock, "'lockDuration':1000");
-        assertThat(creation.trail(stage))
+        assertThat(creation.auditEvents(stage))
                 .filteredOn("external-task.fetched"::equals)
                 .hasSize(2);
         call(204, id + "/complete", FUNDED);
@@ -300,7 +300,7 @@ class ExternalTasksIT extends ReleaseTestBase {
         assertThat(task.at("/variables/label/value").asString())
                 .isEqualTo(creation.initiative(stage).name() + ": " + project.name());
         call(204, task.path("id").asString() + "/complete");
-        assertThat(creation.waiting(stage)).contains("screen-project");
+        assertThat(creation.openSteps(stage)).contains("screen-project");
     }
 
     private Stage waiting(int amount) {

@@ -15,7 +15,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.Answer;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
@@ -58,15 +58,16 @@ class CustomLogicEvaluatorIT extends ReleaseTestBase {
                         "zone == 'LAND'")
                 .files());
 
-        assertThat(creation.waiting(answered(it -> {}))).containsExactly(NEXT);
-        assertThat(creation.waiting(answered(it -> it.put("start", "2020-05-31").put("zone", "LAND"))))
+        assertThat(creation.openSteps(answered(it -> {}))).containsExactly(NEXT);
+        assertThat(creation.openSteps(
+                        answered(it -> it.put("start", "2020-05-31").put("zone", "LAND"))))
                 .containsExactlyInAnyOrder("extra2", "extra3");
         Stage stage = answered(
                 it -> it.put("needsPermit", true).put("amount", 5_000_000_000L).put("start", "2020-06-01"));
         creation.workOn(stage, "extra0");
-        assertThat(creation.waiting(stage)).containsExactly("extra1");
+        assertThat(creation.openSteps(stage)).containsExactly("extra1");
         creation.work(stage);
-        assertThat(creation.waiting(stage)).containsExactly(NEXT);
+        assertThat(creation.openSteps(stage)).containsExactly(NEXT);
         assertThat(runtime.createVariableInstanceQuery()
                         .variableNameIn("needsPermit", "amount", "start", "zone")
                         .count())
@@ -83,9 +84,9 @@ class CustomLogicEvaluatorIT extends ReleaseTestBase {
                 .replace("id='UserTask_Ask'", "id='UserTask_Ask' default='UserTask_Ask_Split'")
                 .files());
 
-        assertThat(creation.waiting(answered(it -> it.put("needsPermit", true))))
+        assertThat(creation.openSteps(answered(it -> it.put("needsPermit", true))))
                 .containsExactly("extra0");
-        assertThat(creation.waiting(answered(it -> {}))).containsExactly(NEXT);
+        assertThat(creation.openSteps(answered(it -> {}))).containsExactly(NEXT);
     }
 
     @Test
@@ -99,11 +100,11 @@ class CustomLogicEvaluatorIT extends ReleaseTestBase {
 
         returnAndReopen(stage, "ask");
         creation.work(stage, it -> it.put("needsPermit", true).put("amount", 9));
-        assertThat(creation.waiting(stage)).containsExactly("extra0");
+        assertThat(creation.openSteps(stage)).containsExactly("extra0");
 
         returnAndReopen(stage, "formulate-hypothesis");
         creation.work(stage);
-        assertThat(creation.waiting(stage)).containsExactly("extra0");
+        assertThat(creation.openSteps(stage)).containsExactly("extra0");
     }
 
     @Test
@@ -112,7 +113,7 @@ class CustomLogicEvaluatorIT extends ReleaseTestBase {
                 .decide(table("amount", "integer", "> 5", "<= 5"))
                 .branch("exclusiveGateway", "risk == 'R0'")
                 .files());
-        assertThat(creation.waiting(answered(it -> {}))).as("no rule matches").containsExactly(NEXT);
+        assertThat(creation.openSteps(answered(it -> {}))).as("no rule matches").containsExactly(NEXT);
         Stage stage = creation.registered();
         creation.work(stage);
         activate(asking(DATE)
@@ -122,7 +123,7 @@ class CustomLogicEvaluatorIT extends ReleaseTestBase {
 
         creation.work(stage, it -> it.put("amount", 5_000_000_000L));
 
-        assertThat(creation.waiting(stage)).containsExactly("extra0");
+        assertThat(creation.openSteps(stage)).containsExactly("extra0");
         HistoryEntry entry = history.find(
                         AuditStream.initiative(stage.initiative()), "process.table-evaluated", "element", "Risk")
                 .orElseThrow();
@@ -130,7 +131,7 @@ class CustomLogicEvaluatorIT extends ReleaseTestBase {
         assertThat(String.valueOf(entry.data())).contains("amount=5000000000", "rules=[Rule0]", "result=R0");
         assertThat(page(stage, "/initiatives/" + stage.initiative() + "/history"))
                 .contains("del paso «Clasificar»");
-        assertThat(creation.waiting(answered(it -> it.put("start", "2020-06-01"))))
+        assertThat(creation.openSteps(answered(it -> it.put("start", "2020-06-01"))))
                 .containsExactly("extra0");
     }
 
@@ -163,7 +164,7 @@ class CustomLogicEvaluatorIT extends ReleaseTestBase {
 
         Stage stage = answered(it -> {});
 
-        assertThat(creation.waiting(stage)).isEmpty();
+        assertThat(creation.openSteps(stage)).isEmpty();
         assertThat(page(stage, "/initiatives/" + stage.initiative()))
                 .contains("Crear centro de costo", "Sistema externo");
         assertThat(Answer.of(mvc, 200, get("/incidents").with(as.visitor("admin"))))
@@ -178,7 +179,7 @@ class CustomLogicEvaluatorIT extends ReleaseTestBase {
     }
 
     private void returnAndReopen(Stage stage, String form) {
-        creation.workUntilNothingWaits(stage);
+        creation.completeAllSteps(stage);
         creation.council(stage, Vote.RETURN);
         creation.workOn(stage, "answer-remarks", it -> it.putArray("reopen").add(form));
     }

@@ -2,7 +2,7 @@ package org.hito.workflow.region;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.hito.testing.DrawnRequest.AMOUNT;
+import static org.hito.testing.RequestModelBuilder.AMOUNT;
 
 import java.util.List;
 import java.util.Locale;
@@ -10,7 +10,7 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.hito.testing.DrawnRequest;
+import org.hito.testing.RequestModelBuilder;
 import org.hito.workflow.engine.ShippedModels;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +25,8 @@ class BypassCheckTest {
 
     private static final String PRICE = "{'type':'number','key':'price','label':'Precio'}";
 
-    private final DrawnRequest request = new DrawnRequest("buy").end("Yes").end("No");
+    private final RequestModelBuilder request =
+            new RequestModelBuilder("buy").end("Yes").end("No");
 
     @Test
     void aCorrectionThatSkipsALimitIsANoticeWithItsPath() {
@@ -48,7 +49,7 @@ class BypassCheckTest {
     @Test
     void aReviewerWhoCanChangeTheAmountIsReportedUnlessALimitFollows() {
         request.review("Boss", "director", AMOUNT).flows("Start > Boss", "Boss? > No");
-        DrawnRequest limited = new DrawnRequest("buy")
+        RequestModelBuilder limited = new RequestModelBuilder("buy")
                 .end("Yes")
                 .end("No")
                 .review("Boss", "director", AMOUNT)
@@ -76,7 +77,7 @@ class BypassCheckTest {
 
     @Test
     void aCorrectionBesideAParallelReviewIsReported() {
-        DrawnRequest parallel = new DrawnRequest("buy")
+        RequestModelBuilder parallel = new RequestModelBuilder("buy")
                 .end("Yes")
                 .parallel("Split")
                 .parallel("Join")
@@ -293,7 +294,7 @@ class BypassCheckTest {
 
     @Test
     void aChangeAfterASignatureThatNobodyElseSeesIsReported() {
-        DrawnRequest signed = new DrawnRequest("buy")
+        RequestModelBuilder signed = new RequestModelBuilder("buy")
                 .end("Yes")
                 .task(
                         "Sign",
@@ -308,7 +309,8 @@ class BypassCheckTest {
 
     @Test
     void aVoteWhoseResultNothingReadsIsReported() {
-        DrawnRequest drawn = new DrawnRequest("buy").end("Yes").vote("Vote").flows("Start > Vote", "Vote? > Yes");
+        RequestModelBuilder drawn =
+                new RequestModelBuilder("buy").end("Yes").vote("Vote").flows("Start > Vote", "Vote? > Yes");
 
         assertThat(bypasses(drawn))
                 .extracting(ModelFault::element, ModelFault::key)
@@ -377,7 +379,7 @@ class BypassCheckTest {
     @ParameterizedTest
     @CsvSource({"Yes, bypass-interrupted", "No, ''", "Legal, ''"})
     void aTimerMustNotApproveInPlaceOfTheReviewer(String target, String notice) {
-        DrawnRequest drawn = new DrawnRequest("late")
+        RequestModelBuilder drawn = new RequestModelBuilder("late")
                 .review("Legal", "director")
                 .timeout("Late", "Legal")
                 .end("Yes")
@@ -389,7 +391,7 @@ class BypassCheckTest {
 
     @Test
     void aFirstYesMustNotEndTheVote() {
-        DrawnRequest drawn = new DrawnRequest("race")
+        RequestModelBuilder drawn = new RequestModelBuilder("race")
                 .parallel("Split")
                 .review("Legal", "director")
                 .vote("Vote")
@@ -403,7 +405,7 @@ class BypassCheckTest {
 
     @Test
     void aLimitOnATextIsReported() {
-        DrawnRequest drawn = new DrawnRequest("text")
+        RequestModelBuilder drawn = new RequestModelBuilder("text")
                 .gateway("Limit")
                 .review("Legal", "director")
                 .end("Yes")
@@ -421,7 +423,7 @@ class BypassCheckTest {
     @ParameterizedTest
     @CsvSource({"any(verdict == 'NO'), bypass-undecided", "any(verdict != 'YES'), ''"})
     void membersWhoLeaveTheDecisionEmptyMustNotApprove(String denial, String notice) {
-        DrawnRequest drawn = new DrawnRequest("members")
+        RequestModelBuilder drawn = new RequestModelBuilder("members")
                 .task(
                         "Each",
                         "secretary",
@@ -507,7 +509,7 @@ class BypassCheckTest {
         assertThat(keys(request)).isEqualTo("bypass-new-figure");
     }
 
-    private static String keys(DrawnRequest drawn) {
+    private static String keys(RequestModelBuilder drawn) {
         return bypasses(drawn).stream().map(ModelFault::key).collect(Collectors.joining(", "));
     }
 
@@ -524,7 +526,7 @@ class BypassCheckTest {
                         .isEmpty());
     }
 
-    private static List<ModelFault> bypasses(DrawnRequest drawn) {
+    private static List<ModelFault> bypasses(RequestModelBuilder drawn) {
         List<ModelFault> faults = new RegionModels(ShippedModels.files(), drawn.files()).faults();
         assertThat(faults).noneMatch(ModelFault::blocksUpload);
         return faults.stream().filter(ModelFault::isBypass).toList();
@@ -562,9 +564,10 @@ class BypassCheckTest {
             };
         }
 
-        DrawnRequest draw(boolean withFlaw) {
+        RequestModelBuilder draw(boolean withFlaw) {
             String broken = withFlaw ? flawedStep() : "";
-            DrawnRequest drawn = new DrawnRequest("chain").end("Yes").end("No").flows("Start > " + entry(0));
+            RequestModelBuilder drawn =
+                    new RequestModelBuilder("chain").end("Yes").end("No").flows("Start > " + entry(0));
             for (int i = 0; i < limited.size(); i++) {
                 String review = "Review" + i;
                 String correction = "Correct" + i;

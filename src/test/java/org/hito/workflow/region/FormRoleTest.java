@@ -1,14 +1,14 @@
 package org.hito.workflow.region;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.hito.testing.DrawnRequest.AMOUNT;
+import static org.hito.testing.RequestModelBuilder.AMOUNT;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import org.hito.modelling.editor.GuidedEditor;
-import org.hito.testing.DrawnRequest;
+import org.hito.testing.RequestModelBuilder;
 import org.hito.workflow.engine.ShippedModels;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +19,8 @@ class FormRoleTest {
 
     private static final String PRICE = "{'type':'number','key':'price','label':'Precio'}";
 
-    private final DrawnRequest request = new DrawnRequest("buy").end("Yes").end("No");
+    private final RequestModelBuilder request =
+            new RequestModelBuilder("buy").end("Yes").end("No");
 
     @Test
     void aStepIsAReviewIfItCanSendBackOrDenyOrSaysSo() {
@@ -97,8 +98,10 @@ class FormRoleTest {
     void aSharedFormIsAReviewOnlyInTheRequestThatDecidesWithIt() {
         request.review("Boss", "director").flows("Start > Boss", "Boss? > Yes : boss == 'APPROVE'", "Boss? > No");
         SortedMap<String, byte[]> files = request.files();
-        DrawnRequest other =
-                new DrawnRequest("lend").task("Note", "requester").end("Yes").flows("Start > Note", "Note > Yes");
+        RequestModelBuilder other = new RequestModelBuilder("lend")
+                .task("Note", "requester")
+                .end("Yes")
+                .flows("Start > Note", "Note > Yes");
         files.putAll(other.files());
         files.put(
                 other.file(),

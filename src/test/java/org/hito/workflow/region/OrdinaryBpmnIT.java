@@ -14,7 +14,7 @@ import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.council.rule.Vote;
 import org.hito.creation.dossier.Dossiers;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.creation.phase.Registrations;
 import org.hito.initiative.Phase;
 import org.hito.testing.Answer;
@@ -58,7 +58,7 @@ class OrdinaryBpmnIT extends ReleaseTestBase {
     @Autowired
     JdbcClient jdbc;
 
-    private final Redrawing phase = new Redrawing("creation/phase-mobilisation");
+    private final ModelChangeBuilder phase = new ModelChangeBuilder("creation/phase-mobilisation");
 
     @Test
     void links_and_manual_tasks_are_passed_in_a_file_without_lists_of_flows() {
@@ -68,7 +68,7 @@ class OrdinaryBpmnIT extends ReleaseTestBase {
         activate(files);
         Stage stage = started();
 
-        assertThat(creation.waiting(stage)).containsExactly(NEXT);
+        assertThat(creation.openSteps(stage)).containsExactly(NEXT);
         assertThat(models.following(
                         models.latestId("phase-mobilisation").orElseThrow(), FIRST, Locale.forLanguageTag("es")))
                 .singleElement()
@@ -82,7 +82,7 @@ class OrdinaryBpmnIT extends ReleaseTestBase {
     @Test
     void a_later_phase_reads_the_registration_and_an_earlier_answer() {
         phase.insert(phase.after(FIRST), phase.step("early"));
-        Redrawing second = new Redrawing("creation/phase-strategy");
+        ModelChangeBuilder second = new ModelChangeBuilder("creation/phase-strategy");
         second.askIf(
                 second.flow("Gateway_Round", "UserTask_DescribeBackground"),
                 "scope == 'NATIONAL' and earlyRisk == 'HIGH'",
@@ -96,7 +96,7 @@ class OrdinaryBpmnIT extends ReleaseTestBase {
 
     @Test
     void a_called_process_has_the_callers_team_and_dossier_and_shares_its_answers() {
-        Redrawing called = Redrawing.blank("creation/due-diligence");
+        ModelChangeBuilder called = ModelChangeBuilder.blank("creation/due-diligence");
         called.askIf(called.after("Start"), "outerRisk == 'HIGH'", "inner");
         SequenceFlow after = phase.insert(phase.after(FIRST), phase.step("outer"));
         phase.askIf(phase.insert(after, phase.call("due-diligence")), "innerRisk == 'HIGH'", "extra");
@@ -107,7 +107,7 @@ class OrdinaryBpmnIT extends ReleaseTestBase {
         activate(Map.of());
 
         creation.work(low, it -> it.put("outerRisk", "LOW"));
-        assertThat(creation.waiting(low)).containsExactly(NEXT);
+        assertThat(creation.openSteps(low)).containsExactly(NEXT);
 
         creation.work(high, it -> it.put("outerRisk", "HIGH"));
         assertThat(forms(high)).containsExactly("inner");
@@ -154,7 +154,7 @@ class OrdinaryBpmnIT extends ReleaseTestBase {
 
         assertThat(forms(stage)).containsExactly("each");
         creation.work(stage);
-        assertThat(creation.waiting(stage)).containsExactly(NEXT);
+        assertThat(creation.openSteps(stage)).containsExactly(NEXT);
     }
 
     private Stage started() {
@@ -169,7 +169,7 @@ class OrdinaryBpmnIT extends ReleaseTestBase {
                 registrations.of(stage.initiative()).orElseThrow().data();
         registrations.correct(stage.initiative(), registration.put("scope", scope), stage.director(), clock.instant());
         creation.work(stage, it -> it.put("earlyRisk", "HIGH"));
-        creation.workUntilNothingWaits(stage);
+        creation.completeAllSteps(stage);
         creation.council(stage, Vote.APPROVE);
         return stage;
     }

@@ -33,7 +33,7 @@ class OrdinaryBpmnTest {
 
     private static final String STEP = "UserTask_MapCluster";
 
-    private final Redrawing phase = new Redrawing("creation/phase-strategy");
+    private final ModelChangeBuilder phase = new ModelChangeBuilder("creation/phase-strategy");
 
     @Test
     void a_file_needs_no_lists_of_incoming_and_outgoing_flows() {
@@ -103,11 +103,11 @@ class OrdinaryBpmnTest {
             """)
     void a_condition_reads_the_registration_and_earlier_phases(
             String path, String step, String condition, @Nullable String problem) {
-        Redrawing first = new Redrawing("creation/phase-mobilisation");
+        ModelChangeBuilder first = new ModelChangeBuilder("creation/phase-mobilisation");
         first.insert(first.after("UserTask_ConveneActors"), first.step("early"));
-        Redrawing third = new Redrawing("creation/phase-structuring");
+        ModelChangeBuilder third = new ModelChangeBuilder("creation/phase-structuring");
         third.insert(third.after("UserTask_AlignInterests"), third.step("late"));
-        Redrawing reader = new Redrawing(path);
+        ModelChangeBuilder reader = new ModelChangeBuilder(path);
         reader.askIf(reader.after(step), condition, "extra");
         reader.include(first);
         reader.include(third);
@@ -117,7 +117,7 @@ class OrdinaryBpmnTest {
 
     @Test
     void a_called_process_shares_its_answers_without_mappings() {
-        Redrawing called = Redrawing.blank("creation/due-diligence");
+        ModelChangeBuilder called = ModelChangeBuilder.blank("creation/due-diligence");
         called.askIf(called.insert(called.after("Start"), called.step("inner")), "outerTicked", "more");
         CallActivity call = phase.call("due-diligence");
         phase.askIf(phase.insert(phase.insert(phase.after(STEP), phase.step("outer")), call), "innerTicked", "extra");
@@ -182,7 +182,7 @@ class OrdinaryBpmnTest {
         "implementation, UserTask_PromoteInitiative, ServiceTask_CheckFoundations"
     })
     void an_early_end_is_drawn_as_a_proposal_to_close(String name, String step, String way) {
-        Redrawing model = new Redrawing("creation/phase-" + name);
+        ModelChangeBuilder model = new ModelChangeBuilder("creation/phase-" + name);
         ExclusiveGateway gateway = model.add(ExclusiveGateway.class);
         model.otherwise(model.insert(model.insert(model.after(step), model.step("stop")), gateway));
         EndEvent end = model.add(EndEvent.class);
@@ -200,7 +200,7 @@ class OrdinaryBpmnTest {
 
     @Test
     void a_questionnaire_moves_to_another_phase_as_a_copy() {
-        Redrawing first = new Redrawing("creation/phase-mobilisation");
+        ModelChangeBuilder first = new ModelChangeBuilder("creation/phase-mobilisation");
         first.remove(first.node("UserTask_BenchmarkExperiences"));
         UserTask moved = phase.step("comparison");
         phase.insert(phase.after(STEP), moved);
@@ -219,18 +219,18 @@ class OrdinaryBpmnTest {
 
     @Test
     void a_check_before_the_vote_belongs_in_the_life_cycle() {
-        Redrawing vote = new Redrawing("council/council-approval");
+        ModelChangeBuilder vote = new ModelChangeBuilder("council/council-approval");
         vote.insert(vote.after("StartEvent_ItemSubmitted"), vote.step("prior"));
         assertThat(vote.faults()).singleElement().asString().contains("between the phase and its approval");
 
-        Redrawing life = new Redrawing("creation/initiative-lifecycle");
+        ModelChangeBuilder life = new ModelChangeBuilder("creation/initiative-lifecycle");
         life.insert(life.after("CallActivity_Mobilisation"), life.step("prior"));
         assertThat(faults(life)).isEmpty();
     }
 
     @Test
     void skippingAVerdictStepIsAWarningButRunningItInParallelIsNot() {
-        Redrawing model = new Redrawing("creation/phase-mobilisation");
+        ModelChangeBuilder model = new ModelChangeBuilder("creation/phase-mobilisation");
         UserTask assessment = model.node("UserTask_AssessEnvironment");
         ParallelGateway split = model.add(ParallelGateway.class);
         ParallelGateway join = model.add(ParallelGateway.class);
@@ -239,7 +239,7 @@ class OrdinaryBpmnTest {
         model.insert(model.connect(split, join), model.step("beside"));
         assertThat(faults(model)).isEmpty();
 
-        model = new Redrawing("creation/phase-mobilisation");
+        model = new ModelChangeBuilder("creation/phase-mobilisation");
         model.connect(model.timerOn(model.node(assessment.getId()), true), model.node("UserTask_IdentifyActors"));
         assertThat(faults(model))
                 .extracting(ModelFault::key, ModelFault::element, ModelFault::blocksUpload)
@@ -258,16 +258,16 @@ class OrdinaryBpmnTest {
         });
     }
 
-    private static List<String> keys(Redrawing model) {
+    private static List<String> keys(ModelChangeBuilder model) {
         return model.faults().stream().map(ModelFault::key).distinct().toList();
     }
 
     /** Includes the notices. */
-    private static List<ModelFault> faults(Redrawing model) {
+    private static List<ModelFault> faults(ModelChangeBuilder model) {
         return faults(model, it -> it);
     }
 
-    private static List<ModelFault> faults(Redrawing model, UnaryOperator<String> edit) {
+    private static List<ModelFault> faults(ModelChangeBuilder model, UnaryOperator<String> edit) {
         SortedMap<String, byte[]> files = new TreeMap<>();
         model.texts().forEach((name, text) -> files.put(name, edit.apply(text).getBytes(UTF_8)));
         return new RegionModels(ShippedModels.files(), files).faults();

@@ -20,7 +20,7 @@ import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.operation.year.OperatingYearRepository;
 import org.hito.operation.year.YearDueDates;
 import org.hito.project.proposal.ProposeProjectStart;
@@ -71,7 +71,7 @@ class ProjectAndYearModelsIT extends ReleaseTestBase {
 
     @Test
     void aProjectFollowsTheReviewAndTheReturnPathsOfItsModel() {
-        Redrawing model = new Redrawing("project/project-gating");
+        ModelChangeBuilder model = new ModelChangeBuilder("project/project-gating");
         UserTask review = model.step("pilot");
         review.setId("UserTask_ReviewPilot");
         ExclusiveGateway repeat = model.add(ExclusiveGateway.class);
@@ -96,7 +96,7 @@ class ProjectAndYearModelsIT extends ReleaseTestBase {
         work(stage, "formulate-project");
         creation.workOn(stage, "decide-gate", data -> data.put("decision", "RECYCLE"));
 
-        assertThat(creation.waiting(stage)).contains("revise-idea");
+        assertThat(creation.openSteps(stage)).contains("revise-idea");
         assertThat(projects.get(project).gate()).isEqualTo(Gate.G0);
         assertThat(projects.get(project).budget().released()).isEqualByComparingTo(released);
         assertNoTamperAlarm(stage);
@@ -126,7 +126,7 @@ class ProjectAndYearModelsIT extends ReleaseTestBase {
                 "creation/phase-implementation",
                 "council/council-approval"));
 
-        assertThat(creation.waiting(operating())).contains("plan-year");
+        assertThat(creation.openSteps(operating())).contains("plan-year");
     }
 
     @Test
@@ -149,12 +149,12 @@ class ProjectAndYearModelsIT extends ReleaseTestBase {
         assertThat(dueMonth(stage)).isEqualTo(Month.JANUARY);
         work(stage, "report-quarter");
 
-        assertThat(creation.waiting(stage)).contains("review-factors").doesNotContain("report-quarter");
+        assertThat(creation.openSteps(stage)).contains("review-factors").doesNotContain("report-quarter");
         String page = "/initiatives/" + stage.initiative() + "/years/"
                 + operatingYearRepository.of(stage.initiative()).get(0).number();
         assertThat(Answer.of(mvc, 200, get(page).param("lang", "es").with(as.visitor(stage.director()))))
                 .contains("Primer semestre", "Segundo semestre");
-        assertThat(creation.trail(stage)).containsOnlyOnce("operation.year-periods-changed");
+        assertThat(creation.auditEvents(stage)).containsOnlyOnce("operation.year-periods-changed");
         assertNoTamperAlarm(stage);
     }
 
@@ -188,7 +188,7 @@ class ProjectAndYearModelsIT extends ReleaseTestBase {
 
     private void work(Stage stage, String... steps) {
         for (String step : steps) {
-            assertThat(creation.waiting(stage)).contains(step);
+            assertThat(creation.openSteps(stage)).contains(step);
             creation.workOn(stage, step);
         }
     }

@@ -32,7 +32,7 @@ class ProjectAndYearRulesTest {
         "operation/operating-year, Gateway_Advised, ServiceTask_SubmitPlan, UserTask_ReportQuarter, year-progress"
     })
     void aFlowThatBreaksTheMethodIsAnError(String process, String source, String target, String newTarget, String key) {
-        Redrawing model = new Redrawing(process);
+        ModelChangeBuilder model = new ModelChangeBuilder(process);
         model.redirect(model.flow(source, target), model.node(newTarget));
 
         assertThat(errors(model.faults())).contains(key);
@@ -41,7 +41,7 @@ class ProjectAndYearRulesTest {
     @ParameterizedTest
     @CsvSource({"true, CallActivity_Formulation, gate-bypassed", "false, CallActivity_Idea, gate-first"})
     void aTimerCannotStartAnotherStage(boolean interrupting, String stage, String key) {
-        Redrawing model = new Redrawing("project/project-gating");
+        ModelChangeBuilder model = new ModelChangeBuilder("project/project-gating");
         model.connect(model.timerOn(model.node("CallActivity_Screening"), interrupting), model.node(stage));
 
         assertThat(errors(model.faults())).contains(key);
@@ -55,7 +55,7 @@ class ProjectAndYearRulesTest {
 
     @Test
     void theAnnualReportCannotBypassTheCouncil() {
-        Redrawing model = new Redrawing("operation/operating-year");
+        ModelChangeBuilder model = new ModelChangeBuilder("operation/operating-year");
         model.remove(model.node("CallActivity_ApproveReport"));
 
         assertThat(errors(model.faults())).contains("year-council");

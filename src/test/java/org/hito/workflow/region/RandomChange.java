@@ -53,7 +53,7 @@ public final class RandomChange {
     private static final List<Class<? extends Gateway>> GATEWAYS =
             List.of(ExclusiveGateway.class, InclusiveGateway.class, ParallelGateway.class);
 
-    final Redrawing model;
+    final ModelChangeBuilder model;
 
     /** The form whose answers the added conditions read. */
     final String question;
@@ -70,7 +70,7 @@ public final class RandomChange {
 
     private RandomChange(String path, int release, Random random, List<Kind> kinds) {
         this.random = random;
-        this.model = new Redrawing(path, 100 * release);
+        this.model = new ModelChangeBuilder(path, 100 * release);
         this.question = "own" + release + model.process().getId().replace("-", "");
         Kind kind = pick(kinds);
         SequenceFlow flow = any(SequenceFlow.class);

@@ -22,7 +22,7 @@ import org.camunda.bpm.engine.ManagementService;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.form.FormInvalid;
 import org.hito.form.FormOption;
 import org.hito.platform.StateConflict;
@@ -240,7 +240,7 @@ abstract class RandomHistoriesTestBase extends ReleaseTestBase {
                     root = firstInstance();
                 }
                 case "operating-year" -> {
-                    assertThat(creation.trail(stage)).contains("operation.year-closed");
+                    assertThat(creation.auditEvents(stage)).contains("operation.year-closed");
                     project = propose();
                     root = firstInstance();
                 }

@@ -13,7 +13,7 @@ import org.camunda.bpm.model.bpmn.instance.ParallelGateway;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.TerminateEventDefinition;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
-import org.hito.testing.DrawnRequest;
+import org.hito.testing.RequestModelBuilder;
 import org.hito.workflow.engine.ShippedModels;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RequestCheckTest {
 
-    private final Redrawing request = Redrawing.blank("requests/trip");
+    private final ModelChangeBuilder request = ModelChangeBuilder.blank("requests/trip");
 
     @BeforeEach
     void draw() {
@@ -106,7 +106,7 @@ class RequestCheckTest {
 
     @Test
     void parallelReviewsMayShareAnOutcomeOrTerminateTheRequest() {
-        DrawnRequest drawn = new DrawnRequest("buy")
+        RequestModelBuilder drawn = new RequestModelBuilder("buy")
                 .parallel("Split")
                 .review("Legal", "secretary")
                 .review("Boss", "director")
@@ -122,8 +122,8 @@ class RequestCheckTest {
 
     @Test
     void differentFromMustNameAnotherStep() {
-        DrawnRequest drawn = new DrawnRequest("buy")
-                .task("Sign", "director", DrawnRequest.AMOUNT)
+        RequestModelBuilder drawn = new RequestModelBuilder("buy")
+                .task("Sign", "director", RequestModelBuilder.AMOUNT)
                 .property("Sign", "differentFrom", "Nothing")
                 .end("Yes")
                 .flows("Start > Sign", "Sign > Yes");
@@ -135,7 +135,7 @@ class RequestCheckTest {
 
     @Test
     void aPhaseCannotBeTerminated() {
-        Redrawing phase = new Redrawing("creation/phase-strategy");
+        ModelChangeBuilder phase = new ModelChangeBuilder("creation/phase-strategy");
         phase.node("EndEvent_PhaseSubmitted")
                 .addChildElement(phase.process().getModelInstance().newInstance(TerminateEventDefinition.class));
 
@@ -144,7 +144,7 @@ class RequestCheckTest {
 
     @Test
     void onlyARequestMayCallTheRequestVoteOrHaveStarterGroups() {
-        Redrawing phase = new Redrawing("creation/phase-strategy");
+        ModelChangeBuilder phase = new ModelChangeBuilder("creation/phase-strategy");
         phase.insert(phase.after("UserTask_MapCluster"), phase.call("request-vote"));
         phase.process().setCamundaCandidateStarterGroups("director");
 
@@ -178,7 +178,7 @@ class RequestCheckTest {
 
     @Test
     void uploadThatRemovesAStepRemovesItsEnglishText() {
-        Redrawing replacement = Redrawing.blank("requests/trip");
+        ModelChangeBuilder replacement = ModelChangeBuilder.blank("requests/trip");
         UserTask review = request.step("review");
         Map<String, byte[]> own = request.files();
         String english = "i18n/models_en.properties";

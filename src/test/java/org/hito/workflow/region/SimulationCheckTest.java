@@ -23,7 +23,7 @@ class SimulationCheckTest {
 
     private static final String STEP = "UserTask_MapCluster";
 
-    private final Redrawing phase = new Redrawing("creation/phase-strategy");
+    private final ModelChangeBuilder phase = new ModelChangeBuilder("creation/phase-strategy");
 
     @Test
     void the_shipped_models_pass() {
@@ -186,7 +186,7 @@ class SimulationCheckTest {
         "operation/operating-year, Gateway_Advised, ServiceTask_SubmitPlan, UserTask_ReportQuarter"
     })
     void a_decision_cannot_be_bypassed(String path, String gateway, String target, String shortcut) {
-        Redrawing model = new Redrawing(path);
+        ModelChangeBuilder model = new ModelChangeBuilder(path);
         model.redirect(model.flow(gateway, target), model.node(shortcut));
 
         assertThat(model.faults()).isNotEmpty();
@@ -222,7 +222,7 @@ class SimulationCheckTest {
     })
     void timerIsRejectedBeforeEntryAfterSubmissionOrEndAndInACouncilVote(
             String path, String source, String target, String problem) {
-        Redrawing model = new Redrawing(path);
+        ModelChangeBuilder model = new ModelChangeBuilder(path);
         model.insert(model.flow(source, target), model.timer(IntermediateCatchEvent.class));
 
         assertThat(keys(model)).containsExactly(problem);
@@ -230,7 +230,7 @@ class SimulationCheckTest {
 
     @Test
     void funding_may_run_beside_another_step_but_cannot_time_out() {
-        Redrawing model = new Redrawing("creation/phase-structuring");
+        ModelChangeBuilder model = new ModelChangeBuilder("creation/phase-structuring");
         UserTask funding = model.node(MethodCheck.FUNDING);
         ParallelGateway split = model.add(ParallelGateway.class);
         ParallelGateway join = model.add(ParallelGateway.class);
@@ -255,7 +255,7 @@ class SimulationCheckTest {
         return phase.insert(phase.after(STEP), phase.step("ask"));
     }
 
-    private static List<String> keys(Redrawing model) {
+    private static List<String> keys(ModelChangeBuilder model) {
         return model.faults().stream().map(ModelFault::key).toList();
     }
 }

@@ -26,7 +26,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
 import org.hito.council.rule.Vote;
 import org.hito.creation.dossier.FrozenDossiers;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.creation.phase.PlannedDates;
 import org.hito.identity.People;
 import org.hito.initiative.Phase;
@@ -123,7 +123,7 @@ class ChamberStepsIT extends ReleaseTestBase {
 
         String group = createGroup(lawyer);
         assertThat(assignees.warnings(process.bytes())).isEmpty();
-        assertThat(creation.waiting(stage)).isEmpty();
+        assertThat(creation.openSteps(stage)).isEmpty();
         api(lawyer, 200, post("/api" + task + "/claim"));
         api(lawyer, 204, data(put("/api" + task + "/draft"), Map.of("opinion", "Mi borrador")));
 
@@ -138,7 +138,7 @@ class ChamberStepsIT extends ReleaseTestBase {
         assertThat(page(colleague, task)).contains("name=\"opinion\"").doesNotContain("Mi borrador");
 
         api(admin, 204, delete(group));
-        assertThat(creation.waiting(stage)).containsExactly(REVIEW);
+        assertThat(creation.openSteps(stage)).containsExactly(REVIEW);
         assertThat(page(stage.director(), "/initiatives/" + stage.initiative() + "/history"))
                 .contains("«Revisión jurídica» pasó a la dirección");
         assertThat(records.in(Set.of(), Set.of("task-group"))).isEmpty();
@@ -172,7 +172,7 @@ class ChamberStepsIT extends ReleaseTestBase {
     void aNamedPersonReadsThePhaseOnlyWhileTheTaskIsOpenAndDoesItsRework() {
         Stage stage = start(new ChangedProcess(PHASE)
                 .step("UserTask_RecordCommitments", REVIEW, groups("director") + " " + assignee()));
-        creation.workUntilNothingWaits(stage);
+        creation.completeAllSteps(stage);
         String task = "/tasks/" + creation.open(by(lawyer, stage)).get(0).id();
         String page = page(lawyer, task);
         assertThat(page)
@@ -195,11 +195,11 @@ class ChamberStepsIT extends ReleaseTestBase {
         api(lawyer, 404, get("/api" + evidence));
         assertThat(api(lawyer, 200, get("/api" + task + "/context"))).doesNotContain("formulate-hypothesis");
 
-        creation.workUntilNothingWaits(stage);
+        creation.completeAllSteps(stage);
         creation.council(stage, Vote.RETURN);
         creation.work(stage, data -> data.putArray("reopen").add(REVIEW));
-        assertThat(creation.waiting(stage)).isEmpty();
-        assertThat(creation.waiting(by(lawyer, stage))).containsExactly("rework-step");
+        assertThat(creation.openSteps(stage)).isEmpty();
+        assertThat(creation.openSteps(by(lawyer, stage))).containsExactly("rework-step");
 
         api(
                 admin,
@@ -235,7 +235,7 @@ class ChamberStepsIT extends ReleaseTestBase {
                         "targetRef=\"Task_file-minutes\"><bpmn:conditionExpression>${resolution != 'RETURNED' and resolution != 'REJECTED'}"
                                 + "</bpmn:conditionExpression></bpmn:sequenceFlow>"));
         for (Vote vote : List.of(Vote.RETURN, Vote.APPROVE)) {
-            creation.workUntilNothingWaits(stage);
+            creation.completeAllSteps(stage);
             assertThat(creation.open(by(lawyer, stage)))
                     .extracting(TaskView::due)
                     .containsExactly(planned.of(stage.initiative(), Phase.MOBILISATION));
@@ -263,13 +263,13 @@ class ChamberStepsIT extends ReleaseTestBase {
     void timerCycleSendsOneReminderPerRepetition() {
         Stage stage = start(new ChangedProcess(PHASE).reminder(FIRST, "R3/P1W", "remindDelegate", ""));
         assertThat(fireTimers(stage, "Timer")).containsExactly(7L, 14L, 21L);
-        assertThat(creation.trail(stage))
+        assertThat(creation.auditEvents(stage))
                 .filteredOn(TaskRecords.REMINDED::equals)
                 .hasSize(3);
         assertThat(page(stage.director(), "/inbox")).containsOnlyOnce("Falta su respuesta.");
         assertThat(page(stage.director(), "/initiatives/" + stage.initiative() + "/history"))
                 .contains("recordatorio «Recordar»");
-        creation.workUntilNothingWaits(stage);
+        creation.completeAllSteps(stage);
         assertThat(dossiers.of(stage.initiative())).hasSize(1);
     }
 
@@ -296,7 +296,7 @@ class ChamberStepsIT extends ReleaseTestBase {
         proposeProject(stage);
         creation.workOn(stage, "decide-gate");
         assertThat(fireTimers(stage, "Timer")).containsExactly(3L);
-        assertThat(creation.trail(stage))
+        assertThat(creation.auditEvents(stage))
                 .doesNotContain("initiative.delayed")
                 .filteredOn(TaskRecords.REMINDED::equals)
                 .hasSize(2);
@@ -339,7 +339,7 @@ class ChamberStepsIT extends ReleaseTestBase {
         boolean proposed = false;
         for (int i = 0;
                 i < 200
-                        && creation.trail(stage).stream()
+                        && creation.auditEvents(stage).stream()
                                         .filter("operation.year-begun"::equals)
                                         .count()
                                 < 2;
@@ -372,7 +372,7 @@ class ChamberStepsIT extends ReleaseTestBase {
 
     private String lastSubmission(Stage stage) {
         return "/initiatives/" + stage.initiative() + "/history/"
-                + (creation.trail(stage).lastIndexOf("task.submitted") + 1);
+                + (creation.auditEvents(stage).lastIndexOf("task.submitted") + 1);
     }
 
     /** Runs an element's timers until none is left, and returns the days on which they fired, counted from the start. */

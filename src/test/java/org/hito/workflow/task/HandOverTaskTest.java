@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.identity.People;
 import org.hito.testing.Answer;
 import org.hito.testing.ReleaseTestBase;
@@ -54,7 +54,7 @@ class HandOverTaskTest extends ReleaseTestBase {
                         .param("person", username(professional))
                         .with(as.visitor(stage.director())));
 
-        assertThat(creation.waiting(stage)).isEmpty();
+        assertThat(creation.openSteps(stage)).isEmpty();
         assertThat(page(professional, "/inbox")).contains("le pasó la tarea «Formular la hipótesis»");
         assertThat(page(stage.director(), "/initiatives/" + stage.initiative() + "/history"))
                 .contains("pasó la tarea «Formular la hipótesis» a "
@@ -77,12 +77,12 @@ class HandOverTaskTest extends ReleaseTestBase {
         }
         handOver(404, stranger, username(professional));
         handOver(404, secretary, username(professional));
-        assertThat(creation.trail(stage)).doesNotContain("task.handed-over");
+        assertThat(creation.auditEvents(stage)).doesNotContain("task.handed-over");
     }
 
     @Test
     void aVoteIsNeverHandedOver() {
-        creation.workUntilNothingWaits(stage);
+        creation.completeAllSteps(stage);
         UUID chair = creation.chair(stage);
         task = "/tasks/"
                 + creation.open(new Stage(chair, stage.initiative(), stage.client()))

@@ -11,7 +11,7 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.modelling.editor.GuidedEditor;
 import org.hito.testing.Answer;
 import org.hito.testing.AtDepth;
@@ -80,7 +80,7 @@ class OutdatedReviewsIT extends ReleaseTestBase {
         assertThat(review().path("outdated").asBoolean()).isFalse();
 
         correctHypothesis("Otra apuesta");
-        creation.workUntilNothingWaits(stage);
+        creation.completeAllSteps(stage);
 
         UUID chair = creation.chair(stage);
         assertThat(page(chair, home + "/dossier?phase=MOBILISATION&round=1"))
@@ -105,8 +105,8 @@ class OutdatedReviewsIT extends ReleaseTestBase {
         assertThat(page(stage.director(), task("submit-milestone"))).contains("hay que completar estas tareas: Fiscal");
         creation.workOn(stage, "fiscal");
         assertThat(review().path("outdated").asBoolean()).isFalse();
-        assertThat(creation.waiting(stage)).containsExactly("submit-milestone");
-        creation.workUntilNothingWaits(stage);
+        assertThat(creation.openSteps(stage)).containsExactly("submit-milestone");
+        creation.completeAllSteps(stage);
         assertThat(page(stage.director(), home + "/history")).contains("pidió de nuevo la revisión «Fiscal»");
         assertThat(creation.openRound(stage).open()).isTrue();
     }
@@ -127,13 +127,13 @@ class OutdatedReviewsIT extends ReleaseTestBase {
     @Test
     void reworkOutdatesTheAdvisersOpinionsAndTheyCanBeConsultedAgain() {
         for (int milestone = 0; milestone < 2; milestone++) {
-            creation.workUntilNothingWaits(stage);
+            creation.completeAllSteps(stage);
             creation.council(stage, Vote.APPROVE);
         }
         Stage adviser = new Stage(creation.adviser(stage), stage.initiative(), stage.client());
-        creation.workUntilNothingWaits(stage);
-        creation.workUntilNothingWaits(adviser);
-        creation.workUntilNothingWaits(stage);
+        creation.completeAllSteps(stage);
+        creation.completeAllSteps(adviser);
+        creation.completeAllSteps(stage);
         String opinion = "/api/opinions/"
                 + read(stage.director(), "/api/opinions?initiative=" + stage.initiative())
                         .at("/items/0/id")
@@ -154,7 +154,7 @@ class OutdatedReviewsIT extends ReleaseTestBase {
         send(204, stage.director(), opinion + "/ask-again");
         send(200, stage.director(), "/api" + home + "/hold");
         send(200, stage.director(), "/api" + home + "/resume");
-        creation.workUntilNothingWaits(adviser);
+        creation.completeAllSteps(adviser);
         assertThat(read(stage.director(), "/api/opinions?initiative=" + stage.initiative())
                         .path("items")
                         .valueStream()
@@ -165,14 +165,14 @@ class OutdatedReviewsIT extends ReleaseTestBase {
     @Test
     void yearsAndProjectsShowAnOutdatedReviewToTheTeamAndToThoseWhoDecide() {
         for (int milestone = 0; milestone < 4; milestone++) {
-            creation.workUntilNothingWaits(stage);
+            creation.completeAllSteps(stage);
             creation.council(stage, Vote.APPROVE);
         }
         changeAfterReview("year");
         String year = home + "/years/"
                 + read(stage.director(), "/api" + home + "/years").at("/items/0/year");
         assertThat(page(stage.director(), year)).contains("Revisión desactualizada", "/ask-again");
-        creation.workUntilNothingWaits(stage);
+        creation.completeAllSteps(stage);
         assertThat(page(
                         creation.chair(stage),
                         creation.openRound(stage).item().papers().get(0).href()))

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import java.util.UUID;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
@@ -20,7 +20,7 @@ class ReleaseClaimedTaskTest {
     private static final Map<String, String> GROUNDS = Map.of("grounds", "Está de vacaciones");
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     MockMvc mvc;
@@ -35,14 +35,14 @@ class ReleaseClaimedTaskTest {
     @BeforeEach
     void register() {
         api = new Api(mvc, as);
-        stage = scene.registered();
+        stage = fixture.registered();
         page = "/initiatives/" + stage.initiative();
     }
 
     @Test
     void theDirectorGivesAClaimedTaskBackToItsOtherHolders() {
-        UUID absent = scene.member(stage, "PROFESSIONAL");
-        String task = scene.open(stage).get(0).id();
+        UUID absent = fixture.member(stage, "PROFESSIONAL");
+        String task = fixture.open(stage).get(0).id();
         String release = "POST /api/tasks/" + task + "/release";
         api.call(409, stage.director(), release, GROUNDS);
         api.call(200, absent, "POST /api/tasks/" + task + "/claim", null);
@@ -52,8 +52,8 @@ class ReleaseClaimedTaskTest {
                 .isEqualTo("release");
         assertThat(api.page(stage.director(), page)).contains(task + "/release");
         assertThat(api.page(absent, page)).doesNotContain(task + "/release");
-        api.call(404, scene.member(stage, "SECRETARY"), release, GROUNDS);
-        api.call(404, scene.registered().director(), release, GROUNDS);
+        api.call(404, fixture.member(stage, "SECRETARY"), release, GROUNDS);
+        api.call(404, fixture.registered().director(), release, GROUNDS);
         api.call(422, stage.director(), release, Map.of("grounds", " "));
 
         api.call(204, stage.director(), release, GROUNDS);
@@ -61,15 +61,15 @@ class ReleaseClaimedTaskTest {
         assertThat(api.page(absent, "/inbox")).contains("La dirección liberó la tarea «Formular la hipótesis»");
         assertThat(api.page(stage.director(), page + "/history"))
                 .contains("liberó la tarea «Formular la hipótesis»", "Está de vacaciones");
-        scene.workOn(stage, "formulate-hypothesis");
+        fixture.workOn(stage, "formulate-hypothesis");
     }
 
     @Test
     void aVoteIsNeverReleased() {
-        scene.workUntilNothingWaits(stage);
-        UUID chair = scene.chair(stage);
+        fixture.completeAllSteps(stage);
+        UUID chair = fixture.chair(stage);
         String task = "POST /api/tasks/"
-                + scene.open(new Stage(chair, stage.initiative(), stage.client()))
+                + fixture.open(new Stage(chair, stage.initiative(), stage.client()))
                         .get(0)
                         .id();
         api.call(200, chair, task + "/claim", null);

@@ -11,7 +11,7 @@ import java.util.UUID;
 import org.camunda.bpm.engine.ManagementService;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.initiative.Phase;
 import org.hito.testing.Answer;
 import org.hito.testing.AtDepth;
@@ -57,7 +57,7 @@ class ReviewsIT extends ReleaseTestBase {
         creation.work(stage, data -> data.put("needsPermit", true).put("notes", OPINION));
         work(stage);
 
-        assertThat(creation.waiting(stage)).containsExactly("formulate-hypothesis");
+        assertThat(creation.openSteps(stage)).containsExactly("formulate-hypothesis");
         assertThat(openTask(stage)).contains(OPINION).containsPattern("<details class=\"act\" open");
     }
 
@@ -80,7 +80,7 @@ class ReviewsIT extends ReleaseTestBase {
         creation.work(stage, data -> data.put("opinion", OPINION));
         assertThat(openTask(colleague)).doesNotContain(OPINION);
         creation.work(colleague, data -> data.put("opinion", "Sin reparos"));
-        creation.workUntilNothingWaits(stage);
+        creation.completeAllSteps(stage);
 
         assertThat(dossier(stage, Phase.MOBILISATION))
                 .contains(OPINION, "Sin reparos")
@@ -111,7 +111,7 @@ class ReviewsIT extends ReleaseTestBase {
         Stage stage = creation.registered();
         work(stage);
         creation.workOn(stage, "diligence", data -> data.put("notes", OPINION));
-        creation.workUntilNothingWaits(stage);
+        creation.completeAllSteps(stage);
 
         assertThat(dossier(stage, Phase.MOBILISATION)).contains(OPINION);
     }
@@ -133,14 +133,14 @@ class ReviewsIT extends ReleaseTestBase {
         fire(stage, "AfterIdentifyActors");
         creation.workUntil(stage, "record-commitments");
         fire(stage, "AfterRecordCommitments");
-        creation.workUntilNothingWaits(stage);
+        creation.completeAllSteps(stage);
 
         assertThat(dossier(stage, Phase.MOBILISATION))
                 .contains("Sin evaluar: las condiciones del entorno", "Sin evaluar: los tipos de organización")
                 .doesNotContain("Con faltantes");
         for (Phase phase : List.of(Phase.STRATEGY, Phase.STRUCTURING)) {
             creation.council(stage, Vote.APPROVE);
-            creation.workUntilNothingWaits(stage);
+            creation.completeAllSteps(stage);
             assertThat(creation.openRound(stage).item().phase()).isEqualTo(phase);
         }
         assertThat(dossier(stage, Phase.STRUCTURING))
@@ -200,22 +200,22 @@ class ReviewsIT extends ReleaseTestBase {
         Stage stage = creation.registered();
         String home = "/initiatives/" + stage.initiative();
         for (int milestone = 0; milestone < 2; milestone++) {
-            creation.workUntilNothingWaits(stage);
+            creation.completeAllSteps(stage);
             creation.council(stage, Vote.APPROVE);
         }
         UUID adviser = creation.adviser(stage);
         review(stage, "review-phase-structuring", "Del plan");
-        creation.workUntilNothingWaits(stage);
+        creation.completeAllSteps(stage);
         assertThat(question(stage)).contains("Concepto: Del plan");
         advise(stage, adviser);
         creation.council(stage, Vote.APPROVE);
 
         review(stage, "review-founding", "De la fundación");
-        creation.workUntilNothingWaits(stage);
+        creation.completeAllSteps(stage);
         assertThat(dossier(stage, Phase.IMPLEMENTATION)).contains("De la fundación");
         creation.council(stage, Vote.APPROVE);
 
-        creation.workUntilNothingWaits(stage);
+        creation.completeAllSteps(stage);
         advise(stage, adviser);
         creation.council(stage, Vote.APPROVE);
         creation.workUntil(stage, "review-operating-year");
@@ -238,7 +238,7 @@ class ReviewsIT extends ReleaseTestBase {
 
         String project = "/projects/" + proposeProject(stage);
         review(stage, "review-project-stage", "Del proyecto");
-        creation.workUntilNothingWaits(stage);
+        creation.completeAllSteps(stage);
         assertThat(page(stage.director(), project)).contains("Del proyecto");
         assertThat(page(adviser, project + "/sheets/1")).contains("Del proyecto");
         advise(stage, adviser, () -> assertThat(openTask(stage)).contains("Del proyecto"));
@@ -250,11 +250,11 @@ class ReviewsIT extends ReleaseTestBase {
     }
 
     private void advise(Stage stage, UUID adviser) {
-        advise(stage, adviser, () -> creation.workUntilNothingWaits(stage));
+        advise(stage, adviser, () -> creation.completeAllSteps(stage));
     }
 
     private void advise(Stage stage, UUID adviser, Runnable then) {
-        creation.workUntilNothingWaits(new Stage(adviser, stage.initiative(), stage.client()));
+        creation.completeAllSteps(new Stage(adviser, stage.initiative(), stage.client()));
         then.run();
     }
 

@@ -3,7 +3,7 @@ package org.hito.workflow.teamwork;
 import java.util.List;
 import java.util.Map;
 import org.hito.annulment.RecordSample;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 
 /**
  * Test data for {@code EveryRecordTypeTest}, which corrects and annuls each type of record: a team member's comment
@@ -17,22 +17,25 @@ class CommentSample implements RecordSample {
     }
 
     @Override
-    public Mistake prepare(MoneyScene scene) {
-        Map<String, Object> todo = Map.of("title", "Cotizar", "assignee", scene.stage.director(), "due", scene.today);
+    public Mistake prepare(MoneyFixture fixture) {
+        Map<String, Object> todo =
+                Map.of("title", "Cotizar", "assignee", fixture.stage.director(), "due", fixture.today);
         String thread = "/api/comments/todos/"
-                + scene.submit(201, scene.path() + "/todos", todo).path("id").asString();
+                + fixture.submit(201, fixture.path() + "/todos", todo)
+                        .path("id")
+                        .asString();
         return new Mistake(
-                () -> scene.post(201, thread, Map.of("text", "Falta la tarima"))
+                () -> fixture.post(201, thread, Map.of("text", "Falta la tarima"))
                         .path("id")
                         .asString(),
                 Map.of("text", "Falta la carpa"),
-                id -> "/initiatives/" + scene.stage.initiative() + "/comments",
+                id -> "/initiatives/" + fixture.stage.initiative() + "/comments",
                 "Falta la tarima",
                 "Falta la carpa");
     }
 
     @Override
-    public List<String> unchanged(MoneyScene scene) {
-        return List.of(scene.path() + "/comments");
+    public List<String> unchanged(MoneyFixture fixture) {
+        return List.of(fixture.path() + "/comments");
     }
 }

@@ -3,7 +3,7 @@ package org.hito.workflow.teamwork;
 import java.util.List;
 import java.util.Map;
 import org.hito.annulment.RecordSample;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 
 /**
  * Test data for {@code EveryRecordTypeTest}, which corrects and annuls each type of record: a to-do entered with the
@@ -17,21 +17,21 @@ class TodoSample implements RecordSample {
     }
 
     @Override
-    public Mistake prepare(MoneyScene scene) {
-        Map<String, Object> todo =
-                Map.of("title", "Llamar al banco", "assignee", scene.stage.director(), "due", scene.today.plusDays(5));
+    public Mistake prepare(MoneyFixture fixture) {
+        Map<String, Object> todo = Map.of(
+                "title", "Llamar al banco", "assignee", fixture.stage.director(), "due", fixture.today.plusDays(5));
         return new Mistake(
-                () -> scene.submit(201, scene.path() + "/todos", todo)
+                () -> fixture.submit(201, fixture.path() + "/todos", todo)
                         .path("id")
                         .asString(),
-                Map.of("title", "Llamar al fondo", "due", scene.today.plusDays(9), "details", "Por la mañana"),
+                Map.of("title", "Llamar al fondo", "due", fixture.today.plusDays(9), "details", "Por la mañana"),
                 id -> "/todos/" + id,
                 "Llamar al banco",
                 "Llamar al fondo");
     }
 
     @Override
-    public List<String> unchanged(MoneyScene scene) {
-        return List.of(scene.path() + "/todos");
+    public List<String> unchanged(MoneyFixture fixture) {
+        return List.of(fixture.path() + "/todos");
     }
 }

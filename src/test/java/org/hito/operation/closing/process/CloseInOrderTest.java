@@ -8,8 +8,8 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.finance.contribution.ContributionSource;
 import org.hito.finance.contribution.ContributionStatus;
 import org.hito.finance.contribution.Contributions;
@@ -45,7 +45,7 @@ class CloseInOrderTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     CloseInOrderHandler handler;
@@ -61,7 +61,7 @@ class CloseInOrderTest {
 
     @Test
     void closingRecordsWhoTakesOverOpenCommitmentsAndFunds() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         TaskFacts task = closing(stage);
         String giver = "Fundición " + UUID.randomUUID();
         does(stage, () -> {
@@ -174,7 +174,7 @@ class CloseInOrderTest {
     }
 
     private <T> T does(Stage stage, Supplier<T> act) {
-        return scene.as(stage.director(), () -> scene.inTransaction(act));
+        return fixture.as(stage.director(), () -> fixture.inTransaction(act));
     }
 
     private String page(String path, Stage stage) {

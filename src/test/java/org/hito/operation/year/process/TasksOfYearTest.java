@@ -6,8 +6,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.HitoTest;
 import org.hito.workflow.task.TaskRow;
 import org.junit.jupiter.api.Test;
@@ -24,14 +24,14 @@ class TasksOfYearTest {
     YearTasks tasks;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     JdbcClient jdbc;
 
     @Test
     void aReportKeepsItsQuarter() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         UUID year = UUID.randomUUID();
         jdbc.sql(
                         "INSERT INTO operation_year (id, initiative, year, status, first_quarter, reported, goal, begun_at, approved_at)"

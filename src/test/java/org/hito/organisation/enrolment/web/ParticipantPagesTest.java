@@ -10,8 +10,8 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.OrganisationFacts;
@@ -39,7 +39,7 @@ class ParticipantPagesTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     ParticipantRegister register;
@@ -54,16 +54,16 @@ class ParticipantPagesTest {
     @BeforeEach
     void registerOrganisations() {
         api = new Api(mvc, as);
-        stage = scene.registered();
+        stage = fixture.registered();
         path = "/initiatives/" + stage.initiative();
         List<OrganisationFacts> facts = List.of(
                 organisation("Alcaldía", ActorKind.PUBLIC_LOCAL, false, null),
                 organisation("Botones", ActorKind.FIRM, false, null),
                 organisation("Hilos", ActorKind.FIRM, false, true),
                 organisation("Telares", ActorKind.FIRM, true, true));
-        scene.as(
+        fixture.as(
                 stage.director(),
-                () -> scene.inTransaction(() -> {
+                () -> fixture.inTransaction(() -> {
                     register.register(stage.initiative(), facts);
                     return facts;
                 }));
@@ -136,7 +136,7 @@ class ParticipantPagesTest {
         String[] forTheTeam = {"/drop", "/enrolments/new", "newsletter-contacts", path + "/anchors", path + "/deals"};
 
         assertThat(api.page(stage.director(), path + "/actors")).contains(forTheTeam);
-        assertThat(api.page(scene.chair(stage), path + "/actors"))
+        assertThat(api.page(fixture.chair(stage), path + "/actors"))
                 .contains("Zurcidos", path + "/services", path + "/networks")
                 .doesNotContain(forTheTeam);
     }

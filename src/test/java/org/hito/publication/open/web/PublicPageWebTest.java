@@ -8,8 +8,8 @@ import com.jayway.jsonpath.JsonPath;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.initiative.InitiativeClosed;
 import org.hito.initiative.InitiativeWoundUp;
 import org.hito.platform.CanonicalJson;
@@ -40,7 +40,7 @@ class PublicPageWebTest {
     As as;
 
     @Autowired
-    CreationScene scene;
+    CreationFixture fixture;
 
     @Autowired
     Community community;
@@ -56,9 +56,9 @@ class PublicPageWebTest {
 
     @Test
     void a_page_is_public_from_its_approval_until_it_is_withdrawn() throws Exception {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         UUID director = stage.director();
-        UUID chair = scene.chair(stage);
+        UUID chair = fixture.chair(stage);
         String open = "/public/initiatives/" + stage.initiative();
         String versions = "/initiatives/" + stage.initiative() + "/publications";
 
@@ -95,13 +95,13 @@ class PublicPageWebTest {
         anybody(404, open);
         assertThat(anybody(200, "/public?from=" + stage.initiative()).getContentAsString())
                 .doesNotContain(open);
-        assertThat(scene.trail(stage))
+        assertThat(fixture.auditEvents(stage))
                 .containsSubsequence("publication.submitted", "publication.published", "publication.withdrawn");
     }
 
     @Test
     void theWayToJoinCanBeAWebAddress() {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         String versions = "/initiatives/" + stage.initiative() + "/publications";
         String data =
                 """
@@ -117,8 +117,8 @@ class PublicPageWebTest {
 
     @Test
     void previousVersionStaysPublicWhenANewVersionIsReturned() throws Exception {
-        Stage stage = scene.registered();
-        UUID chair = scene.chair(stage);
+        Stage stage = fixture.registered();
+        UUID chair = fixture.chair(stage);
         String open = "/public/initiatives/" + stage.initiative();
         published(stage, TEXT);
 
@@ -138,7 +138,7 @@ class PublicPageWebTest {
 
     @Test
     void publicJsonMatchesItsSchemaAndThePageDigest() throws Exception {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         published(stage, TEXT);
 
         String data = anybody(200, "/public/community.json").getContentAsString();
@@ -155,10 +155,10 @@ class PublicPageWebTest {
 
     @Test
     void closingTheInitiativeRemovesItsPageAndOutsidersCannotListVersions() throws Exception {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         published(stage, TEXT);
         String versions = "/api/initiatives/" + stage.initiative() + "/publications";
-        api(404, get(versions), scene.registered().director());
+        api(404, get(versions), fixture.registered().director());
 
         community.inTransaction(() -> {
             events.publishEvent(new InitiativeClosed(stage.initiative()));
@@ -172,7 +172,7 @@ class PublicPageWebTest {
 
     @Test
     void woundUpInitiativeKeepsItsLastPagePublic() throws Exception {
-        Stage stage = scene.registered();
+        Stage stage = fixture.registered();
         published(stage, TEXT);
         assertThat(JsonPath.<List<String>>read(
                         anybody(200, "/public/community.json").getContentAsString(), "$.initiatives[*].id"))
@@ -197,7 +197,7 @@ class PublicPageWebTest {
 
     private void published(Stage stage, String text) {
         submitted(stage, text, 1);
-        UUID chair = scene.chair(stage);
+        UUID chair = fixture.chair(stage);
         api(200, decided(waiting(stage, chair), "\"decision\":\"PUBLISH\""), chair);
     }
 

@@ -13,11 +13,11 @@ import org.springframework.web.util.HtmlUtils;
  * a first drawing in Camunda Modeler would.
  *
  * <pre>{@code
- * new DrawnRequest("buy").review("Legal", "director").end("Yes").end("No")
+ * new RequestModelBuilder("buy").review("Legal", "director").end("Yes").end("No")
  *         .flows("Start > Legal", "Legal? > Yes : legal == 'APPROVE'", "Legal? > No");
  * }</pre>
  */
-public final class DrawnRequest {
+public final class RequestModelBuilder {
 
     public static final String AMOUNT = "{'type':'number','key':'amount','label':'Valor','decimalDigits':0}";
     private static final String REQUIRED_AMOUNT = AMOUNT.replace("}", ",'validate':{'required':true}}");
@@ -29,14 +29,14 @@ public final class DrawnRequest {
     private final Map<String, String> forms = new TreeMap<>();
     private int flowCount;
 
-    public DrawnRequest(String id) {
+    public RequestModelBuilder(String id) {
         this.id = id;
         form("Start", PURPOSE, REQUIRED_AMOUNT);
         add("<startEvent id='Start' camunda:initiator='starter' camunda:formRef='%s'/>", formOf("Start"));
     }
 
     /** The start form also has this field. */
-    public DrawnRequest asking(String field) {
+    public RequestModelBuilder asking(String field) {
         form("Start", PURPOSE, REQUIRED_AMOUNT, field);
         return this;
     }
@@ -49,7 +49,7 @@ public final class DrawnRequest {
      * A task whose decision has the task's id in lower case as its key, and a gateway after it. Flows name that gateway by the task's id
      * and a question mark.
      */
-    public DrawnRequest review(String step, String who, String... moreFields) {
+    public RequestModelBuilder review(String step, String who, String... moreFields) {
         String decision = ("{'type':'radio','key':'%s','label':'Decisión','validate':{'required':true},'values':["
                         + "{'value':'APPROVE','label':'Aprobar'},{'value':'BACK','label':'Devolver'},{'value':'DENY','label':'Negar'}]},"
                         + "{'type':'textarea','key':'comment','label':'Comentario'}")
@@ -58,18 +58,18 @@ public final class DrawnRequest {
         return gateway(step + "Decided").flows(step + " > " + step + "?");
     }
 
-    public DrawnRequest task(String step, String who, String... fields) {
+    public RequestModelBuilder task(String step, String who, String... fields) {
         form(step, fields);
         return userTask(step, formOf(step), "camunda:candidateGroups='" + who + "'");
     }
 
     /** The requester fills in the start form again. */
-    public DrawnRequest correction(String step) {
+    public RequestModelBuilder correction(String step) {
         return userTask(step, formOf("Start"), "camunda:assignee='${starter}'");
     }
 
     /** Each member of the task's group does it. */
-    public DrawnRequest forEachMember(String step) {
+    public RequestModelBuilder forEachMember(String step) {
         elements.insert(endOf(step), "<multiInstanceLoopCharacteristics/>");
         return this;
     }
@@ -78,7 +78,7 @@ public final class DrawnRequest {
         return elements.indexOf("</userTask>", elements.indexOf("<userTask id='" + step + "'"));
     }
 
-    public DrawnRequest property(String step, String name, String value) {
+    public RequestModelBuilder property(String step, String name, String value) {
         elements.insert(
                 endOf(step),
                 "<extensionElements><camunda:properties><camunda:property name='%s' value='%s'/></camunda:properties></extensionElements>"
@@ -87,37 +87,37 @@ public final class DrawnRequest {
     }
 
     /** A timer that interrupts the step after five days. */
-    public DrawnRequest timeout(String event, String step) {
+    public RequestModelBuilder timeout(String event, String step) {
         return add(
                 "<boundaryEvent id='%s' attachedToRef='%s'><timerEventDefinition><timeDuration>P5D</timeDuration></timerEventDefinition></boundaryEvent>",
                 event, step);
     }
 
-    public DrawnRequest gateway(String gateway) {
+    public RequestModelBuilder gateway(String gateway) {
         return add("<exclusiveGateway id='%1$s' name='%1$s'/>", gateway);
     }
 
-    public DrawnRequest parallel(String gateway) {
+    public RequestModelBuilder parallel(String gateway) {
         return add("<parallelGateway id='%s'/>", gateway);
     }
 
     /** The council's vote, and a gateway after it. */
-    public DrawnRequest vote(String call) {
+    public RequestModelBuilder vote(String call) {
         add("<callActivity id='%s' name='¿Se aprueba?' calledElement='request-vote'/>", call);
         return gateway(call + "Decided").flows(call + " > " + call + "?");
     }
 
     /** The outcome is the id without its digits, so that two ends can share it. */
-    public DrawnRequest end(String end) {
+    public RequestModelBuilder end(String end) {
         return add("<endEvent id='%s' name='%s'/>", end, end.replaceAll("\\d", ""));
     }
 
-    public DrawnRequest terminate(String end) {
+    public RequestModelBuilder terminate(String end) {
         return add("<endEvent id='%1$s' name='%1$s'><terminateEventDefinition/></endEvent>", end);
     }
 
     /** @param flows such as {@code Limit > Legal : amount > 5} */
-    public DrawnRequest flows(String... flows) {
+    public RequestModelBuilder flows(String... flows) {
         for (String flow : flows) {
             String[] parts = flow.split(" : ", 2);
             String[] ends = parts[0].replace("?", "Decided").split(" > ");
@@ -154,7 +154,7 @@ public final class DrawnRequest {
         return files;
     }
 
-    private DrawnRequest userTask(String step, String form, String assignment) {
+    private RequestModelBuilder userTask(String step, String form, String assignment) {
         return add(
                 "<userTask id='%1$s' name='%1$s' camunda:formRef='%2$s' %3$s camunda:asyncBefore='true' camunda:priority='80'>"
                         + "<documentation>Haga el paso.</documentation></userTask>",
@@ -171,7 +171,7 @@ public final class DrawnRequest {
     }
 
     @SuppressWarnings("AnnotateFormatMethod")
-    private DrawnRequest add(String xml, Object... values) {
+    private RequestModelBuilder add(String xml, Object... values) {
         elements.append(xml.formatted(values));
         return this;
     }

@@ -25,7 +25,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** A test fixture for notifications: a council whose members have mail addresses, with an open vote. */
 @TestComponent
-public class NotificationScene {
+public class NotificationFixture {
 
     private final Community community;
     private final JdbcClient jdbc;
@@ -35,7 +35,7 @@ public class NotificationScene {
     private final RoundList rounds;
     private final CastBallot castBallot;
 
-    NotificationScene(
+    NotificationFixture(
             Community community,
             JdbcClient jdbc,
             OpenItem openItem,
@@ -55,7 +55,7 @@ public class NotificationScene {
     /** @param members the first is the chair */
     record Council(UUID body, UUID director, UUID professional, List<UUID> members) {}
 
-    record Before(Council council, UUID initiative, UUID item) {}
+    record SubmittedMilestone(Council council, UUID initiative, UUID item) {}
 
     Council council(int members) {
         Community.Council made = community.council(
@@ -66,12 +66,12 @@ public class NotificationScene {
     }
 
     /** The director submits a milestone to the council. The round opens in the same transaction. */
-    Before called(Council council, String title) {
+    SubmittedMilestone submitMilestone(Council council, String title) {
         return as(council.director, () -> community.inTransaction(() -> call(council, title)));
     }
 
     /** Starts an initiative, which opens its first tasks. */
-    UUID begun(Council council) {
+    UUID startInitiative(Council council) {
         return as(
                 council.director,
                 () -> community.inTransaction(() -> {
@@ -100,11 +100,11 @@ public class NotificationScene {
                 .id();
     }
 
-    Before call(Council council, String title) {
+    SubmittedMilestone call(Council council, String title) {
         return call(council, title, "Resumen para el consejo", List.of());
     }
 
-    Before call(Council council, String title, String text, List<ItemDocument> documents) {
+    SubmittedMilestone call(Council council, String title, String text, List<ItemDocument> documents) {
         UUID initiative = registered(council);
         initiatives.change(initiative, it -> it.enter(Phase.MOBILISATION));
         UUID item = openItem.execute(new Question(
@@ -119,16 +119,16 @@ public class NotificationScene {
                 List.of(),
                 council.director));
         processes.start("council-approval", item.toString(), Map.of("initiativeId", initiative.toString()));
-        return new Before(council, initiative, item);
+        return new SubmittedMilestone(council, initiative, item);
     }
 
-    Round round(Before before) {
-        return rounds.last(before.item).orElseThrow();
+    Round round(SubmittedMilestone submitted) {
+        return rounds.last(submitted.item).orElseThrow();
     }
 
-    void approve(Before before, int member) {
-        as(before.council.members.get(member), () -> {
-            castBallot.execute(round(before).id(), Community.said(Vote.APPROVE));
+    void approve(SubmittedMilestone submitted, int member) {
+        as(submitted.council.members.get(member), () -> {
+            castBallot.execute(round(submitted).id(), Community.ballot(Vote.APPROVE));
             return member;
         });
     }

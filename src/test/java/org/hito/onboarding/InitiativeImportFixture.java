@@ -9,9 +9,9 @@ import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
 import org.hito.council.body.Bodies;
 import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
-import org.hito.finance.MoneyScene;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
+import org.hito.finance.MoneyFixture;
 import org.hito.form.SchemaClient;
 import org.hito.testing.Api;
 import org.springframework.context.ApplicationContext;
@@ -21,24 +21,24 @@ import tools.jackson.databind.JsonNode;
  * A test fixture for importing initiatives: a director whose imports are voted on by a council that the test controls.
  * Close it to restore the community's previous council.
  */
-final class ArrivalScene implements AutoCloseable {
+final class InitiativeImportFixture implements AutoCloseable {
 
-    final MoneyScene money;
+    final MoneyFixture money;
     final Api api;
     final UUID director;
     final LocalDate today;
-    final CreationScene creation;
+    final CreationFixture creation;
     final String mark = "Río" + UUID.randomUUID().toString().replaceAll("[^a-f]", "");
 
     private final UUID administrator;
     private final UUID councilBefore;
 
-    ArrivalScene(ApplicationContext context) {
-        money = new MoneyScene(context);
+    InitiativeImportFixture(ApplicationContext context) {
+        money = new MoneyFixture(context);
         api = money.api;
         director = money.stage.director();
         today = money.today;
-        creation = context.getBean(CreationScene.class);
+        creation = context.getBean(CreationFixture.class);
         administrator = creation.person("admin", "ADMINISTRATOR");
         councilBefore = context.getBean(Bodies.class).communityCouncil().orElseThrow();
         api.setting(
@@ -52,7 +52,7 @@ final class ArrivalScene implements AutoCloseable {
     }
 
     /** An initiative without a past, whose arrival the council has confirmed. */
-    Stage arrived() {
+    Stage importedInitiative() {
         Stage stage = stage(TestWorkbook.confirm(api, 201, director, operating().upload(api, director, "")));
         creation.council(stage, Vote.APPROVE);
         return stage;

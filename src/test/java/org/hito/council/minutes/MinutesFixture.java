@@ -43,7 +43,7 @@ import org.springframework.security.crypto.bcrypt.BCryptPasswordEncoder;
 
 /** A test fixture: a council of seven with a secretary, its matters, and the record of the session that voted on them. */
 @TestComponent
-public class MinutesScene {
+public class MinutesFixture {
 
     static final Instant BEGIN = Instant.parse("2027-03-12T20:00:00Z");
     static final String PASSWORD = "correct horse battery";
@@ -58,12 +58,12 @@ public class MinutesScene {
     private final Initiatives initiatives;
     private final RoundList rounds;
     private final CastBallot castBallot;
-    private final HandMadeRecords records;
+    private final StubSessionReader records;
     private final ApplicationEventPublisher events;
     private final CouncilCommands councils;
     private final Commands commands;
 
-    MinutesScene(
+    MinutesFixture(
             Community community,
             JdbcClient jdbc,
             OpenItem openItem,
@@ -71,7 +71,7 @@ public class MinutesScene {
             Initiatives initiatives,
             RoundList rounds,
             CastBallot castBallot,
-            HandMadeRecords records,
+            StubSessionReader records,
             ApplicationEventPublisher events,
             CouncilCommands councils,
             Commands commands) {
@@ -171,7 +171,7 @@ public class MinutesScene {
 
     void vote(Council council, Round round, Vote vote, int... members) {
         for (int member : members) {
-            community.run(council.members.get(member), () -> castBallot.execute(round.id(), Community.said(vote)));
+            community.run(council.members.get(member), () -> castBallot.execute(round.id(), Community.ballot(vote)));
         }
     }
 

@@ -32,7 +32,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /** A test fixture: people, a body with any number of seats, an initiative, and a matter whose process has started. */
 @TestComponent
 @Import(SessionClient.class)
-public class CouncilScene {
+public class CouncilFixture {
 
     private final Community community;
     private final JdbcClient jdbc;
@@ -44,7 +44,7 @@ public class CouncilScene {
     private final ApplicationEventPublisher events;
     private final AuditLog auditLog;
 
-    public CouncilScene(
+    public CouncilFixture(
             Community community,
             JdbcClient jdbc,
             OpenItem openItem,
@@ -66,18 +66,18 @@ public class CouncilScene {
     }
 
     /** @param members the first is the chair */
-    public record Before(
+    public record SubmittedMilestone(
             UUID item, UUID body, UUID initiative, UUID director, UUID admin, List<UUID> members, List<UUID> seats) {
         public UUID chair() {
             return members.get(0);
         }
     }
 
-    public Before council(int members) {
+    public SubmittedMilestone council(int members) {
         return council(members, CouncilRule.SIMPLE, List.of());
     }
 
-    public Before council(int members, CouncilRule rule, List<String> parties) {
+    public SubmittedMilestone council(int members, CouncilRule rule, List<String> parties) {
         Community.Council council =
                 community.council(BodyKind.PROMOTER_COUNCIL, "Consejo " + UUID.randomUUID(), members, rule);
         UUID body = council.body();
@@ -104,16 +104,17 @@ public class CouncilScene {
                     return ask(body, initiative, director, 1, parties);
                 }));
         UUID initiative = rounds.item(item).orElseThrow().initiative();
-        return new Before(item, body, initiative, director, council.admin(), council.members(), council.seats());
+        return new SubmittedMilestone(
+                item, body, initiative, director, council.admin(), council.members(), council.seats());
     }
 
     /** Resubmits a returned milestone to the same body. */
-    public Before again(Before first) {
+    public SubmittedMilestone resubmit(SubmittedMilestone first) {
         UUID item = as(
                 first.director(),
                 () -> community.inTransaction(
                         () -> ask(first.body(), first.initiative(), first.director(), 2, List.of())));
-        return new Before(
+        return new SubmittedMilestone(
                 item,
                 first.body(),
                 first.initiative(),
@@ -124,7 +125,7 @@ public class CouncilScene {
     }
 
     /** Submits a milestone of another initiative to the same body. */
-    public Before beside(Before first) {
+    public SubmittedMilestone submitForAnotherInitiative(SubmittedMilestone first) {
         LocalDate planned = LocalDate.of(2030, 1, 31);
         UUID item = as(
                 first.director(),
@@ -146,7 +147,7 @@ public class CouncilScene {
                     initiatives.change(initiative, it -> it.enter(Phase.MOBILISATION));
                     return ask(first.body(), initiative, first.director(), 1, List.of());
                 }));
-        return new Before(
+        return new SubmittedMilestone(
                 item,
                 first.body(),
                 rounds.item(item).orElseThrow().initiative(),
@@ -157,28 +158,29 @@ public class CouncilScene {
     }
 
     /** Adds a secretary, who handles the initiative's correspondence and therefore the sessions of its body. */
-    public UUID secretary(Before scene) {
+    public UUID secretary(SubmittedMilestone submitted) {
         UUID secretary = person("secretary", "SECRETARY");
         return as(
-                scene.director(),
+                submitted.director(),
                 () -> community.inTransaction(() -> {
                     jdbc.sql(
                                     "INSERT INTO initiative_member (initiative, person, role, since) VALUES (?, ?, 'SECRETARY', past_change())")
-                            .params(scene.initiative(), secretary)
+                            .params(submitted.initiative(), secretary)
                             .update();
-                    auditLog.record(AuditEntry.of(AuditStream.initiative(scene.initiative()), "initiative.team-joined")
-                            .with("person", secretary.toString())
-                            .with("role", "SECRETARY")
-                            .with("team", team(scene.initiative()))
-                            .with(
-                                    "teamSince",
-                                    jdbc.sql(
-                                                    "SELECT since FROM initiative_member WHERE initiative = ? ORDER BY role, person")
-                                            .param(scene.initiative())
-                                            .query((row, n) -> row.getTimestamp(1)
-                                                    .toInstant()
-                                                    .toString())
-                                            .list()));
+                    auditLog.record(
+                            AuditEntry.of(AuditStream.initiative(submitted.initiative()), "initiative.team-joined")
+                                    .with("person", secretary.toString())
+                                    .with("role", "SECRETARY")
+                                    .with("team", team(submitted.initiative()))
+                                    .with(
+                                            "teamSince",
+                                            jdbc.sql(
+                                                            "SELECT since FROM initiative_member WHERE initiative = ? ORDER BY role, person")
+                                                    .param(submitted.initiative())
+                                                    .query((row, n) -> row.getTimestamp(1)
+                                                            .toInstant()
+                                                            .toString())
+                                                    .list()));
                     return secretary;
                 }));
     }
@@ -211,7 +213,7 @@ public class CouncilScene {
     }
 
     /** Submits the milestone of another phase of the same initiative. */
-    public UUID submits(Before council, Phase phase) {
+    public UUID submitMilestone(SubmittedMilestone council, Phase phase) {
         return as(
                 council.director(),
                 () -> community.inTransaction(
@@ -219,16 +221,16 @@ public class CouncilScene {
     }
 
     /** Opens a strategic matter in the body, unrelated to any initiative. */
-    public UUID strategic(Before council, String title) {
+    public UUID strategic(SubmittedMilestone council, String title) {
         return free(council, ItemKind.STRATEGIC, null, title);
     }
 
     /** Opens a matter in which the body decides on a project of the initiative. */
-    public UUID project(Before council, String title) {
+    public UUID project(SubmittedMilestone council, String title) {
         return free(council, ItemKind.PROJECT, council.initiative(), title);
     }
 
-    private UUID free(Before council, ItemKind kind, @Nullable UUID initiative, String title) {
+    private UUID free(SubmittedMilestone council, ItemKind kind, @Nullable UUID initiative, String title) {
         return as(
                 council.director(),
                 () -> community.inTransaction(() -> {
@@ -269,82 +271,84 @@ public class CouncilScene {
         community.run(person, work);
     }
 
-    public Round last(Before scene) {
-        return rounds.last(scene.item()).orElseThrow();
+    public Round last(SubmittedMilestone submitted) {
+        return rounds.last(submitted.item()).orElseThrow();
     }
 
     public Round last(UUID item) {
         return rounds.last(item).orElseThrow();
     }
 
-    public List<Round> rounds(Before scene) {
-        return rounds.of(scene.item());
+    public List<Round> rounds(SubmittedMilestone submitted) {
+        return rounds.of(submitted.item());
     }
 
     public void cast(UUID round, Vote vote) {
-        castBallot.execute(round, said(vote));
+        castBallot.execute(round, ballot(vote));
     }
 
-    public void vote(Before scene, int member, Vote vote) {
-        run(scene.members().get(member), () -> castBallot.execute(last(scene).id(), said(vote)));
+    public void vote(SubmittedMilestone submitted, int member, Vote vote) {
+        run(
+                submitted.members().get(member),
+                () -> castBallot.execute(last(submitted).id(), ballot(vote)));
     }
 
-    public static BallotContent said(Vote vote) {
-        return Community.said(vote);
+    public static BallotContent ballot(Vote vote) {
+        return Community.ballot(vote);
     }
 
-    public void tell(Object event) {
+    public void publishEvent(Object event) {
         community.inTransaction(() -> {
             events.publishEvent(event);
             return event;
         });
     }
 
-    public List<Instant> dueOfTasks(Before scene) {
+    public List<Instant> taskDueDates(SubmittedMilestone submitted) {
         return jdbc.sql("SELECT due FROM inbox_task WHERE business_key = ? AND state = 'OPEN'")
-                .param(scene.item().toString())
+                .param(submitted.item().toString())
                 .query((row, n) -> row.getTimestamp(1).toInstant())
                 .list();
     }
 
     /** Returns the ids of the process elements that have a token. */
-    public List<String> tokens(Before scene) {
+    public List<String> tokens(SubmittedMilestone submitted) {
         return processes
-                .node("council-approval", scene.item().toString())
+                .node("council-approval", submitted.item().toString())
                 .orElseThrow()
                 .activeElements();
     }
 
-    public String state(Before scene) {
+    public String state(SubmittedMilestone submitted) {
         return processes
-                .node("council-approval", scene.item().toString())
+                .node("council-approval", submitted.item().toString())
                 .orElseThrow()
                 .state();
     }
 
-    public int openTasks(Before scene) {
+    public int openTasks(SubmittedMilestone submitted) {
         return jdbc.sql("SELECT count(*) FROM inbox_task WHERE business_key = ? AND state = 'OPEN'")
-                .param(scene.item().toString())
+                .param(submitted.item().toString())
                 .query(Integer.class)
                 .single();
     }
 
     /** Returns the kind of acting user and the {@code causedBy} value of every entry with that event. */
-    public List<String> signed(Before scene, String event) {
+    public List<String> actingUsers(SubmittedMilestone submitted, String event) {
         return jdbc.sql(
                         """
                         SELECT e.actor_kind || ' ' || coalesce(v.data::jsonb ->> 'causedBy', 'null')
                         FROM audit_entry e JOIN audit_value v USING (stream, seq)
                         WHERE e.stream = ? AND e.event = ? AND (e.actor IS NULL) = (e.actor_kind = 'PROCESS') ORDER BY e.seq
                         """)
-                .params("initiative:" + scene.initiative(), event)
+                .params("initiative:" + submitted.initiative(), event)
                 .query(String.class)
                 .list();
     }
 
-    public List<String> trail(Before scene) {
+    public List<String> auditEvents(SubmittedMilestone submitted) {
         return jdbc.sql("SELECT event FROM audit_entry WHERE stream = ? AND event LIKE 'council.%' ORDER BY seq")
-                .param("initiative:" + scene.initiative())
+                .param("initiative:" + submitted.initiative())
                 .query(String.class)
                 .list();
     }

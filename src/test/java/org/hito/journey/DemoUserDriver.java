@@ -13,9 +13,9 @@ import tools.jackson.databind.node.ObjectNode;
  * A test helper that acts as the demo users, for example to register initiatives and complete tasks. It uses only the
  * REST API and the form schemas.
  */
-record Player(ApiClient client, Clock clock) {
+record DemoUserDriver(ApiClient client, Clock clock) {
 
-    Player(ApiClient client) {
+    DemoUserDriver(ApiClient client) {
         this(client, TestClock.running());
     }
 

@@ -15,12 +15,12 @@ import org.springframework.context.annotation.Primary;
  */
 @TestComponent
 @Primary
-public class HandMadeRecords implements SessionReader {
+public class StubSessionReader implements SessionReader {
 
     private final Map<UUID, Session> made = new ConcurrentHashMap<>();
     private final SessionReader sessionReader;
 
-    HandMadeRecords(@Qualifier("startedSessionReader") SessionReader sessionReader) {
+    StubSessionReader(@Qualifier("startedSessionReader") SessionReader sessionReader) {
         this.sessionReader = sessionReader;
     }
 

@@ -5,7 +5,7 @@ import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestExecutionListener;
 
 /** Resets the clock after a test that has moved it. */
-class ClockRelease implements TestExecutionListener {
+class ClockReset implements TestExecutionListener {
 
     @Override
     public void afterTestMethod(TestContext test) {

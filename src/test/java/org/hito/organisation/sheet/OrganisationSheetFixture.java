@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
-import org.hito.finance.MoneyScene;
+import org.hito.finance.MoneyFixture;
 import org.hito.platform.TaxId;
 import org.hito.testing.Answer;
 import org.springframework.context.ApplicationContext;
@@ -28,15 +28,15 @@ import tools.jackson.databind.json.JsonMapper;
  * A test fixture that uploads spreadsheets of organisations as the director of a new initiative. Each instance uses its
  * own names and tax ids.
  */
-public final class ListScene {
+public final class OrganisationSheetFixture {
 
     private static final AtomicInteger NEXT = new AtomicInteger(905_100_000);
 
-    public final MoneyScene scene;
+    public final MoneyFixture moneyFixture;
     public final String mark = UUID.randomUUID().toString().substring(0, 8);
 
-    public ListScene(ApplicationContext context) {
-        scene = new MoneyScene(context);
+    public OrganisationSheetFixture(ApplicationContext context) {
+        moneyFixture = new MoneyFixture(context);
     }
 
     public static String taxId() {
@@ -53,26 +53,27 @@ public final class ListScene {
     }
 
     public JsonNode upload(String path, byte[] content) {
-        return upload(201, scene.stage.director(), path, content);
+        return upload(201, moneyFixture.stage.director(), path, content);
     }
 
     public JsonNode upload(int status, UUID person, String path, byte[] content) {
         return JsonMapper.shared()
                 .readTree(Answer.of(
-                        scene.api.mvc(),
+                        moneyFixture.api.mvc(),
                         status,
                         multipart(path)
                                 .file(new MockMultipartFile("file", "lista.csv", null, content))
-                                .with(scene.api.as().person(person))));
+                                .with(moneyFixture.api.as().person(person))));
     }
 
     /** Returns the page that follows. */
     public String uploadOnPage(String path, byte[] content) throws Exception {
-        return scene.api
+        return moneyFixture
+                .api
                 .mvc()
                 .perform(multipart(path)
                         .file(new MockMultipartFile("file", "lista.csv", null, content))
-                        .with(scene.api.as().visitor(scene.stage.director()))
+                        .with(moneyFixture.api.as().visitor(moneyFixture.stage.director()))
                         .with(csrf()))
                 .andReturn()
                 .getResponse()
@@ -81,17 +82,19 @@ public final class ListScene {
 
     /** Submits a page's form, whose fields are given as names and values. Returns the page that follows. */
     public String submit(String path, String... fields) throws Exception {
-        MockHttpServletRequestBuilder request =
-                post(path).with(scene.api.as().visitor(scene.stage.director())).with(csrf());
+        MockHttpServletRequestBuilder request = post(path)
+                .with(moneyFixture.api.as().visitor(moneyFixture.stage.director()))
+                .with(csrf());
         for (int i = 0; i < fields.length; i += 2) {
             request.param(fields[i], fields[i + 1]);
         }
-        return scene.api.mvc().perform(request).andReturn().getResponse().getRedirectedUrl();
+        return moneyFixture.api.mvc().perform(request).andReturn().getResponse().getRedirectedUrl();
     }
 
     /** The names of the scene's registered organisations, without the mark. */
     public List<String> registered() {
-        return scene.bean(JdbcClient.class)
+        return moneyFixture
+                .bean(JdbcClient.class)
                 .sql("SELECT name FROM organisation WHERE strpos(name, ?) > 0 ORDER BY name")
                 .param(mark)
                 .query((row, n) -> unmarked(row.getString(1)))
@@ -99,7 +102,8 @@ public final class ListScene {
     }
 
     public String id(String name) {
-        return scene.bean(JdbcClient.class)
+        return moneyFixture
+                .bean(JdbcClient.class)
                 .sql("SELECT id::text FROM organisation WHERE name = ?")
                 .param(name.replace("#", mark))
                 .query(String.class)
@@ -107,8 +111,9 @@ public final class ListScene {
     }
 
     /** Each actor of the initiative with its status. */
-    public List<String> actors() {
-        return scene.get(scene.path() + "/actors")
+    public List<String> participants() {
+        return moneyFixture
+                .get(moneyFixture.path() + "/actors")
                 .path("items")
                 .valueStream()
                 .map(it -> unmarked(it.path("actor").path("name").asString()) + " "
@@ -122,8 +127,8 @@ public final class ListScene {
 
     /** Checks that the initiative and these organisations agree with the audit log. */
     public void assertNoAlarm(String... ids) {
-        String stream = AuditStream.initiative(scene.stage.initiative()).name();
-        assertThat(scene.bean(RecordCheck.class).findAll())
+        String stream = AuditStream.initiative(moneyFixture.stage.initiative()).name();
+        assertThat(moneyFixture.bean(RecordCheck.class).findAll())
                 .noneMatch(it -> it.stream().equals(stream) || Stream.of(ids).anyMatch(it.ids()::containsValue));
     }
 }

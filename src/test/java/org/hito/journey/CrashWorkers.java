@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
  * Runs the workers of a crash test until the application is killed. Each waits for the others, so that the kill hits all of
  * them at work. Their requests may be cut off, but nothing else may fail.
  */
-class UntilKilled {
+class CrashWorkers {
 
     private final List<Thread> threads = new ArrayList<>();
     private final List<Throwable> surprises = Collections.synchronizedList(new ArrayList<>());
@@ -51,7 +51,7 @@ class UntilKilled {
         }
     }
 
-    void goOn() {
+    void proceed() {
         all.countDown();
     }
 

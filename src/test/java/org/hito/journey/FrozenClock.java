@@ -12,12 +12,12 @@ import org.springframework.core.env.Environment;
  * Keeps the clock at the time of the data being opened, from before startup until the context closes. A test may move the
  * clock, but releasing it returns it to that time instead of the system time.
  */
-class StandingClock implements BeanPostProcessor, SmartInitializingSingleton {
+class FrozenClock implements BeanPostProcessor, SmartInitializingSingleton {
 
     private final Environment environment;
     private MovableClock clock;
 
-    StandingClock(Environment environment) {
+    FrozenClock(Environment environment) {
         this.environment = environment;
     }
 

@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
  * Generates test data by driving one initiative through the REST API with seeded random events, such as pledges,
  * measurements and project work.
  */
-final class GeneratedLife {
+final class RandomInitiativeDriver {
 
     private final Supplier<ApiClient> connect;
     private final MovableClock clock;
@@ -32,7 +32,7 @@ final class GeneratedLife {
     private int indicators;
 
     /** Imports an initiative in this phase, or as OPERATING. */
-    GeneratedLife(Supplier<ApiClient> connect, MovableClock clock, String phase, long seed) {
+    RandomInitiativeDriver(Supplier<ApiClient> connect, MovableClock clock, String phase, long seed) {
         this.connect = connect;
         this.clock = clock;
         this.random = new Random(seed);
@@ -104,7 +104,7 @@ final class GeneratedLife {
 
     /** Every council member votes in favour of one matter. */
     void vote() {
-        Player.COUNCIL.forEach(this::completeTask);
+        DemoUserDriver.COUNCIL.forEach(this::completeTask);
     }
 
     /** Leaves out the tasks of projects, and the measurements that an hourly job may request at any moment. */
@@ -233,8 +233,8 @@ final class GeneratedLife {
         }
     }
 
-    private Player player() {
-        return new Player(client, clock);
+    private DemoUserDriver player() {
+        return new DemoUserDriver(client, clock);
     }
 
     private String day(int fromToday) {

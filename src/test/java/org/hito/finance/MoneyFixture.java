@@ -11,8 +11,8 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
-import org.hito.creation.phase.CreationScene;
-import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.organisation.register.KnownFirm;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.CommunityCalendar;
@@ -40,7 +40,7 @@ import tools.jackson.databind.json.JsonMapper;
  * A test fixture: creates an initiative, and records its pledges, receipts and expenses through the REST API as its
  * director.
  */
-public final class MoneyScene {
+public final class MoneyFixture {
 
     public static final String GROUNDS = "Error de digitación.";
 
@@ -54,17 +54,17 @@ public final class MoneyScene {
     public final Stage stage;
     public final LocalDate today;
 
-    private final CreationScene scene;
+    private final CreationFixture fixture;
     private final ApplicationContext context;
 
-    public MoneyScene(ApplicationContext context) {
-        this(context, context.getBean(CreationScene.class).registered());
+    public MoneyFixture(ApplicationContext context) {
+        this(context, context.getBean(CreationFixture.class).registered());
     }
 
     /** For an initiative that exists. */
-    public MoneyScene(ApplicationContext context, Stage stage) {
+    public MoneyFixture(ApplicationContext context, Stage stage) {
         this.context = context;
-        this.scene = context.getBean(CreationScene.class);
+        this.fixture = context.getBean(CreationFixture.class);
         this.api = new Api(context.getBean(MockMvc.class), context.getBean(As.class));
         this.stage = stage;
         this.today = context.getBean(CommunityCalendar.class).today();
@@ -75,7 +75,7 @@ public final class MoneyScene {
     }
 
     public UUID member(String role) {
-        return scene.member(stage, role);
+        return fixture.member(stage, role);
     }
 
     /** A project whose first gate released {@link #RELEASED} three years ago. */
@@ -88,9 +88,9 @@ public final class MoneyScene {
                 new Idea("Marca", ProjectKind.TRADE, "s", "t", Intervention.ONE_TO_ONE, "b"),
                 List.of(ExpectedResult.promised("r", "i", BigDecimal.ZERO, BigDecimal.ONE)),
                 Budget.estimated(BigDecimal.valueOf(RELEASED), BigDecimal.ONE, BigDecimal.TEN, BigDecimal.ONE));
-        return scene.as(
+        return fixture.as(
                 stage.director(),
-                () -> scene.inTransaction(() -> {
+                () -> fixture.inTransaction(() -> {
                     UUID id = projects.add(proposal, stage.director()).id();
                     projects.change(id, it -> {
                         it.decide(GateOutcome.GO, null, true, released);
@@ -258,7 +258,7 @@ public final class MoneyScene {
     public String firm(String name) {
         ParticipantRegister register = context.getBean(ParticipantRegister.class);
         String unique = name + " " + UUID.randomUUID();
-        scene.inTransaction(() -> {
+        fixture.inTransaction(() -> {
             register.register(stage.initiative(), List.of(KnownFirm.named(unique)));
             return unique;
         });

@@ -37,7 +37,7 @@ import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.workflow.engine.ShippedModels;
 
 /** Changes a shipped model as an analyst would in Camunda Modeler, without the layout. */
-final class Redrawing {
+final class ModelChangeBuilder {
 
     private static final String FORM =
             """
@@ -55,19 +55,19 @@ final class Redrawing {
     private int ids;
 
     /** @param path such as {@code creation/phase-strategy} */
-    Redrawing(String path) {
+    ModelChangeBuilder(String path) {
         this(path, 0);
     }
 
     /** @param firstId keeps the ids of added elements apart from those of another release */
-    Redrawing(String path, int firstId) {
+    ModelChangeBuilder(String path, int firstId) {
         this(path, new String(ShippedModels.files().get("bpmn/" + path + ".bpmn"), UTF_8));
         ids = firstId;
     }
 
     /** A process of the chamber's own that leads from "Start" to "End". */
-    static Redrawing blank(String path) {
-        return new Redrawing(
+    static ModelChangeBuilder blank(String path) {
+        return new ModelChangeBuilder(
                 path,
                 Bpmn.convertToString(Bpmn.createExecutableProcess(ModelFiles.id(path))
                         .name("Proceso propio")
@@ -77,7 +77,7 @@ final class Redrawing {
                         .done()));
     }
 
-    private Redrawing(String path, String original) {
+    private ModelChangeBuilder(String path, String original) {
         file = "bpmn/" + path + ".bpmn";
         String xml = original.replaceAll("(?s)<(bpmndi:BPMNDiagram|bpmn:laneSet)\\b.*?</\\1>", "");
         model = Bpmn.readModelFromStream(new ByteArrayInputStream(xml.getBytes(UTF_8)));
@@ -186,7 +186,7 @@ final class Redrawing {
     }
 
     /** Puts another changed process into the same release. */
-    void include(Redrawing other) {
+    void include(ModelChangeBuilder other) {
         files.putAll(other.files());
     }
 

@@ -38,7 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** A test fixture: a director with a team and a promoter council, who act through the real use cases. */
 @TestComponent
-public class CreationScene {
+public class CreationFixture {
 
     /** One initiative under test. */
     public record Stage(UUID director, UUID initiative, SchemaClient client) {}
@@ -60,7 +60,7 @@ public class CreationScene {
     private final AuditLog auditLog;
     private @Nullable UUID council;
 
-    CreationScene(
+    CreationFixture(
             Community community,
             JdbcClient jdbc,
             Bodies bodies,
@@ -134,7 +134,7 @@ public class CreationScene {
     }
 
     /** Makes the initiatives use an existing council. */
-    public CreationScene before(UUID promoters) {
+    public CreationFixture withCouncil(UUID promoters) {
         council = promoters;
         return this;
     }
@@ -167,7 +167,7 @@ public class CreationScene {
     }
 
     /** Returns the director's open steps, by their kebab-case names. */
-    public List<String> waiting(Stage stage) {
+    public List<String> openSteps(Stage stage) {
         return open(stage).stream().map(MyTasks.TaskView::definition).toList();
     }
 
@@ -212,19 +212,19 @@ public class CreationScene {
 
     /** The director completes all steps before the given one, which stays open. */
     public void workUntil(Stage stage, String step) {
-        for (int i = 0; i < 60 && !waiting(stage).contains(step); i++) {
-            assertThat(waiting(stage)).isNotEmpty();
+        for (int i = 0; i < 60 && !openSteps(stage).contains(step); i++) {
+            assertThat(openSteps(stage)).isNotEmpty();
             work(stage);
         }
-        assertThat(waiting(stage)).contains(step);
+        assertThat(openSteps(stage)).contains(step);
     }
 
     /** The director completes steps until none is open. */
-    public void workUntilNothingWaits(Stage stage) {
-        for (int i = 0; i < 60 && !waiting(stage).isEmpty(); i++) {
+    public void completeAllSteps(Stage stage) {
+        for (int i = 0; i < 60 && !openSteps(stage).isEmpty(); i++) {
             work(stage);
         }
-        assertThat(waiting(stage)).isEmpty();
+        assertThat(openSteps(stage)).isEmpty();
     }
 
     public Round openRound(Stage stage) {
@@ -241,7 +241,7 @@ public class CreationScene {
         for (Seat seat : bodies.seats(body)) {
             if (seat.holder() != null && stillOpen(stage, round)) {
                 as(seat.holder(), () -> {
-                    castBallot.execute(round.id(), Community.said(vote));
+                    castBallot.execute(round.id(), Community.ballot(vote));
                     return vote;
                 });
             }
@@ -271,7 +271,7 @@ public class CreationScene {
                 .single();
     }
 
-    public List<String> trail(Stage stage) {
+    public List<String> auditEvents(Stage stage) {
         return jdbc.sql("SELECT event FROM audit_entry WHERE stream = ? ORDER BY seq")
                 .param("initiative:" + stage.initiative())
                 .query(String.class)
