@@ -31,7 +31,7 @@ import org.hito.council.session.SessionList;
 import org.hito.council.session.SessionMode;
 import org.hito.council.session.SessionSeat;
 import org.hito.council.session.SessionTextRequest;
-import org.hito.council.session.ShowHands;
+import org.hito.council.session.ShowOfHandsRecorder;
 import org.hito.council.session.TakeAttendance;
 import org.hito.demo.DemoStory.InitiativeStory;
 import org.hito.demo.DemoStory.Point;
@@ -70,7 +70,7 @@ class DemoSession {
     private final TakeAttendance attendance;
     private final CastBallot cast;
     private final Commands commands;
-    private final ShowHands showHands;
+    private final ShowOfHandsRecorder showOfHandsRecorder;
     private final CommunityCalendar calendar;
 
     DemoSession(
@@ -87,7 +87,7 @@ class DemoSession {
             TakeAttendance attendance,
             CastBallot cast,
             Commands commands,
-            ShowHands showHands,
+            ShowOfHandsRecorder showOfHandsRecorder,
             CommunityCalendar calendar) {
         this.demoActionRunner = demoActionRunner;
         this.minutes = minutes;
@@ -102,7 +102,7 @@ class DemoSession {
         this.attendance = attendance;
         this.cast = cast;
         this.commands = commands;
-        this.showHands = showHands;
+        this.showOfHandsRecorder = showOfHandsRecorder;
         this.calendar = calendar;
     }
 
@@ -241,11 +241,11 @@ class DemoSession {
             now = now.plus(A_MOMENT);
             demoActionRunner.run(vote.by(), now, () -> cast.execute(round, vote.ballotContent()));
         }
-        List<ShowHands.Hand> hands = point.hands().stream()
-                .map(it -> new ShowHands.Hand(seat(seats, it.by()), it.ballotContent()))
+        List<ShowOfHandsRecorder.Hand> hands = point.hands().stream()
+                .map(it -> new ShowOfHandsRecorder.Hand(seat(seats, it.by()), it.ballotContent()))
                 .toList();
         now = now.plus(A_MOMENT.multipliedBy(8));
-        demoActionRunner.run(SECRETARY, now, () -> showHands.execute(id, at.number(), hands));
+        demoActionRunner.run(SECRETARY, now, () -> showOfHandsRecorder.execute(id, at.number(), hands));
         demoActionRunner.run(
                 SECRETARY,
                 now.plus(A_MOMENT),

@@ -31,7 +31,7 @@ import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.PointContext;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionSeat;
-import org.hito.council.session.ShowHands;
+import org.hito.council.session.ShowOfHandsRecorder;
 import org.hito.council.session.ShownHand;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
@@ -73,7 +73,7 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
     private final DeployedForms forms;
     private final FormTextSource texts;
     private final FormSubmission submission;
-    private final ShowHands hands;
+    private final ShowOfHandsRecorder hands;
     private final RoundList rounds;
     private final ChooseAmongHandler chooseAmong;
     private final VoteOnMilestoneHandler votes;
@@ -85,7 +85,7 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
             DeployedForms forms,
             FormTextSource texts,
             FormSubmission submission,
-            ShowHands hands,
+            ShowOfHandsRecorder hands,
             RoundList rounds,
             ChooseAmongHandler chooseAmong,
             VoteOnMilestoneHandler votes,
@@ -251,7 +251,7 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
                 session,
                 point,
                 shown.entrySet().stream()
-                        .map(it -> new ShowHands.Hand(
+                        .map(it -> new ShowOfHandsRecorder.Hand(
                                 it.getKey(),
                                 choosing ? chosen(it.getValue()) : ballotContent(form, Vote.valueOf(it.getValue()))))
                         .toList());
@@ -265,7 +265,7 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
         }
         Round round = rounds.all(List.of(point.round())).get(0);
         return session.seats().stream()
-                .filter(it -> ShowHands.permission(it, point, round).isGranted())
+                .filter(it -> ShowOfHandsRecorder.permission(it, point, round).isGranted())
                 .toList();
     }
 

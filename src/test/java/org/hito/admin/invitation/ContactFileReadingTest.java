@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.support.ResourceBundleMessageSource;
 import org.springframework.core.io.ClassPathResource;
 
-class ContactExportsTest {
+class ContactFileReadingTest {
 
     private static final String INES = "Inés María Quiroga Peña <ines@example.org>";
     private static final String TOMAS = "Tomás Ibáñez Roa <tomas@example.org>";

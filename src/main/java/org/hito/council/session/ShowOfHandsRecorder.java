@@ -23,7 +23,7 @@ import org.springframework.transaction.annotation.Transactional;
  * overwritten.
  */
 @Component
-public class ShowHands {
+public class ShowOfHandsRecorder {
 
     private final SessionAccess access;
     private final SessionWriter writer;
@@ -32,7 +32,7 @@ public class ShowHands {
     private final Clock clock;
     private final RequestOfItem requests;
 
-    ShowHands(
+    ShowOfHandsRecorder(
             SessionAccess access,
             SessionWriter writer,
             SessionRounds rounds,
