@@ -244,7 +244,7 @@ class DemonstrationTest {
     }
 
     @Test
-    void the_dossier_names_the_advisers_who_were_heard_and_those_who_were_not() {
+    void theDossierNamesTheAdvisersWhoWereHeardAndThoseWhoWereNot() {
         JsonNode operating = client.get("director", "/api/initiatives?status=OPERATING&q=Energ")
                 .body()
                 .path("items")

@@ -226,7 +226,7 @@ public class ComparedColumnsTest {
             """;
 
     @Test
-    void the_manual_names_each_exception() throws IOException {
+    void theManualNamesEachException() throws IOException {
         String manual = Files.readString(Path.of("src/docs/reference/audit.md"));
         String exceptions =
                 manual.substring(manual.indexOf("| not compared |"), manual.indexOf("### Data from earlier versions"));
@@ -240,7 +240,7 @@ public class ComparedColumnsTest {
 
     /** The audit log, the process history and the list of early roles have checks of their own. */
     @Test
-    void each_other_table_is_a_listed_exception() throws SQLException {
+    void eachOtherTableIsAListedException() throws SQLException {
         String listed = lines(OTHER_TABLES)
                 .map(it -> it[0].replace(" ", "|").replace("*", ".*"))
                 .collect(Collectors.joining("|"));
@@ -258,7 +258,7 @@ public class ComparedColumnsTest {
     }
 
     @Test
-    void each_column_of_a_record_is_compared_or_left_out_for_a_reason() throws SQLException {
+    void eachColumnOfARecordIsComparedOrLeftOutForAReason() throws SQLException {
         Set<String> known = new TreeSet<>(AuditedColumns.all());
         lines(RecordTamperingIT.COMPARED)
                 .forEach(it -> add(known, it[0].replace("values of ", ""), List.of(it[2].split(" "))));

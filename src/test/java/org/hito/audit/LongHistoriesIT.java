@@ -87,7 +87,7 @@ class LongHistoriesIT {
     }
 
     @Test
-    void a_changed_record_is_found_and_cleared_once_it_is_put_back() throws SQLException {
+    void aChangedRecordIsFoundAndClearedOnceItIsPutBack() throws SQLException {
         asOwner("UPDATE organisation SET name = name || '!' WHERE id = '%s'");
         try {
             assertThat(narrow.on(page)).extracting(Difference::field).containsExactly("name");

@@ -48,7 +48,7 @@ class ValueCheckTest {
     }
 
     @Test
-    void every_flipped_byte_of_the_salts_is_found() {
+    void everyFlippedByteOfTheSaltsIsFound() {
         for (int i = 0; i < salts.length; i++) {
             byte[] changed = salts.clone();
             changed[i] ^= (byte) 0xE0;

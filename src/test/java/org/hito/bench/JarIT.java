@@ -71,7 +71,7 @@ class JarIT {
     }
 
     @Test
-    void its_licence_notices_name_every_library_in_it() throws IOException {
+    void itsLicenceNoticesNameEveryLibraryInIt() throws IOException {
         try (JarFile content = new JarFile(jar.toFile())) {
             byte[] notices = content.getInputStream(content.getEntry("META-INF/THIRD-PARTY-NOTICES.txt"))
                     .readAllBytes();
@@ -90,7 +90,7 @@ class JarIT {
     }
 
     @Test
-    void the_start_script_unpacks_it_and_reuses_its_class_archive() throws IOException, InterruptedException {
+    void theStartScriptUnpacksItAndReusesItsClassArchive() throws IOException, InterruptedException {
         Path ready = folder.resolve("ready");
         Path output = folder.resolve("output.txt");
         ProcessBuilder script = new ProcessBuilder("sh", Server.START.toString(), "--version")

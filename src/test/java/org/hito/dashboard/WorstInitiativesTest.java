@@ -40,7 +40,7 @@ class WorstInitiativesTest {
     As as;
 
     @Test
-    void an_overdue_initiative_is_shown_although_its_name_comes_last() {
+    void anOverdueInitiativeIsShownAlthoughItsNameComesLast() {
         Community.Council council =
                 community.council(BodyKind.PROMOTER_COUNCIL, "Consejo " + UUID.randomUUID(), 3, CouncilRule.SIMPLE);
         UUID director = community.person("director", "DIRECTOR");

@@ -19,7 +19,7 @@ class DemoTextsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2026-12-20", "2027-01-01", "2027-01-26", "2027-01-27", "2027-03-01", "2027-12-31"})
-    void two_years_are_closed_on_whatever_day_the_demonstration_begins(LocalDate today) {
+    void twoYearsAreClosedOnWhateverDayTheDemonstrationBegins(LocalDate today) {
         DemoStory.InitiativeStory oldest = texts.story(today).initiatives().get(0);
 
         assertThat(oldest.until(today))
@@ -64,7 +64,7 @@ class DemoTextsTest {
     }
 
     @Test
-    void a_name_that_ends_in_a_full_stop_ends_the_sentence() {
+    void aNameThatEndsInAFullStopEndsTheSentence() {
         JsonNode told = texts.resolvePlaceholders(
                 StringNode.valueOf("Venderle a {{anchor}}. O a {{anchor}}, después."),
                 Map.of("anchor", "Generadora S.A."),

@@ -32,7 +32,7 @@ class FileCheckTest {
     private final FileCheck check = new FileCheck();
 
     @Test
-    void the_content_decides_the_type_of_a_file_without_an_extension() {
+    void theContentDecidesTheTypeOfAFileWithoutAnExtension() {
         assertThat(acceptedName("photo-without-extension", "foto")).isEqualTo("foto.png");
         assertThat(acceptedName("photo-without-extension", "Foto 10.32.15")).isEqualTo("Foto 10.32.15.png");
         assertThat(acceptedName("hidden-row.xlsx", "lista")).isEqualTo("lista.xlsx");
@@ -78,7 +78,7 @@ class FileCheckTest {
     }
 
     @Test
-    void a_pdf_with_another_file_behind_its_end_is_refused() throws IOException {
+    void aPdfWithAnotherFileBehindItsEndIsRefused() throws IOException {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         content.write(bytes(PDF));
         content.write(zip("payload.bin", new byte[4_000]));
@@ -93,7 +93,7 @@ class FileCheckTest {
                 "MZ\u0090 program",
                 "Texto sin más"
             })
-    void another_file_named_pdf_is_refused(String content) {
+    void anotherFileNamedPdfIsRefused(String content) {
         refused("acta.pdf", content);
     }
 
@@ -195,7 +195,7 @@ class FileCheckTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/JavaScript", "/EmbeddedFile", "<hTmL", "EICAR-STANDARD-ANTIVIRUS-TEST-FILE"})
-    void a_marker_is_found_across_two_chunks(String marker) {
+    void aMarkerIsFoundAcrossTwoChunks(String marker) {
         for (int before = 1; before < marker.length(); before++) {
             String start = "%PDF-1.4\n" + " ".repeat(3 * TextScan.CHUNK - before - 9);
             assertThat(check("acta.pdf", bytes(start + "\n%%EOF\n"))).isEqualTo(FileType.PDF);
@@ -205,7 +205,7 @@ class FileCheckTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "windows-1252"})
-    void a_long_text_is_checked_to_its_end(String encoding) {
+    void aLongTextIsCheckedToItsEnd(String encoding) {
         String text = "Ana Peña;Sí\r\n".repeat(20_000);
 
         assertThat(check("lista.csv", text.getBytes(Charset.forName(encoding)))).isEqualTo(FileType.CSV);
@@ -214,7 +214,7 @@ class FileCheckTest {
     }
 
     @Test
-    void an_office_file_with_too_many_parts_is_too_large_and_not_damaged() throws IOException {
+    void anOfficeFileWithTooManyPartsIsTooLargeAndNotDamaged() throws IOException {
         byte[] file = zipped(IntStream.rangeClosed(1, 5_001)
                 .boxed()
                 .flatMap(it -> Stream.of("word/media/" + it, ""))

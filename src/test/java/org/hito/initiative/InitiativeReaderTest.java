@@ -17,7 +17,7 @@ class InitiativeReaderTest {
     InitiativeReader initiativeReader;
 
     @Test
-    void reads_what_the_repository_has_stored() {
+    void readsWhatTheRepositoryHasStored() {
         List<Initiative> stored = repository.findAll();
 
         assertThat(stored).hasSizeGreaterThanOrEqualTo(6).allSatisfy(it -> assertThat(

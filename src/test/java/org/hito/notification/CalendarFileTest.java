@@ -34,7 +34,7 @@ class CalendarFileTest {
     private static final CalendarEntry.Party READER = new CalendarEntry.Party("Ana Ñandú", "ana@hito.example");
 
     @Test
-    void a_session_is_read_back_as_it_was_written() throws Exception {
+    void aSessionIsReadBackAsItWasWritten() throws Exception {
         String file = CalendarFile.published(SESSION);
 
         Calendar read = valid(file);
@@ -57,7 +57,7 @@ class CalendarFileTest {
     }
 
     @Test
-    void an_invitation_its_move_and_its_cancellation_are_valid_and_change_one_entry() throws Exception {
+    void anInvitationItsMoveAndItsCancellationAreValidAndChangeOneEntry() throws Exception {
         CalendarEntry moved = changed(SESSION.start().plus(Duration.ofDays(7)), false);
         CalendarEntry cancelled = changed(SESSION.start(), true);
 

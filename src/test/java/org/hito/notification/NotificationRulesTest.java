@@ -298,7 +298,7 @@ class NotificationRulesTest {
     }
 
     @Test
-    void a_new_venue_is_mailed_with_an_updated_calendar_entry() {
+    void aNewVenueIsMailedWithAnUpdatedCalendarEntry() {
         Council council = fixture.council(2);
         UUID member = council.members().get(1);
         UUID session = convened(council, "2027-04-14T15:00:00Z");

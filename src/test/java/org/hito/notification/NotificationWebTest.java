@@ -133,7 +133,7 @@ class NotificationWebTest {
     }
 
     @Test
-    void the_queue_is_for_administrators_and_read_by_auditors() throws Exception {
+    void theQueueIsForAdministratorsAndReadByAuditors() throws Exception {
         for (String person : List.of("director", "professional", "secretary", "council1")) {
             assertThat(status(get("/api/mail-queue").with(as.person(person)))).isEqualTo(403);
             assertThat(status(get("/api/mail-queue/mails").with(as.person(person))))
@@ -166,7 +166,7 @@ class NotificationWebTest {
     }
 
     @Test
-    void outside_of_the_demonstration_no_page_shows_mails() throws Exception {
+    void outsideOfTheDemonstrationNoPageShowsMails() throws Exception {
         assertThat(status(get("/mails").with(as.visitor("admin")))).isEqualTo(404);
     }
 

@@ -95,7 +95,7 @@ class SignInByMailTest {
     }
 
     @Test
-    void a_link_survives_a_scanner_works_once_and_returns_to_the_page() throws Exception {
+    void aLinkSurvivesAScannerWorksOnceAndReturnsToThePage() throws Exception {
         Cookie browser = request(member);
         Matcher link = link(member);
 
@@ -111,7 +111,7 @@ class SignInByMailTest {
     }
 
     @Test
-    void another_browser_can_neither_use_a_link_nor_use_it_up() throws Exception {
+    void anotherBrowserCanNeitherUseALinkNorUseItUp() throws Exception {
         Cookie browser = request(member);
         Matcher link = link(member);
 
@@ -141,7 +141,7 @@ class SignInByMailTest {
     }
 
     @Test
-    void administrators_auditors_and_provider_only_accounts_get_the_same_answer_and_no_link() throws Exception {
+    void administratorsAuditorsAndProviderOnlyAccountsGetTheSameAnswerAndNoLink() throws Exception {
         jdbc.sql("UPDATE person SET password_hash = NULL WHERE id = ?")
                 .param(member)
                 .update();
@@ -153,7 +153,7 @@ class SignInByMailTest {
     }
 
     @Test
-    void a_link_does_not_replace_a_required_passkey() throws Exception {
+    void aLinkDoesNotReplaceARequiredPasskey() throws Exception {
         set("PASSKEYS", "DEMANDED");
         UUID secretary = account("SECRETARY");
         Cookie browser = request(secretary);
@@ -165,7 +165,7 @@ class SignInByMailTest {
     }
 
     @Test
-    void a_password_reset_signs_in_and_returns_to_the_page() throws Exception {
+    void aPasswordResetSignsInAndReturnsToThePage() throws Exception {
         assertThat(send(get("/sign-in").param("to", "/decisions")).getContentAsString())
                 .contains("/forgotten-password?to=%2Fdecisions");
         forgotten.requestLink(address(member), PAGE, member.toString()).join();
@@ -184,7 +184,7 @@ class SignInByMailTest {
         "http://localhost.example/x, /sign-in",
         "http://localhost//example.org, /sign-in"
     })
-    void a_form_sent_after_the_session_expired_returns_to_its_page_on_this_site_only(String referrer, String signIn)
+    void aFormSentAfterTheSessionExpiredReturnsToItsPageOnThisSiteOnly(String referrer, String signIn)
             throws Exception {
         MockHttpServletRequestBuilder ballot =
                 post("/rounds/" + member + "/ballot").with(csrf()).header("Referer", referrer);
@@ -193,7 +193,7 @@ class SignInByMailTest {
     }
 
     @Test
-    void a_mailed_link_adds_no_passkey_until_the_password_is_confirmed() throws Exception {
+    void aMailedLinkAddsNoPasskeyUntilThePasswordIsConfirmed() throws Exception {
         administer(204, put("/api/people/" + member + "/password"), "{\"password\":\"" + PASSWORD + "\"}");
         Cookie browser = request(member);
         Cookie session = confirm(link(member), browser).getCookie("SESSION");
@@ -214,7 +214,7 @@ class SignInByMailTest {
     }
 
     @Test
-    void a_password_that_was_reset_by_mail_signs_and_adds_a_passkey_only_after_a_day() throws Exception {
+    void aPasswordThatWasResetByMailSignsAndAddsAPasskeyOnlyAfterADay() throws Exception {
         UUID secretary = account("SECRETARY");
         String signatures = "POST /api" + minutes.awaitingSignatureOf(secretary) + "/signatures";
         Api api = new Api(mvc, as);
@@ -243,7 +243,7 @@ class SignInByMailTest {
     }
 
     @Test
-    void a_password_that_was_reset_by_mail_creates_no_required_passkey() throws Exception {
+    void aPasswordThatWasResetByMailCreatesNoRequiredPasskey() throws Exception {
         set("PASSKEYS", "DEMANDED");
 
         Cookie session = resetByMail(account("SECRETARY"));
@@ -254,7 +254,7 @@ class SignInByMailTest {
     }
 
     @Test
-    void a_new_credential_is_announced_to_its_owner() {
+    void aNewCredentialIsAnnouncedToItsOwner() {
         community.inTransaction(() -> {
             credentials.announce(member, "identity.passkey.letter", "Mi teléfono", "/me/passkeys");
             credentials.announce(member, "identity.elsewhere.letter", "Keycloak", "/me/accounts");

@@ -223,7 +223,7 @@ class SmtpIT {
     }
 
     @Test
-    void several_nodes_send_each_mail_once() throws Exception {
+    void severalNodesSendEachMailOnce() throws Exception {
         GreenMail smtp = started();
         Council council = fixture.council(7);
         for (int i = 0; i < 4; i++) {
@@ -434,8 +434,7 @@ class SmtpIT {
         "RCPT, 550 5.4.5 Daily user sending limit exceeded",
         "., 554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException"
     })
-    void a_rejected_sender_makes_all_mail_wait_and_warns_the_administrator(String command, String reply)
-            throws Exception {
+    void aRejectedSenderMakesAllMailWaitAndWarnsTheAdministrator(String command, String reply) throws Exception {
         fixture.submitMilestone(fixture.council(3), "M1");
         try (ScriptedSmtp rejecting = new ScriptedSmtp(PORT).replying(command, reply)) {
             mailJob.run();
@@ -458,7 +457,7 @@ class SmtpIT {
     }
 
     @Test
-    void a_test_mail_goes_at_once_to_the_administrator_or_to_a_given_address() throws Exception {
+    void aTestMailGoesAtOnceToTheAdministratorOrToAGivenAddress() throws Exception {
         GreenMail smtp = started();
         UUID administrator = fixture.person("administrator", "ADMINISTRATOR");
         int before = entries("notification.test-sent");
@@ -477,7 +476,7 @@ class SmtpIT {
     }
 
     @Test
-    void a_failed_test_mail_is_explained_in_both_languages_and_is_not_queued() throws Exception {
+    void aFailedTestMailIsExplainedInBothLanguagesAndIsNotQueued() throws Exception {
         int before = entries("notification.test-failed");
         try (ScriptedSmtp rejecting = new ScriptedSmtp(PORT).replying("MAIL", "530 5.7.57 <b>sign in</b>")) {
             assertThat(pageAfterTestMail("ana@test.example", "es"))
@@ -500,7 +499,7 @@ class SmtpIT {
     }
 
     @Test
-    void a_test_mail_needs_an_administrator_and_exactly_one_address() throws Exception {
+    void aTestMailNeedsAnAdministratorAndExactlyOneAddress() throws Exception {
         GreenMail smtp = started();
         for (String person : List.of("auditor", "director", "council1")) {
             mvc.perform(post("/api/mail-queue/test").with(as.person(person))).andExpect(status().isForbidden());
@@ -637,7 +636,7 @@ class SmtpIT {
     }
 
     @Test
-    void members_get_the_signed_minutes_and_the_team_gets_its_extract() throws Exception {
+    void membersGetTheSignedMinutesAndTheTeamGetsItsExtract() throws Exception {
         GreenMail smtp = started();
         Council council = fixture.council(3);
         UUID chair = council.members().get(0);

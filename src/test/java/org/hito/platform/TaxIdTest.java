@@ -12,7 +12,7 @@ class TaxIdTest {
     /** Tax ids that their holders publish: two utilities, a bank, a chamber of commerce. */
     @ParameterizedTest
     @ValueSource(strings = {"890.904.996-1", "890.905.065-2", "890.903.938-8", "890.905.080-3"})
-    void published_ids_have_their_check_digit(String published) {
+    void publishedIdsHaveTheirCheckDigit(String published) {
         TaxId.Typed typed = TaxId.read(published).orElseThrow();
 
         assertThat(typed.hasValidCheckDigit()).isTrue();
@@ -20,7 +20,7 @@ class TaxIdTest {
     }
 
     @Test
-    void every_other_check_digit_is_wrong() {
+    void everyOtherCheckDigitIsWrong() {
         for (int digit = 0; digit <= 9; digit++) {
             assertThat(TaxId.read("890904996-" + digit).orElseThrow().hasValidCheckDigit())
                     .isEqualTo(digit == 1);

@@ -17,7 +17,7 @@ class WorkingDaysTest {
 
     /** The public holidays of 2026 under Law 51 of 1983 and Law 2578 of 2026; Easter is on 5 April. */
     @Test
-    void the_holidays_of_2026_are_those_of_the_law() {
+    void theHolidaysOf2026AreThoseOfTheLaw() {
         List<LocalDate> free = LocalDate.of(2026, 1, 1)
                 .datesUntil(LocalDate.of(2027, 1, 1))
                 .filter(day -> day.getDayOfWeek().getValue() <= 5)
@@ -49,17 +49,17 @@ class WorkingDaysTest {
     }
 
     @Test
-    void five_working_days_from_a_plain_monday_end_on_the_next_monday() {
+    void fiveWorkingDaysFromAPlainMondayEndOnTheNextMonday() {
         assertThat(days.endOfWorkingDay(5, at("2026-02-02T09:00:00-05:00"))).isEqualTo(at("2026-02-09T23:59:59-05:00"));
     }
 
     @Test
-    void a_holiday_that_moves_to_monday_is_no_working_day() {
+    void aHolidayThatMovesToMondayIsNoWorkingDay() {
         assertThat(days.endOfWorkingDay(5, at("2026-11-09T09:00:00-05:00"))).isEqualTo(at("2026-11-17T23:59:59-05:00"));
     }
 
     @Test
-    void the_ninth_of_july_is_a_holiday_on_the_following_monday_from_2026_on() {
+    void theNinthOfJulyIsAHolidayOnTheFollowingMondayFrom2026On() {
         assertThat(days.endOfWorkingDay(5, at("2026-07-08T09:00:00-05:00"))).isEqualTo(at("2026-07-16T23:59:59-05:00"));
         assertThat(days.isWorkingDay(LocalDate.of(2026, 7, 9))).isTrue();
         assertThat(days.isWorkingDay(LocalDate.of(2027, 7, 12))).isFalse();
@@ -78,7 +78,7 @@ class WorkingDaysTest {
     }
 
     @Test
-    void working_days_left_are_counted_without_today() {
+    void workingDaysLeftAreCountedWithoutToday() {
         assertThat(days.between(at("2026-02-02T09:00:00-05:00"), at("2026-02-09T23:59:59-05:00")))
                 .isEqualTo(5);
         assertThat(days.between(at("2026-02-09T10:00:00-05:00"), at("2026-02-09T23:59:59-05:00")))

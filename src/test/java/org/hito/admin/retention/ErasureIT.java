@@ -209,7 +209,7 @@ class ErasureIT {
         assertThat(Answer.of(mvc, 200, get("/people/" + person).with(as.visitor("admin"))))
                 .contains("[borrado · erased ", "Ley 1581 de 2012]");
         send(404, "admin", post(path), "{\"ground\":\"REQUEST\"}");
-        closed_for_good();
+        closedForGood();
         long entry = jdbc.sql("SELECT seq FROM audit_entry WHERE stream = ? AND event = 'task.claimed'")
                 .param("initiative:" + stage.initiative())
                 .query(Long.class)
@@ -261,7 +261,7 @@ class ErasureIT {
     }
 
     /** The account cannot be reused, or the person's actions would be attributed to another person. */
-    private void closed_for_good() {
+    private void closedForGood() {
         String account = "/api/people/" + person;
         send(409, "admin", patch(account), "{\"displayName\":\"Persona Distinta\",\"enabled\":true}");
         send(409, "admin", patch(account), "{\"roles\":[\"DIRECTOR\"]}");

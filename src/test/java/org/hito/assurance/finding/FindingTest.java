@@ -150,7 +150,7 @@ class FindingTest {
 
     /** The owner can also be changed on the page while the current owner is still able to answer. */
     @Test
-    void an_auditor_changes_the_owner_while_an_answer_is_awaited() throws Exception {
+    void anAuditorChangesTheOwnerWhileAnAnswerIsAwaited() throws Exception {
         UUID auditor = community.person("auditor", "AUDITOR");
         UUID owner = community.person("owner", null);
         UUID next = community.person("next", null);
@@ -226,7 +226,7 @@ class FindingTest {
 
     /** Returning to an entry resumes the draft for that entry, never the draft for another one. */
     @Test
-    void each_entry_has_a_draft_of_its_own() throws Exception {
+    void eachEntryHasADraftOfItsOwn() throws Exception {
         UUID auditor = community.person("auditor", "AUDITOR");
         String first = "/findings/new?entry=system/1";
         String second = "/findings/new?entry=system/2";

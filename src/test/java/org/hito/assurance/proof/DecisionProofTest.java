@@ -152,7 +152,7 @@ class DecisionProofTest {
 
     /** The index shows the same as the round's page. */
     @Test
-    void the_index_says_who_asked_for_a_recusal_and_who_ruled_on_it_and_why() throws Exception {
+    void theIndexSaysWhoAskedForARecusalAndWhoRuledOnItAndWhy() throws Exception {
         SubmittedMilestone council = councils.council(4);
         UUID asked = councils.last(council).id();
         UUID claim = councils.as(

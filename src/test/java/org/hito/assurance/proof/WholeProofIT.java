@@ -178,7 +178,7 @@ class WholeProofIT {
     }
 
     @Test
-    void the_index_of_a_decision_names_the_substitute_who_voted() throws Exception {
+    void theIndexOfADecisionNamesTheSubstituteWhoVoted() throws Exception {
         Map<String, Object> voted = jdbc.queryForMap(
                 """
                 SELECT b.round, p.display_name AS name FROM council_ballot b
@@ -195,7 +195,7 @@ class WholeProofIT {
 
     /** The index shows the question put to the council and how votes were cast, as the round's page does. */
     @Test
-    void the_index_of_a_decision_says_what_was_asked_and_how_votes_were_given() throws Exception {
+    void theIndexOfADecisionSaysWhatWasAskedAndHowVotesWereGiven() throws Exception {
         Map<String, Object> shown = jdbc.queryForMap(
                 """
                 SELECT r.id, r.text FROM council_round r JOIN council_item i ON i.id = r.item
@@ -215,7 +215,7 @@ class WholeProofIT {
 
     /** The index shows the condition, its status, its deadline, and the evidence with its files. */
     @Test
-    void the_index_of_a_decision_names_its_conditions() throws Exception {
+    void theIndexOfADecisionNamesItsConditions() throws Exception {
         Map<String, Object> met = jdbc.queryForMap(
                 """
                 SELECT round, text, shown, evidence FROM council_condition
@@ -240,7 +240,7 @@ class WholeProofIT {
 
     /** Documents are loaded one at a time as they are written. The data collected beforehand only refer to them. */
     @Test
-    void many_large_dossiers_take_no_more_memory_than_few() {
+    void manyLargeDossiersTakeNoMoreMemoryThanFew() {
         assertThat(heldWith(8) - heldWith(0))
                 .as("bytes that 8 dossiers of 2 MB more keep in memory")
                 .isLessThan(1L << 20);

@@ -77,7 +77,7 @@ class AuditSearchTest {
      * at all.
      */
     @Test
-    void a_copied_sentence_finds_its_entry() {
+    void aCopiedSentenceFindsItsEntry() {
         Stage stage = fixture.registered();
         fixture.completeAllSteps(stage);
         fixture.council(stage, Vote.APPROVE);
@@ -118,7 +118,7 @@ class AuditSearchTest {
     }
 
     @Test
-    void a_shown_fingerprint_finds_the_entries_that_show_it() {
+    void aShownFingerprintFindsTheEntriesThatShowIt() {
         Stage stage = fixture.registered();
         fixture.completeAllSteps(stage);
         UUID auditor = auditor();
@@ -202,7 +202,7 @@ class AuditSearchTest {
     }
 
     @Test
-    void a_renaming_shows_the_old_name_and_the_new_one() {
+    void aRenamingShowsTheOldNameAndTheNewOne() {
         UUID person = named("Otro Nombre");
         UUID auditor = auditor();
         String found = read(200, auditor, SEARCH + person);
@@ -296,7 +296,7 @@ class AuditSearchTest {
     }
 
     @Test
-    void pages_say_names_instead_of_keys() {
+    void pagesSayNamesInsteadOfKeys() {
         Stage stage = fixture.registered();
         UUID auditor = auditor();
         String streams = read(200, auditor, "/audit?limit=200");
@@ -403,7 +403,7 @@ class AuditSearchTest {
     }
 
     @Test
-    void the_same_seed_draws_the_same_decisions() {
+    void theSameSeedDrawsTheSameDecisions() {
         Stage stage = fixture.registered();
         fixture.completeAllSteps(stage);
         fixture.council(stage, Vote.APPROVE);
@@ -418,7 +418,7 @@ class AuditSearchTest {
     }
 
     @Test
-    void nobody_but_the_auditor_searches() {
+    void nobodyButTheAuditorSearches() {
         Stage stage = fixture.registered();
         for (String path : List.of(
                 "/api/audit/search", "/audit/search", "/audit/search.csv", "/audit/search.json", "/audit/sample")) {

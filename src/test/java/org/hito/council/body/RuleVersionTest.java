@@ -113,7 +113,7 @@ class RuleVersionTest {
     }
 
     @Test
-    void a_call_that_lapsed_is_followed_by_a_second_call_with_its_own_quorum() {
+    void aCallThatLapsedIsFollowedByASecondCallWithItsOwnQuorum() {
         SubmittedMilestone council = fixture.council(5, Rules.secondCall(new HeadCount(1)), List.of());
         assertThat(fixture.last(council).call().second()).isFalse();
         fixture.vote(council, 1, Vote.APPROVE);
@@ -129,7 +129,7 @@ class RuleVersionTest {
     }
 
     @Test
-    void an_adjourned_first_call_stays_a_first_call() {
+    void anAdjournedFirstCallStaysAFirstCall() {
         SubmittedMilestone council = fixture.council(3);
         fixture.run(
                 council.chair(), () -> councils.adjourn(fixture.last(council).id(), "Falta un estudio", null));
@@ -158,7 +158,7 @@ class RuleVersionTest {
     }
 
     @Test
-    void a_milestone_is_not_reopened_by_hand() {
+    void aMilestoneIsNotReopenedByHand() {
         SubmittedMilestone council = fixture.council(1);
         fixture.vote(council, 0, Vote.APPROVE);
         assertThatThrownBy(() -> fixture.run(

@@ -63,7 +63,7 @@ class SubstituteTest {
     Bodies bodies;
 
     @Test
-    void a_substitute_finds_the_task_votes_for_the_holder_and_it_is_recorded() {
+    void aSubstituteFindsTheTaskVotesForTheHolderAndItIsRecorded() {
         SubmittedMilestone council = fixture.council(3, Rules.withSubstitutes(), List.of());
         UUID substitute = substitute(council, 1);
         again(council);
@@ -99,7 +99,7 @@ class SubstituteTest {
     }
 
     @Test
-    void a_recused_member_does_not_come_back_as_the_substitute_of_another() {
+    void aRecusedMemberDoesNotComeBackAsTheSubstituteOfAnother() {
         SubmittedMilestone council = fixture.council(4, Rules.withSubstitutes(), List.of());
         UUID recused = council.members().get(3);
         fixture.run(recused, () -> councils.recuse(fixture.last(council).id(), "Mi empresa se beneficia"));
@@ -152,7 +152,7 @@ class SubstituteTest {
     }
 
     @Test
-    void a_substitute_who_is_named_during_a_vote_casts_it() {
+    void aSubstituteWhoIsNamedDuringAVoteCastsIt() {
         SubmittedMilestone council = fixture.council(3, Rules.withSubstitutes(), List.of());
         UUID late = substitute(council, 1);
         UUID round = fixture.last(council).id();

@@ -254,7 +254,7 @@ class ConditionLifeTest {
     }
 
     @Test
-    void whoever_was_recused_from_the_item_does_not_vote_on_its_conditions() {
+    void whoeverWasRecusedFromTheItemDoesNotVoteOnItsConditions() {
         SubmittedMilestone council = fixture.council(4);
         UUID recused = council.members().get(3);
         fixture.run(recused, () -> councils.recuse(fixture.last(council).id(), "Mi empresa se beneficia"));
@@ -292,7 +292,7 @@ class ConditionLifeTest {
     }
 
     @Test
-    void a_recused_chair_neither_changes_nor_verifies_a_condition() {
+    void aRecusedChairNeitherChangesNorVerifiesACondition() {
         SubmittedMilestone council = fixture.council(4);
         fixture.run(council.chair(), () -> councils.recuse(fixture.last(council).id(), "Mi empresa se beneficia"));
         for (int member : List.of(1, 2)) {

@@ -66,13 +66,13 @@ class ChairCandidatesTest {
     }
 
     @AfterEach
-    void no_change_raises_a_tamper_alarm() {
+    void noChangeRaisesATamperAlarm() {
         assertThat(records.on("/bodies/" + council.body())).isEmpty();
         assertThat(records.on("/rounds/" + fixture.last(item).id())).isEmpty();
     }
 
     @Test
-    void a_candidate_who_lost_the_seat_leaves_the_ballot_and_the_minutes_say_so() {
+    void aCandidateWhoLostTheSeatLeavesTheBallotAndTheMinutesSaySo() {
         propose("SESSION");
         ObjectNode agenda = client.filled(secretary, council.body());
         agenda.putArray("items").add(item.toString());
@@ -97,7 +97,7 @@ class ChairCandidatesTest {
     }
 
     @Test
-    void votes_for_a_candidate_who_leaves_during_the_election_elect_nobody() {
+    void votesForACandidateWhoLeavesDuringTheElectionElectNobody() {
         propose("WRITING");
         IntStream.range(0, 3).forEach(it -> choose(200, it, 1));
         replace(1);
@@ -108,7 +108,7 @@ class ChairCandidatesTest {
     }
 
     @Test
-    void a_candidate_whose_account_is_closed_is_not_elected() {
+    void aCandidateWhoseAccountIsClosedIsNotElected() {
         propose("WRITING");
         IntStream.range(0, 3).forEach(it -> choose(200, it, 1));
         client.ok(council.admin(), patch("/api/people/" + members.get(1)), "{\"enabled\":false}");
@@ -119,7 +119,7 @@ class ChairCandidatesTest {
     }
 
     @Test
-    void the_successor_of_a_chair_elect_does_not_take_office() {
+    void theSuccessorOfAChairElectDoesNotTakeOffice() {
         propose("WRITING");
         allChoose(1);
         replace(1);
@@ -129,7 +129,7 @@ class ChairCandidatesTest {
     }
 
     @Test
-    void the_election_can_be_repeated_for_the_same_date() {
+    void theElectionCanBeRepeatedForTheSameDate() {
         clock.moveTo(calendar.startOf(calendar.today().plusDays(1)));
         propose("WRITING");
         allChoose(1);
@@ -141,7 +141,7 @@ class ChairCandidatesTest {
     }
 
     @Test
-    void the_successor_of_an_elected_chair_does_not_inherit_the_office() {
+    void theSuccessorOfAnElectedChairDoesNotInheritTheOffice() {
         propose("WRITING");
         allChoose(1);
         assertThat(chairNextMonth()).isEqualTo(members.get(1));

@@ -125,7 +125,7 @@ class RandomCouncilHistoriesIT {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void only_the_entitled_person_acts_and_the_minutes_name_that_person(int seed) {
+    void onlyTheEntitledPersonActsAndTheMinutesNameThatPerson(int seed) {
         boolean inSession = seed % 2 == 0;
         random = new Random(seed * 7919L);
         clock.moveTo(calendar.at(calendar.today().plusDays(1), LocalTime.of(8, 0)));

@@ -133,7 +133,7 @@ class MinutesTest {
     }
 
     @Test
-    void an_ordinary_session_takes_two_or_three_archival_pages() throws IOException {
+    void anOrdinarySessionTakesTwoOrThreeArchivalPages() throws IOException {
         byte[] pdf = minutesPdf.of(told(fixture.council()), "es");
 
         assertThat(MinutesPdfText.pages(pdf)).isBetween(2, 3);
@@ -141,7 +141,7 @@ class MinutesTest {
     }
 
     @Test
-    void the_same_record_gives_the_same_bytes_in_each_language() {
+    void theSameRecordGivesTheSameBytesInEachLanguage() {
         Minutes minutes = told(fixture.council());
 
         assertThat(minutesPdf.of(minutes, "es")).isEqualTo(minutesPdf.of(minutes, "es"));
@@ -218,7 +218,7 @@ class MinutesTest {
     }
 
     @Test
-    void a_draft_in_the_earlier_layout_keeps_its_digest_and_can_be_edited(
+    void aDraftInTheEarlierLayoutKeepsItsDigestAndCanBeEdited(
             @Autowired CanonicalMinutesText canonical, @Autowired ComposeDraft compose) {
         String text =
                 """
@@ -324,7 +324,7 @@ class MinutesTest {
     }
 
     @Test
-    void a_correction_is_additional_minutes_with_the_next_number_linked_both_ways() throws IOException {
+    void aCorrectionIsAdditionalMinutesWithTheNextNumberLinkedBothWays() throws IOException {
         Council council = fixture.council();
         UUID id = fixture.held(council);
         assertThatThrownBy(() -> community.run(council.secretary(), () -> commands.run(
@@ -406,7 +406,7 @@ class MinutesTest {
     }
 
     @Test
-    void a_closing_that_is_rolled_back_leaves_no_gap() {
+    void aClosingThatIsRolledBackLeavesNoGap() {
         Council council = fixture.council();
         Session session = fixture.session(council, List.of());
         transaction.executeWithoutResult(status -> {

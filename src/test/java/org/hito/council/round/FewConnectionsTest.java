@@ -46,7 +46,7 @@ class FewConnectionsTest {
     }
 
     @Test
-    void a_round_and_a_session_are_read_with_a_single_connection() throws SQLException {
+    void aRoundAndASessionAreReadWithASingleConnection() throws SQLException {
         SubmittedMilestone council = fixture.council(5);
         UUID secretary = fixture.secretary(council);
         String round = "/api/rounds/" + fixture.last(council).id();

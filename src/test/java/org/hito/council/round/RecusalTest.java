@@ -205,7 +205,7 @@ class RecusalTest {
     }
 
     @Test
-    void a_party_is_recognised_however_its_name_is_typed() {
+    void aPartyIsRecognisedHoweverItsNameIsTyped() {
         SubmittedMilestone council =
                 fixture.council(3, CouncilRule.SIMPLE, List.of("  ENTIDAD  2 S.A. ", "Éntidad. 3", "Entidad 12"));
         assertThat(fixture.last(council).roll())
@@ -214,7 +214,7 @@ class RecusalTest {
     }
 
     @Test
-    void a_party_is_recognised_by_its_former_name() {
+    void aPartyIsRecognisedByItsFormerName() {
         String before = "Hilanderías " + UUID.randomUUID();
         SubmittedMilestone council = fixture.council(3, CouncilRule.SIMPLE, List.of(before));
         assertThat(fixture.last(council).roll()).isNotEmpty().noneMatch(RollSeat::interested);

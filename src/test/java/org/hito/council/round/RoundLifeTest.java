@@ -60,7 +60,7 @@ class RoundLifeTest {
     RoundAccess access;
 
     @Test
-    void a_round_opens_with_a_frozen_roll_and_a_task_for_every_seat() {
+    void aRoundOpensWithAFrozenRollAndATaskForEverySeat() {
         SubmittedMilestone council = fixture.council(7);
         Round round = fixture.last(council);
         assertThat(round.number()).isEqualTo(1);
@@ -116,7 +116,7 @@ class RoundLifeTest {
     }
 
     @Test
-    void a_returned_item_carries_its_remarks() {
+    void aReturnedItemCarriesItsRemarks() {
         SubmittedMilestone council = fixture.council(3);
         fixture.vote(council, 0, RETURN);
         fixture.vote(council, 1, RETURN);
@@ -177,7 +177,7 @@ class RoundLifeTest {
     }
 
     @Test
-    void at_the_deadline_the_round_closes_with_what_was_cast() {
+    void atTheDeadlineTheRoundClosesWithWhatWasCast() {
         SubmittedMilestone council = fixture.council(3);
         fixture.vote(council, 0, APPROVE);
         fixture.vote(council, 1, REJECT);
@@ -191,7 +191,7 @@ class RoundLifeTest {
     }
 
     @Test
-    void without_a_quorum_at_the_deadline_the_round_lapses_and_another_opens() {
+    void withoutAQuorumAtTheDeadlineTheRoundLapsesAndAnotherOpens() {
         SubmittedMilestone council = fixture.council(3);
         fixture.vote(council, 0, APPROVE);
         clock.moveTo(fixture.last(council).deadline().plus(Duration.ofSeconds(2)));
@@ -205,7 +205,7 @@ class RoundLifeTest {
     }
 
     @Test
-    void the_chair_closes_at_any_time_and_below_the_quorum_it_lapses() {
+    void theChairClosesAtAnyTimeAndBelowTheQuorumItLapses() {
         SubmittedMilestone council = fixture.council(5);
         fixture.vote(council, 1, APPROVE);
         assertThatThrownBy(() -> fixture.run(
@@ -227,7 +227,7 @@ class RoundLifeTest {
     }
 
     @Test
-    void an_adjourned_round_waits_and_is_resumed_by_the_chair_with_a_new_one() {
+    void anAdjournedRoundWaitsAndIsResumedByTheChairWithANewOne() {
         SubmittedMilestone council = fixture.council(3);
         fixture.vote(council, 1, APPROVE);
         UUID first = fixture.last(council).id();
@@ -272,7 +272,7 @@ class RoundLifeTest {
     }
 
     @Test
-    void a_round_adjourned_to_a_day_is_called_again_on_that_day() {
+    void aRoundAdjournedToADayIsCalledAgainOnThatDay() {
         SubmittedMilestone council = fixture.council(3);
         LocalDate day = TestClock.today().plusDays(20);
         fixture.run(
@@ -331,7 +331,7 @@ class RoundLifeTest {
     }
 
     @Test
-    void a_seat_of_a_party_is_proposed_for_recusal_but_not_recused() {
+    void aSeatOfAPartyIsProposedForRecusalButNotRecused() {
         SubmittedMilestone council = fixture.council(3, CouncilRule.SIMPLE, List.of("entidad 2"));
         assertThat(fixture.last(council).roll())
                 .extracting(RollSeat::interested)
@@ -371,7 +371,7 @@ class RoundLifeTest {
     }
 
     @Test
-    void the_time_on_hold_is_given_back_to_the_open_round() {
+    void theTimeOnHoldIsGivenBackToTheOpenRound() {
         SubmittedMilestone council = fixture.council(3);
         Instant deadline = fixture.last(council).deadline();
         fixture.publishEvent(new InitiativeResumed(council.initiative(), Duration.ofDays(30)));
@@ -385,7 +385,7 @@ class RoundLifeTest {
     }
 
     @Test
-    void a_withdrawn_initiative_leaves_no_round_open() {
+    void aWithdrawnInitiativeLeavesNoRoundOpen() {
         SubmittedMilestone council = fixture.council(3);
         fixture.vote(council, 1, APPROVE);
         fixture.publishEvent(new InitiativeClosed(council.initiative()));
@@ -394,7 +394,7 @@ class RoundLifeTest {
     }
 
     @Test
-    void a_director_who_holds_a_seat_never_votes_on_the_own_item() {
+    void aDirectorWhoHoldsASeatNeverVotesOnTheOwnItem() {
         SubmittedMilestone council = fixture.council(4);
         fixture.run(council.admin(), () -> {
             councils.vacate(council.seats().get(3));
@@ -411,7 +411,7 @@ class RoundLifeTest {
     }
 
     @Test
-    void the_chair_breaks_a_tie_where_the_rule_says_so() {
+    void theChairBreaksATieWhereTheRuleSaysSo() {
         CouncilRule rule = new CouncilRule("simple", Share.HALF, Share.HALF, true, 5);
         SubmittedMilestone council = fixture.council(2, rule, List.of());
         fixture.vote(council, 1, REJECT);
@@ -420,7 +420,7 @@ class RoundLifeTest {
     }
 
     @Test
-    void a_rule_that_changes_leaves_an_open_round_as_it_was() {
+    void aRuleThatChangesLeavesAnOpenRoundAsItWas() {
         SubmittedMilestone council = fixture.council(3);
         CouncilRule strict = new CouncilRule("simple", Share.of("3/4"), Share.of("3/4"), false, 2);
         fixture.run(council.admin(), () -> councils.changeRule(council.body(), strict));

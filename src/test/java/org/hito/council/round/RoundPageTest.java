@@ -48,7 +48,7 @@ class RoundPageTest {
     As as;
 
     @Test
-    void a_member_reads_votes_and_changes_the_vote() throws Exception {
+    void aMemberReadsVotesAndChangesTheVote() throws Exception {
         SubmittedMilestone council = fixture.council(5);
         Cookie member = as.cookie(council.members().get(1));
         String round = "/rounds/" + fixture.last(council).id();
@@ -227,7 +227,7 @@ class RoundPageTest {
     }
 
     @Test
-    void a_claim_is_made_on_the_page_and_ruled_there_by_the_chair() throws Exception {
+    void aClaimIsMadeOnThePageAndRuledThereByTheChair() throws Exception {
         SubmittedMilestone council = fixture.council(5);
         Cookie chair = as.cookie(council.chair());
         Cookie member = as.cookie(council.members().get(1));
@@ -277,7 +277,7 @@ class RoundPageTest {
     }
 
     @Test
-    void the_administrator_adopts_a_pack_and_names_a_substitute_on_the_page() throws Exception {
+    void theAdministratorAdoptsAPackAndNamesASubstituteOnThePage() throws Exception {
         SubmittedMilestone council = fixture.council(3);
         Cookie admin = as.cookie(council.admin());
         String body = "/bodies/" + council.body();

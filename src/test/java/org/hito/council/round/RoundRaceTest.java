@@ -54,7 +54,7 @@ class RoundRaceTest {
     JsonMapper json;
 
     @RepeatedTest(3)
-    void nine_ballots_at_once_close_the_round_once() {
+    void nineBallotsAtOnceCloseTheRoundOnce() {
         SubmittedMilestone council = fixture.council(9);
         UUID round = fixture.last(council).id();
         List<Throwable> refused = race(council.members().stream()
@@ -66,7 +66,7 @@ class RoundRaceTest {
     }
 
     @RepeatedTest(3)
-    void nine_tasks_completed_at_once_close_the_round_once() {
+    void nineTasksCompletedAtOnceCloseTheRoundOnce() {
         SubmittedMilestone council = fixture.council(9);
         List<Throwable> refused = race(council.members().stream()
                 .<Runnable>map(member -> () -> fixture.run(
@@ -100,7 +100,7 @@ class RoundRaceTest {
     }
 
     @RepeatedTest(3)
-    void a_vote_and_a_recusal_of_one_seat_end_in_the_recusal() {
+    void aVoteAndARecusalOfOneSeatEndInTheRecusal() {
         SubmittedMilestone council = fixture.council(5);
         UUID member = council.members().get(4);
         UUID round = fixture.last(council).id();
@@ -160,7 +160,7 @@ class RoundRaceTest {
     }
 
     @RepeatedTest(3)
-    void two_ballots_of_one_seat_leave_one_and_complete_its_task_once() {
+    void twoBallotsOfOneSeatLeaveOneAndCompleteItsTaskOnce() {
         SubmittedMilestone council = fixture.council(5);
         List<Throwable> refused = race(
                 List.of(() -> fixture.vote(council, 4, Vote.REJECT), () -> fixture.vote(council, 4, Vote.APPROVE)));

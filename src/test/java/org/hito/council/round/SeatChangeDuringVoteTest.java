@@ -78,12 +78,12 @@ class SeatChangeDuringVoteTest {
     }
 
     @AfterEach
-    void no_change_raises_a_tamper_alarm() {
+    void noChangeRaisesATamperAlarm() {
         assertThat(differences()).isEmpty();
     }
 
     @Test
-    void the_successor_casts_the_deciding_vote() {
+    void theSuccessorCastsTheDecidingVote() {
         for (int member = 0; member < 4; member++) {
             fixture.vote(council, member, member < 2 ? Vote.APPROVE : Vote.REJECT);
         }
@@ -118,7 +118,7 @@ class SeatChangeDuringVoteTest {
     }
 
     @Test
-    void the_powers_of_a_chair_who_has_voted_pass_to_the_successor() {
+    void thePowersOfAChairWhoHasVotedPassToTheSuccessor() {
         fixture.vote(council, 0, Vote.APPROVE);
         UUID successor = replace(0);
 
@@ -129,7 +129,7 @@ class SeatChangeDuringVoteTest {
     }
 
     @Test
-    void the_successor_of_a_chair_who_has_voted_rules_on_a_claim() {
+    void theSuccessorOfAChairWhoHasVotedRulesOnAClaim() {
         fixture.vote(council, 0, Vote.APPROVE);
         UUID successor = replace(0);
         client.ok(
@@ -149,7 +149,7 @@ class SeatChangeDuringVoteTest {
     }
 
     @Test
-    void a_member_who_moves_to_another_seat_does_not_vote_twice() {
+    void aMemberWhoMovesToAnotherSeatDoesNotVoteTwice() {
         UUID member = council.members().get(1);
         fixture.vote(council, 1, Vote.APPROVE);
         replace(1);
@@ -167,7 +167,7 @@ class SeatChangeDuringVoteTest {
     }
 
     @Test
-    void a_substitute_does_not_vote_after_the_last_day() {
+    void aSubstituteDoesNotVoteAfterTheLastDay() {
         UUID substitute = fixture.person("substitute", null);
         fixture.run(
                 council.admin(),
@@ -183,8 +183,7 @@ class SeatChangeDuringVoteTest {
 
     @ParameterizedTest
     @EnumSource(names = {"ADMINISTRATOR", "AUDITOR"})
-    void a_seat_must_be_vacated_before_its_holder_gets_a_non_voting_role(
-            Role role, @Autowired AccountProvisioning provisioning) {
+    void aSeatMustBeVacatedBeforeItsHolderGetsANonVotingRole(Role role, @Autowired AccountProvisioning provisioning) {
         UUID member = council.members().get(1);
         UUID substitute = fixture.person("substitute", "PROFESSIONAL");
         fixture.run(
@@ -207,7 +206,7 @@ class SeatChangeDuringVoteTest {
     }
 
     @Test
-    void a_member_whom_an_earlier_release_made_an_auditor_does_not_vote() {
+    void aMemberWhomAnEarlierReleaseMadeAnAuditorDoesNotVote() {
         UUID member = council.members().get(1);
         jdbc.sql("INSERT INTO person_role (person, role) VALUES (?, 'AUDITOR')")
                 .param(member)
@@ -222,7 +221,7 @@ class SeatChangeDuringVoteTest {
     }
 
     @Test
-    void a_firm_account_gets_no_seat(@Autowired Community community, @Autowired CreationFixture creation) {
+    void aFirmAccountGetsNoSeat(@Autowired Community community, @Autowired CreationFixture creation) {
         String firm = "Telas " + UUID.randomUUID();
         community.addParticipant(creation.registered().initiative(), firm, ActorKind.FIRM);
         UUID account = community.person("firm-user", null);
@@ -235,7 +234,7 @@ class SeatChangeDuringVoteTest {
     }
 
     @Test
-    void the_phone_vote_of_a_former_member_does_not_become_a_ballot() {
+    void thePhoneVoteOfAFormerMemberDoesNotBecomeABallot() {
         client.ok(
                 fixture.secretary(council),
                 post(round + "/phoned-votes"),
@@ -249,7 +248,7 @@ class SeatChangeDuringVoteTest {
     }
 
     @Test
-    void a_successor_who_is_swapped_in_the_database_is_detected() {
+    void aSuccessorWhoIsSwappedInTheDatabaseIsDetected() {
         UUID successor = replace(1);
         String swap = "UPDATE council_round_seat SET holder = ? WHERE seat = ?";
 

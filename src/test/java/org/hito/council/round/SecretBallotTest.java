@@ -227,7 +227,7 @@ class SecretBallotTest {
     }
 
     @Test
-    void votes_that_nobody_can_read_do_not_count() throws IOException {
+    void votesThatNobodyCanReadDoNotCount() throws IOException {
         SubmittedMilestone council = fixture.council(3, Rules.secretBallot(), List.of());
         opened(council, fixture.secretary(council), 3);
         UUID round = fixture.last(council).id();
@@ -318,7 +318,7 @@ class SecretBallotTest {
     }
 
     @Test
-    void an_idempotency_key_stores_no_fingerprint_of_a_ballot() {
+    void anIdempotencyKeyStoresNoFingerprintOfABallot() {
         SubmittedMilestone council = fixture.council(3, Rules.secretBallot(), List.of());
         opened(council, fixture.secretary(council), 3);
         String count = "SELECT count(fingerprint) FROM idempotency_key";

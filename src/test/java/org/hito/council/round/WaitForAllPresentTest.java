@@ -58,7 +58,7 @@ class WaitForAllPresentTest {
     private UUID secretary;
 
     @Test
-    void a_settled_vote_still_takes_the_ballots_of_those_present() {
+    void aSettledVoteStillTakesTheBallotsOfThosePresent() {
         openPoint(true, 7);
         approve(4);
         assertThat(round()).contains("faltan los votos de 3 miembros presentes");
@@ -73,7 +73,7 @@ class WaitForAllPresentTest {
     }
 
     @Test
-    void absent_members_are_not_waited_for() {
+    void absentMembersAreNotWaitedFor() {
         openPoint(true, 5);
         approve(3);
         fixture.vote(council, 3, Vote.REJECT);
@@ -84,7 +84,7 @@ class WaitForAllPresentTest {
     }
 
     @Test
-    void the_vote_closes_when_the_last_undecided_member_leaves() {
+    void theVoteClosesWhenTheLastUndecidedMemberLeaves() {
         String session = openPoint(true, 5);
         approve(4);
 
@@ -94,7 +94,7 @@ class WaitForAllPresentTest {
     }
 
     @Test
-    void the_chair_can_count_without_waiting() {
+    void theChairCanCountWithoutWaiting() {
         String session = openPoint(true, 7);
         approve(4);
 
@@ -104,7 +104,7 @@ class WaitForAllPresentTest {
     }
 
     @Test
-    void written_votes_and_bodies_without_the_setting_close_once_settled() {
+    void writtenVotesAndBodiesWithoutTheSettingCloseOnceSettled() {
         openPoint(false, 7);
         approve(4);
         assertThat(fixture.last(council).end().by()).isEqualTo(EndedBy.SETTLED);
@@ -115,7 +115,7 @@ class WaitForAllPresentTest {
     }
 
     @Test
-    void a_request_without_the_setting_means_off_for_a_new_body_and_unchanged_for_an_existing_one() {
+    void aRequestWithoutTheSettingMeansOffForANewBodyAndUnchangedForAnExistingOne() {
         UUID admin = fixture.person("admin", "ADMINISTRATOR");
         String created = client.refused(
                 201,
@@ -136,7 +136,7 @@ class WaitForAllPresentTest {
     }
 
     @Test
-    void a_body_created_in_the_browser_waits() {
+    void aBodyCreatedInTheBrowserWaits() {
         String name = "Comité " + UUID.randomUUID();
         Answer.of(
                 mvc,
@@ -153,7 +153,7 @@ class WaitForAllPresentTest {
     }
 
     @Test
-    void an_existing_body_is_offered_the_setting_and_keeps_its_planned_rule() {
+    void anExistingBodyIsOfferedTheSettingAndKeepsItsPlannedRule() {
         council = fixture.council(3);
         String page = "/bodies/" + council.body();
         String offer = page + "/rule/wait-for-all-present";

@@ -26,7 +26,7 @@ class ChoiceOracleTest {
     private int compared;
 
     @Test
-    void every_body_of_up_to_four_seats_chooses_as_the_rule_says() {
+    void everyBodyOfUpToFourSeatsChoosesAsTheRuleSays() {
         for (int options = 2; options <= 4; options++) {
             for (int places = 1; places < options; places++) {
                 List<Set<Integer>> ballots = ballots(options, places);

@@ -95,7 +95,7 @@ class RuleWebTest {
     }
 
     @Test
-    void a_head_count_and_limits_are_set_and_read_back_as_they_were_written() {
+    void aHeadCountAndLimitsAreSetAndReadBackAsTheyWereWritten() {
         SubmittedMilestone council = fixture.council(4);
         String made = json(
                 201,
@@ -140,7 +140,7 @@ class RuleWebTest {
     }
 
     @Test
-    void a_head_count_beyond_the_seats_of_the_body_is_refused_with_both_numbers() {
+    void aHeadCountBeyondTheSeatsOfTheBodyIsRefusedWithBothNumbers() {
         SubmittedMilestone council = fixture.council(3);
         String settings = "/api/bodies/" + council.body() + "/settings";
         String rules = "/api/bodies/" + council.body() + "/rules";
@@ -256,7 +256,7 @@ class RuleWebTest {
     }
 
     @Test
-    void a_seat_is_found_under_its_own_body_only() {
+    void aSeatIsFoundUnderItsOwnBodyOnly() {
         SubmittedMilestone council = fixture.council(3);
         SubmittedMilestone other = fixture.council(3);
         UUID person = fixture.person("suplente", null);
@@ -311,7 +311,7 @@ class RuleWebTest {
     }
 
     @Test
-    void a_claim_is_made_by_a_member_ruled_by_the_chair_and_seen_by_all() {
+    void aClaimIsMadeByAMemberRuledByTheChairAndSeenByAll() {
         SubmittedMilestone council = fixture.council(4);
         UUID claimant = council.members().get(1);
         String recusals = path(council) + "/recusals";
@@ -368,7 +368,7 @@ class RuleWebTest {
     }
 
     @Test
-    void a_strategic_decision_is_reopened_by_the_chair_only_and_both_point_at_each_other() {
+    void aStrategicDecisionIsReopenedByTheChairOnlyAndBothPointAtEachOther() {
         SubmittedMilestone council = fixture.council(1);
         UUID item = fixture.strategic(council, "Sede " + UUID.randomUUID());
         String round = "/api/rounds/" + fixture.last(item).id();

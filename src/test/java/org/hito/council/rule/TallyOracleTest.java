@@ -71,7 +71,7 @@ class TallyOracleTest {
 
     @ParameterizedTest
     @MethodSource("kinds")
-    void every_small_body_counts_as_the_rule_says(Text text) {
+    void everySmallBodyCountsAsTheRuleSays(Text text) {
         for (int seats = 0; seats <= Depth.of(6, 9); seats++) {
             Rolls.every(seats, WRITTEN, body -> compare(text, body));
             // if nobody attends without voting, the case repeats one of the written votes
@@ -84,7 +84,7 @@ class TallyOracleTest {
     }
 
     @Test
-    void every_mixture_of_settings_counts_as_the_rule_says_in_small_bodies() {
+    void everyMixtureOfSettingsCountsAsTheRuleSaysInSmallBodies() {
         for (Amount quorum : List.of(HALF, TWO_THIRDS, THREE, new Amount(1, 0))) {
             for (Amount threshold : List.of(HALF, AT_LEAST_TWO_THIRDS, new Amount(1, 3), THREE)) {
                 for (int minimum = 0; minimum <= 3; minimum++) {
@@ -110,7 +110,7 @@ class TallyOracleTest {
     /** Secret votes are assigned to seats in a different order than they were cast, and no ballot counts as the chair's. */
     @ParameterizedTest
     @MethodSource("kinds")
-    void a_secret_vote_counts_as_an_open_one_in_which_nobody_breaks_a_tie(Text text) {
+    void aSecretVoteCountsAsAnOpenOneInWhichNobodyBreaksATie(Text text) {
         Text plain = new Text(
                 text.quorum(),
                 text.byPresence(),
@@ -174,7 +174,7 @@ class TallyOracleTest {
     }
 
     @Test
-    void random_larger_bodies_count_as_the_rule_says() {
+    void randomLargerBodiesCountAsTheRuleSays() {
         Random random = new Random(20_270_312);
         for (int round = 0; round < Depth.of(10_000, 100_000); round++) {
             compare(Rolls.someRule(random), Rolls.some(random, 10 + random.nextInt(41), 1 + random.nextInt(4)));
@@ -182,7 +182,7 @@ class TallyOracleTest {
     }
 
     @Test
-    void the_moment_of_closing_and_what_it_resolves_do_not_depend_on_the_order_of_arrival() {
+    void theMomentOfClosingAndWhatItResolvesDoNotDependOnTheOrderOfArrival() {
         Random random = new Random(41);
         for (int round = 0; round < Depth.of(300, 2_000); round++) {
             CouncilRule rule = Rolls.rule(Rolls.someRule(random));
@@ -204,7 +204,7 @@ class TallyOracleTest {
     }
 
     @Test
-    void the_same_ballots_are_the_same_count_in_any_order() {
+    void theSameBallotsAreTheSameCountInAnyOrder() {
         Random random = new Random(42);
         for (int round = 0; round < 5_000; round++) {
             CouncilRule rule = Rolls.rule(Rolls.someRule(random));

@@ -24,7 +24,7 @@ class TallyPolicyTest {
     private final TallyPolicy policy = new TallyPolicy();
 
     @Test
-    void a_settled_round_stays_settled_whatever_is_cast_next() {
+    void aSettledRoundStaysSettledWhateverIsCastNext() {
         Random random = new Random(7);
         for (int round = 0; round < 3_000; round++) {
             CouncilRule rule = Rolls.rule(Rolls.someRule(random));
@@ -44,7 +44,7 @@ class TallyPolicyTest {
     }
 
     @Test
-    void a_body_of_one_seat_decides_alone() {
+    void aBodyOfOneSeatDecidesAlone() {
         Tally tally = tally(APPROVE);
         assertThat(tally.settled()).isTrue();
         assertThat(tally.outcome()).isEqualTo(Outcome.APPROVED);
@@ -67,7 +67,7 @@ class TallyPolicyTest {
     }
 
     @Test
-    void a_recusal_after_voting_takes_the_ballot_and_the_seat_out_of_the_bases() {
+    void aRecusalAfterVotingTakesTheBallotAndTheSeatOutOfTheBases() {
         Tally tally = tally(APPROVE, APPROVE, REJECT, RECUSED_AFTER_VOTING, ABSENT);
         assertThat(tally.seats()).isEqualTo(4);
         assertThat(tally.cast()).isEqualTo(3);
@@ -98,7 +98,7 @@ class TallyPolicyTest {
     }
 
     @Test
-    void every_sentence_exists_in_both_languages() {
+    void everySentenceExistsInBothLanguages() {
         Random random = new Random(3);
         for (int round = 0; round < 3_000; round++) {
             CouncilRule rule = Rolls.rule(Rolls.someRule(random));
@@ -127,7 +127,7 @@ class TallyPolicyTest {
     }
 
     @Test
-    void in_a_board_the_majority_is_that_of_its_members_and_not_of_those_present() {
+    void inABoardTheMajorityIsThatOfItsMembersAndNotOfThosePresent() {
         CouncilRule board = RulePack.COMMERCIAL_CODE_BOARDS.rule();
         VoteCall session = new VoteCall(true, false);
         List<Act> five = List.of(APPROVE, APPROVE, APPROVE, REJECT, REJECT, ABSENT);
@@ -139,7 +139,7 @@ class TallyPolicyTest {
     }
 
     @Test
-    void four_of_six_reach_at_least_two_thirds_and_are_not_more_than_two_thirds() {
+    void fourOfSixReachAtLeastTwoThirdsAndAreNotMoreThanTwoThirds() {
         List<SeatVoteState> six = roll(List.of(APPROVE, APPROVE, APPROVE, APPROVE, REJECT, REJECT));
 
         assertThat(policy.tally(majority(">=2/3"), six).outcome()).isEqualTo(Outcome.APPROVED);
@@ -159,7 +159,7 @@ class TallyPolicyTest {
     }
 
     @Test
-    void a_second_call_may_have_a_quorum_of_its_own() {
+    void aSecondCallMayHaveAQuorumOfItsOwn() {
         CouncilRule simple = CouncilRule.SIMPLE;
         CouncilRule rule = new CouncilRule(
                 "simple",

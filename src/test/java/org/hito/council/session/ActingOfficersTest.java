@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class ActingOfficersTest extends SessionFixture {
 
     @Test
-    void a_client_that_names_nobody_reaches_signed_minutes_without_the_absent_chair() {
+    void aClientThatNamesNobodyReachesSignedMinutesWithoutTheAbsentChair() {
         begin("1", "2", "3");
 
         assertThat(client.tasks(member(1))).contains("open-session-item");
@@ -36,7 +36,7 @@ class ActingOfficersTest extends SessionFixture {
     }
 
     @Test
-    void members_hold_the_session_when_chair_and_secretary_are_both_absent() {
+    void membersHoldTheSessionWhenChairAndSecretaryAreBothAbsent() {
         convene(CouncilRule.SIMPLE);
         name(403, member(2), "chair", member(2));
         clock.moveTo(planned);
@@ -59,7 +59,7 @@ class ActingOfficersTest extends SessionFixture {
     }
 
     @Test
-    void the_chair_hands_over_and_leaves_during_a_vote() {
+    void theChairHandsOverAndLeavesDuringAVote() {
         begin("0", "1", "2", "3", "4");
         String round = openPoint(council.chair());
         name(409, secretary, "chair", member(3));
@@ -82,7 +82,7 @@ class ActingOfficersTest extends SessionFixture {
     }
 
     @Test
-    void a_late_chair_takes_over_with_the_open_task() {
+    void aLateChairTakesOverWithTheOpenTask() {
         begin("1", "2", "3");
         name(409, secretary, "chair", member(4));
         name(409, secretary, "secretary", council.director());
@@ -95,7 +95,7 @@ class ActingOfficersTest extends SessionFixture {
     }
 
     @Test
-    void another_secretary_can_take_the_minutes() {
+    void anotherSecretaryCanTakeTheMinutes() {
         begin("0", "1", "2");
         UUID colleague = fixture.secretary(fixture.submitForAnotherInitiative(council));
 
@@ -108,7 +108,7 @@ class ActingOfficersTest extends SessionFixture {
     }
 
     @Test
-    void an_officer_who_is_swapped_in_the_database_raises_the_alarm() {
+    void anOfficerWhoIsSwappedInTheDatabaseRaisesTheAlarm() {
         begin("1", "2", "3");
         String swap = "UPDATE council_session SET officers = replace(officers, ?, ?) WHERE id = ?";
 

@@ -110,7 +110,7 @@ class AdvisorySessionTest {
     }
 
     @Test
-    void only_the_team_convenes_and_only_team_and_advisers_see_the_session() {
+    void onlyTheTeamConvenesAndOnlyTeamAndAdvisersSeeTheSession() {
         UUID secretary = fixture.secretary(promoters);
         UUID otherSecretary = fixture.secretary(fixture.council(3));
         String request = data(client.filled(director, council));
@@ -157,7 +157,7 @@ class AdvisorySessionTest {
     }
 
     @Test
-    void nothing_on_the_agenda_is_voted_on() {
+    void nothingOnTheAgendaIsVotedOn() {
         ObjectNode form = client.filled(director, council);
         form.putArray("items").add(promoters.item().toString());
         client.refused(422, director, post("/api/sessions"), data(form));
@@ -205,7 +205,7 @@ class AdvisorySessionTest {
     }
 
     @Test
-    void recommendations_and_commitments_reach_the_team() {
+    void recommendationsAndCommitmentsReachTheTeam() {
         UUID secretary = fixture.secretary(promoters);
         String minutes = "/api/minutes/" + hold(client.convened(director, council));
         ObjectNode first = json.createObjectNode()

@@ -181,7 +181,7 @@ class AgendaTest {
     }
 
     @Test
-    void points_are_put_in_order_and_keep_their_numbers() {
+    void pointsArePutInOrderAndKeepTheirNumbers() {
         SubmittedMilestone council = fixture.council(3);
         UUID secretary = fixture.secretary(council);
         String session = client.convened(secretary, withReport(secretary, council));

@@ -20,7 +20,7 @@ class AttendanceCorrectionTest extends SessionFixture {
     private String minutes;
 
     @Test
-    void a_correction_rewrites_the_draft_and_raises_no_alarm() {
+    void aCorrectionRewritesTheDraftAndRaisesNoAlarm() {
         decideWithThreeOfFour();
 
         correct(200, 3, "'mode':'ABSENT'");
@@ -35,7 +35,7 @@ class AttendanceCorrectionTest extends SessionFixture {
     }
 
     @Test
-    void a_voter_cannot_become_absent_or_late() {
+    void aVoterCannotBecomeAbsentOrLate() {
         decideWithThreeOfFour();
 
         assertThat(correct(409, 1, "'mode':'ABSENT'")).contains("votó en el punto 1");
@@ -44,7 +44,7 @@ class AttendanceCorrectionTest extends SessionFixture {
     }
 
     @Test
-    void nobody_joins_a_vote_that_closed_because_everyone_present_had_voted() {
+    void nobodyJoinsAVoteThatClosedBecauseEveryonePresentHadVoted() {
         convene(CouncilRule.SIMPLE.withWaitForAllPresent(true));
         clock.moveTo(planned);
         attend(secretary, "0", "1", "2");
@@ -62,7 +62,7 @@ class AttendanceCorrectionTest extends SessionFixture {
     }
 
     @Test
-    void a_point_without_a_quorum_cannot_gain_one() {
+    void aPointWithoutAQuorumCannotGainOne() {
         begin("0", "1");
         openPoint(secretary);
         minutes = close(secretary);
@@ -71,7 +71,7 @@ class AttendanceCorrectionTest extends SessionFixture {
     }
 
     @Test
-    void a_decided_point_cannot_lose_its_quorum() {
+    void aDecidedPointCannotLoseItsQuorum() {
         begin("0", "1", "2");
         openPoint(secretary);
         send(200, secretary, session + "/items/1/show-of-hands", "{'data':{'everybody':'APPROVE'}}");
@@ -82,7 +82,7 @@ class AttendanceCorrectionTest extends SessionFixture {
     }
 
     @Test
-    void a_session_that_started_early_keeps_everybody_at_its_start() {
+    void aSessionThatStartedEarlyKeepsEverybodyAtItsStart() {
         convene(CouncilRule.SIMPLE);
         clock.moveTo(planned.minus(Duration.ofHours(2)));
         attend(secretary, "0", "1", "2", "3", "4");
@@ -94,7 +94,7 @@ class AttendanceCorrectionTest extends SessionFixture {
     }
 
     @Test
-    void bad_input_and_other_people_are_refused() {
+    void badInputAndOtherPeopleAreRefused() {
         decideWithThreeOfFour();
 
         send(403, member(1), minutes + "/attendance", "{}");
@@ -106,7 +106,7 @@ class AttendanceCorrectionTest extends SessionFixture {
     }
 
     @Test
-    void the_page_keeps_the_reasons_of_a_refused_correction() throws Exception {
+    void thePageKeepsTheReasonsOfARefusedCorrection() throws Exception {
         decideWithThreeOfFour();
         String path = minutes.replace("/api", "");
 
@@ -125,7 +125,7 @@ class AttendanceCorrectionTest extends SessionFixture {
     }
 
     @Test
-    void a_chair_who_was_marked_present_by_mistake_neither_presides_nor_signs() {
+    void aChairWhoWasMarkedPresentByMistakeNeitherPresidesNorSigns() {
         closeWithoutVotes();
         assertThat(page(secretary, minutes + "/draft")).contains("name=\"replacement\"");
 
@@ -140,7 +140,7 @@ class AttendanceCorrectionTest extends SessionFixture {
     }
 
     @Test
-    void a_chair_who_came_late_presides_from_the_arrival() {
+    void aChairWhoCameLatePresidesFromTheArrival() {
         closeWithoutVotes();
 
         correct(200, 0, "'mode':'IN_PERSON','arrived':'09:20','replacement':'%s'".formatted(username(member(1))));

@@ -66,7 +66,7 @@ class AttendanceTest {
     }
 
     @Test
-    void a_written_vote_has_no_attendance() {
+    void aWrittenVoteHasNoAttendance() {
         SubmittedMilestone council = fixture.council(3);
         assertThatThrownBy(() -> note(council.item(), Set.of())).isInstanceOf(StateConflict.class);
     }

@@ -57,7 +57,7 @@ class BeforeTheVoteTest {
     As as;
 
     @Test
-    void the_chair_chooses_when_a_written_vote_closes_within_the_rule() {
+    void theChairChoosesWhenAWrittenVoteClosesWithinTheRule() {
         SubmittedMilestone council = fixture.council(3);
         String round = round(council);
         Instant ruled = fixture.last(council).deadline();
@@ -91,7 +91,7 @@ class BeforeTheVoteTest {
     }
 
     @Test
-    void a_vote_by_phone_counts_at_the_closing_unless_its_member_objects() {
+    void aVoteByPhoneCountsAtTheClosingUnlessItsMemberObjects() {
         SubmittedMilestone council = fixture.council(5);
         UUID secretary = fixture.secretary(council);
         String round = round(council);
@@ -132,7 +132,7 @@ class BeforeTheVoteTest {
     }
 
     @Test
-    void the_whole_council_reads_what_a_member_asks_and_the_director_answers() {
+    void theWholeCouncilReadsWhatAMemberAsksAndTheDirectorAnswers() {
         SubmittedMilestone council = fixture.council(3);
         String round = round(council);
         client.refused(403, council.director(), post(round + "/questions"), "{\"text\":\"¿Y yo?\"}");
@@ -168,7 +168,7 @@ class BeforeTheVoteTest {
     }
 
     @Test
-    void members_excuse_themselves_and_guests_come_for_one_point() {
+    void membersExcuseThemselvesAndGuestsComeForOnePoint() {
         SubmittedMilestone council = fixture.council(3);
         UUID secretary = fixture.secretary(council);
         UUID member = council.members().get(1);

@@ -53,7 +53,7 @@ class MinutesContentTest extends SessionFixture {
     }
 
     @Test
-    void a_full_session_fits_three_archival_pages_in_the_prescribed_order() throws Exception {
+    void aFullSessionFitsThreeArchivalPagesInThePrescribedOrder() throws Exception {
         UUID election = proposeElection();
         ObjectNode form = client.filled(secretary, council.body())
                 .put("type", "EXTRAORDINARY")
@@ -117,7 +117,7 @@ class MinutesContentTest extends SessionFixture {
     }
 
     @Test
-    void the_substitute_who_attended_and_did_not_vote_is_named() throws Exception {
+    void theSubstituteWhoAttendedAndDidNotVoteIsNamed() throws Exception {
         openVote();
         vote(Vote.APPROVE, member(0), member(1), member(2), member(3));
         String minutes = close(member(0));
@@ -141,7 +141,7 @@ class MinutesContentTest extends SessionFixture {
     }
 
     @Test
-    void an_abstention_is_not_a_blank_vote() {
+    void anAbstentionIsNotABlankVote() {
         openVote();
         vote(Vote.APPROVE, member(0), member(1), member(2));
         vote(Vote.ABSTAIN, member(3), substitute);
@@ -192,7 +192,7 @@ class MinutesContentTest extends SessionFixture {
     }
 
     @Test
-    void a_tie_that_the_chair_broke_is_explained() {
+    void aTieThatTheChairBrokeIsExplained() {
         openVote();
         vote(Vote.APPROVE, member(0), member(1));
         vote(Vote.REJECT, member(2), member(3));
@@ -203,7 +203,7 @@ class MinutesContentTest extends SessionFixture {
     }
 
     @Test
-    void the_approval_of_the_agenda_is_stated_only_once_it_is_recorded() {
+    void theApprovalOfTheAgendaIsStatedOnlyOnceItIsRecorded() {
         openVote();
         send(403, member(2), session + "/agenda/approve", "{}");
         String minutes = close(member(0));
@@ -230,7 +230,7 @@ class MinutesContentTest extends SessionFixture {
     }
 
     @Test
-    void formalities_that_were_changed_in_the_database_raise_an_alarm() {
+    void formalitiesThatWereChangedInTheDatabaseRaiseAnAlarm() {
         session = client.convened(secretary, council.body());
         String update = "UPDATE council_session SET type = ?, agenda_approved = ? WHERE id = ?";
         try {
@@ -243,7 +243,7 @@ class MinutesContentTest extends SessionFixture {
     }
 
     @Test
-    void a_team_reads_only_the_signed_extract_about_its_initiative() throws Exception {
+    void aTeamReadsOnlyTheSignedExtractAboutItsInitiative() throws Exception {
         proposeElection();
         openVote();
         vote(Vote.APPROVE_WITH_CONDITIONS, member(0), member(1), member(2));
@@ -267,7 +267,7 @@ class MinutesContentTest extends SessionFixture {
     }
 
     @Test
-    void a_recused_member_reads_the_minutes_whole_and_the_annex_without_the_reasons_of_that_point() throws Exception {
+    void aRecusedMemberReadsTheMinutesWholeAndTheAnnexWithoutTheReasonsOfThatPoint() throws Exception {
         UUID other = fixture.strategic(council, "Sede de la feria");
         session = client.convened(secretary, council.body());
         start("IN_PERSON");
@@ -302,7 +302,7 @@ class MinutesContentTest extends SessionFixture {
     }
 
     @Test
-    void a_substitute_attends_online_and_the_minutes_have_both_statements() {
+    void aSubstituteAttendsOnlineAndTheMinutesHaveBothStatements() {
         session = client.convened(secretary, council.body());
         clock.moveTo(client.planned(session, secretary));
         String attendance = client.attendance(5, "0", "1", "2", "3").replace("ABSENT", "SUBSTITUTE_REMOTE");
@@ -342,7 +342,7 @@ class MinutesContentTest extends SessionFixture {
     }
 
     @Test
-    void the_annex_does_not_count_an_absent_seat_as_not_cast() {
+    void theAnnexDoesNotCountAnAbsentSeatAsNotCast() {
         session = client.convened(secretary, council.body());
         start("ABSENT");
         openPoint(secretary);
@@ -354,7 +354,7 @@ class MinutesContentTest extends SessionFixture {
     }
 
     @Test
-    void members_are_notified_of_a_new_rule() {
+    void membersAreNotifiedOfANewRule() {
         client.ok(
                 council.admin(),
                 put("/api/bodies/" + council.body() + "/settings"),
@@ -365,7 +365,7 @@ class MinutesContentTest extends SessionFixture {
     }
 
     @Test
-    void conditions_and_the_minutes_of_a_written_vote_keep_the_former_name_of_the_council() {
+    void conditionsAndTheMinutesOfAWrittenVoteKeepTheFormerNameOfTheCouncil() {
         vote(Vote.APPROVE_WITH_CONDITIONS, member(0), member(1), member(2));
         clock.advance(Duration.ofMinutes(1));
         send(200, council.admin(), "/api/bodies/" + council.body() + "/rename", "{'name':'Nuevo nombre'}");

@@ -40,7 +40,7 @@ class NoticePeriodTest {
     MovableClock clock;
 
     @Test
-    void neither_the_day_of_convening_nor_that_of_the_session_is_counted() {
+    void neitherTheDayOfConveningNorThatOfTheSessionIsCounted() {
         clock.moveTo(MONDAY);
         assertThat(notice.earliest(Rules.notice(1))).isEqualTo("2027-05-05");
         assertThat(notice.earliest(Rules.notice(4)))
@@ -52,7 +52,7 @@ class NoticePeriodTest {
     }
 
     @Test
-    void a_past_day_is_refused_and_a_past_hour_and_too_few_seats_are_warnings() {
+    void aPastDayIsRefusedAndAPastHourAndTooFewSeatsAreWarnings() {
         clock.moveTo(MONDAY);
         SubmittedMilestone council = fixture.council(3, Rules.notice(0), List.of());
         fixture.secretary(council);

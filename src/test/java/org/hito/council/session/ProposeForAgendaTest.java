@@ -81,7 +81,7 @@ class ProposeForAgendaTest {
     }
 
     @Test
-    void an_item_that_waits_for_its_session_is_not_called_adjourned() throws Exception {
+    void anItemThatWaitsForItsSessionIsNotCalledAdjourned() throws Exception {
         SubmittedMilestone council = fixture.council(3, Rules.notice(0), List.of());
         UUID secretary = fixture.secretary(council);
         String round = "/rounds/" + fixture.last(council).id();
@@ -103,7 +103,7 @@ class ProposeForAgendaTest {
     }
 
     @Test
-    void the_ballot_does_not_call_its_reasons_optional() throws Exception {
+    void theBallotDoesNotCallItsReasonsOptional() throws Exception {
         SubmittedMilestone council = fixture.council(3);
 
         String ballot = page(council.chair(), "/rounds/" + fixture.last(council).id());
@@ -115,7 +115,7 @@ class ProposeForAgendaTest {
     }
 
     @Test
-    void only_the_team_proposes_and_only_once() {
+    void onlyTheTeamProposesAndOnlyOnce() {
         SubmittedMilestone council = fixture.council(3);
         String propose = "/api/items/" + council.item() + "/propose";
 

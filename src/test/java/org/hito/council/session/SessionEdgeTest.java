@@ -233,7 +233,7 @@ class SessionEdgeTest {
     }
 
     @Test
-    void a_strategic_item_of_the_agenda_is_decided_and_the_chair_ends_a_vote_early() {
+    void aStrategicItemOfTheAgendaIsDecidedAndTheChairEndsAVoteEarly() {
         SubmittedMilestone council = fixture.council(3);
         UUID secretary = fixture.secretary(council);
         String session = begun(council, secretary, "Sede de la feria");
@@ -275,7 +275,7 @@ class SessionEdgeTest {
     }
 
     @Test
-    void a_point_opened_while_the_session_is_closed_is_counted_or_refused() {
+    void aPointOpenedWhileTheSessionIsClosedIsCountedOrRefused() {
         SubmittedMilestone council = fixture.council(3);
         UUID secretary = fixture.secretary(council);
         String path = begun(council, secretary, "Sede de la feria");
@@ -299,7 +299,7 @@ class SessionEdgeTest {
     }
 
     @Test
-    void a_ballot_cast_while_the_session_is_closed_counts_or_is_refused() {
+    void aBallotCastWhileTheSessionIsClosedCountsOrIsRefused() {
         SubmittedMilestone council = fixture.council(3);
         UUID secretary = fixture.secretary(council);
         String path = begun(council, secretary, "Sede de la feria");
@@ -330,7 +330,7 @@ class SessionEdgeTest {
     }
 
     @Test
-    void two_sessions_that_close_at_once_get_consecutive_numbers() {
+    void twoSessionsThatCloseAtOnceGetConsecutiveNumbers() {
         SubmittedMilestone council = fixture.council(3);
         UUID secretary = fixture.secretary(council);
         UUID first = client.id(begun(council, secretary, "Sede de la feria"));

@@ -51,7 +51,7 @@ class SessionLifeTest {
     MovableClock clock;
 
     @Test
-    void three_milestones_are_decided_returned_and_left_without_a_quorum() {
+    void threeMilestonesAreDecidedReturnedAndLeftWithoutAQuorum() {
         SubmittedMilestone first = fixture.council(7, Rules.withSubstitutes(), List.of());
         SubmittedMilestone second = fixture.submitForAnotherInitiative(first);
         SubmittedMilestone third = fixture.submitForAnotherInitiative(first);

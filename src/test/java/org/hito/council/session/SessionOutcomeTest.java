@@ -52,7 +52,7 @@ class SessionOutcomeTest {
     JdbcClient jdbc;
 
     @Test
-    void nothing_is_decided_once_the_quorum_has_left_the_room() {
+    void nothingIsDecidedOnceTheQuorumHasLeftTheRoom() {
         SubmittedMilestone council = fixture.council(7);
         UUID secretary = fixture.secretary(council);
         String session = voting(council, secretary, "0", "1", "2", "3");
@@ -74,7 +74,7 @@ class SessionOutcomeTest {
     }
 
     @Test
-    void a_vote_is_settled_early_only_while_the_quorum_is_there_and_counts_those_who_left() {
+    void aVoteIsSettledEarlyOnlyWhileTheQuorumIsThereAndCountsThoseWhoLeft() {
         SubmittedMilestone council = fixture.council(7);
         UUID secretary = fixture.secretary(council);
         String session = voting(council, secretary, "0", "1", "2", "3");
@@ -93,7 +93,7 @@ class SessionOutcomeTest {
     }
 
     @Test
-    void minutes_print_the_numbers_of_the_rule_at_the_count() {
+    void minutesPrintTheNumbersOfTheRuleAtTheCount() {
         SubmittedMilestone council = fixture.council(7);
         UUID secretary = fixture.secretary(council);
         String session = voting(council, secretary, "0", "1", "2", "3", "4");
@@ -175,7 +175,7 @@ class SessionOutcomeTest {
     }
 
     @Test
-    void a_session_is_moved_with_its_agenda_and_its_invitations_follow() {
+    void aSessionIsMovedWithItsAgendaAndItsInvitationsFollow() {
         SubmittedMilestone council = fixture.council(3);
         UUID secretary = fixture.secretary(council);
         String session = client.convened(secretary, council.body());

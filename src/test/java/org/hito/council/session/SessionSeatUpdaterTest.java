@@ -26,7 +26,7 @@ class SessionSeatUpdaterTest extends SessionFixture {
     SessionTable table;
 
     @Test
-    void a_replaced_member_no_longer_counts_for_the_quorum_and_the_successor_can_join() {
+    void aReplacedMemberNoLongerCountsForTheQuorumAndTheSuccessorCanJoin() {
         begin("0", "1", "2");
         openPoint(secretary);
 
@@ -59,7 +59,7 @@ class SessionSeatUpdaterTest extends SessionFixture {
     }
 
     @Test
-    void the_substitute_of_the_chair_presides_until_the_substitution_ends() {
+    void theSubstituteOfTheChairPresidesUntilTheSubstitutionEnds() {
         convene(RulePack.COMMERCIAL_CODE_BOARDS.rule());
         UUID substitute = fixture.person("substitute", null);
         UUID seat = council.seats().get(0);
@@ -80,7 +80,7 @@ class SessionSeatUpdaterTest extends SessionFixture {
     }
 
     @Test
-    void a_session_ends_with_signed_minutes_although_the_chair_is_vacated() {
+    void aSessionEndsWithSignedMinutesAlthoughTheChairIsVacated() {
         begin("0", "1", "2", "3");
 
         fixture.run(council.admin(), () -> councils.vacate(council.seats().get(0)));
@@ -90,7 +90,7 @@ class SessionSeatUpdaterTest extends SessionFixture {
     }
 
     @Test
-    void apologies_do_not_pass_to_the_successor() {
+    void apologiesDoNotPassToTheSuccessor() {
         convene(CouncilRule.SIMPLE);
         send(200, member(1), session + "/apologies", "{}");
         send(200, member(2), session + "/apologies", "{}");
@@ -102,7 +102,7 @@ class SessionSeatUpdaterTest extends SessionFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"{'enabled':false}", "{'roles':[]}"})
-    void a_member_takes_over_from_a_secretary_who_loses_access(String change) {
+    void aMemberTakesOverFromASecretaryWhoLosesAccess(String change) {
         begin("0", "1", "2");
 
         changeAccount(secretary, change);
@@ -112,7 +112,7 @@ class SessionSeatUpdaterTest extends SessionFixture {
     }
 
     @Test
-    void an_attendee_signs_for_an_acting_chair_whose_account_is_deactivated() {
+    void anAttendeeSignsForAnActingChairWhoseAccountIsDeactivated() {
         begin("2", "3", "4");
         String minutes = close(secretary);
 
@@ -123,7 +123,7 @@ class SessionSeatUpdaterTest extends SessionFixture {
     }
 
     @Test
-    void the_person_who_presided_signs_after_losing_the_seat() {
+    void thePersonWhoPresidedSignsAfterLosingTheSeat() {
         begin("0", "1", "2");
         String minutes = close(secretary);
 
@@ -133,7 +133,7 @@ class SessionSeatUpdaterTest extends SessionFixture {
     }
 
     @Test
-    void a_seat_that_is_filled_during_the_session_leaves_the_opening_quorum_as_it_was() {
+    void aSeatThatIsFilledDuringTheSessionLeavesTheOpeningQuorumAsItWas() {
         convene(CouncilRule.SIMPLE);
         fixture.run(council.admin(), () -> councils.vacate(council.seats().get(3)));
         fixture.run(council.admin(), () -> councils.vacate(council.seats().get(4)));
@@ -148,7 +148,7 @@ class SessionSeatUpdaterTest extends SessionFixture {
     }
 
     @Test
-    void the_successor_of_a_chair_who_has_voted_rules_at_the_session() {
+    void theSuccessorOfAChairWhoHasVotedRulesAtTheSession() {
         begin("0", "1", "2", "3", "4");
         String round = openPoint(secretary);
         fixture.vote(council, 0, Vote.APPROVE);
@@ -168,7 +168,7 @@ class SessionSeatUpdaterTest extends SessionFixture {
     }
 
     @Test
-    void a_convener_who_no_longer_works_for_the_body_gets_no_mail() {
+    void aConvenerWhoNoLongerWorksForTheBodyGetsNoMail() {
         council = fixture.council(5);
         secretary = fixture.secretary(council);
         session = client.convened(council.chair(), council.body());
@@ -185,7 +185,7 @@ class SessionSeatUpdaterTest extends SessionFixture {
     }
 
     @Test
-    void the_minutes_name_the_substitute_who_attended_for_a_recused_holder() {
+    void theMinutesNameTheSubstituteWhoAttendedForARecusedHolder() {
         convene(Rules.withSubstitutes());
         UUID substitute = fixture.person("elena", null);
         fixture.run(

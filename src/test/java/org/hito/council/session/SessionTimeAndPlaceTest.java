@@ -21,7 +21,7 @@ class SessionTimeAndPlaceTest extends SessionFixture {
     List<PendingActions> pendingActions;
 
     @Test
-    void a_session_with_absentees_starts_at_most_half_an_hour_early() throws Exception {
+    void aSessionWithAbsenteesStartsAtMostHalfAnHourEarly() throws Exception {
         convene(CouncilRule.SIMPLE);
         clock.moveTo(planned.minus(Duration.ofMinutes(30)).minusSeconds(1));
         String three = client.attendance(5, "0", "1", "2");
@@ -44,7 +44,7 @@ class SessionTimeAndPlaceTest extends SessionFixture {
     }
 
     @Test
-    void a_full_council_can_start_hours_early() {
+    void aFullCouncilCanStartHoursEarly() {
         convene(CouncilRule.SIMPLE);
         clock.moveTo(planned.minus(Duration.ofHours(8)));
 
@@ -54,7 +54,7 @@ class SessionTimeAndPlaceTest extends SessionFixture {
     }
 
     @Test
-    void the_venue_changes_without_notice_until_the_session_ends() {
+    void theVenueChangesWithoutNoticeUntilTheSessionEnds() {
         convene(CouncilRule.SIMPLE);
         clock.moveTo(planned.minus(Duration.ofMinutes(10)));
         String move = session + "/move";
@@ -76,7 +76,7 @@ class SessionTimeAndPlaceTest extends SessionFixture {
     }
 
     @Test
-    void date_and_venue_change_together() {
+    void dateAndVenueChangeTogether() {
         convene(CouncilRule.SIMPLE);
 
         send(
@@ -92,7 +92,7 @@ class SessionTimeAndPlaceTest extends SessionFixture {
     }
 
     @Test
-    void the_chair_can_follow_the_reminder_on_its_last_day() {
+    void theChairCanFollowTheReminderOnItsLastDay() {
         begin("0", "1");
         openPoint(secretary);
         close(secretary);
@@ -114,7 +114,7 @@ class SessionTimeAndPlaceTest extends SessionFixture {
     }
 
     @Test
-    void the_page_keeps_the_attendance_of_a_refused_early_start() {
+    void thePageKeepsTheAttendanceOfARefusedEarlyStart() {
         convene(CouncilRule.SIMPLE);
         String path = session.replace("/api", "");
         var visitor = as.visitor(secretary);
@@ -131,7 +131,7 @@ class SessionTimeAndPlaceTest extends SessionFixture {
     }
 
     @Test
-    void pages_preselect_nobody_as_present() {
+    void pagesPreselectNobodyAsPresent() {
         convene(CouncilRule.SIMPLE);
         send(200, member(1), session + "/apologies", "{}");
         clock.moveTo(planned);
@@ -160,7 +160,7 @@ class SessionTimeAndPlaceTest extends SessionFixture {
     }
 
     @Test
-    void a_session_moves_online_and_its_minutes_say_that_the_quorum_was_lost() {
+    void aSessionMovesOnlineAndItsMinutesSayThatTheQuorumWasLost() {
         convene(CouncilRule.SIMPLE);
         send(422, secretary, session + "/move", "{'mode':'RADIO'}");
         send(200, secretary, session + "/move", "{'mode':'REMOTE'}");

@@ -28,7 +28,7 @@ class ReadinessInputsTest {
     }
 
     @Test
-    void resources_institutions_actions_and_rules_are_counted() {
+    void resourcesInstitutionsActionsAndRulesAreCounted() {
         assertThat(PhaseReadiness.inputs(List.of(), this::entered))
                 .containsEntry("ableInstitutions", 1)
                 .containsEntry("planActions", 2)

@@ -89,7 +89,7 @@ class InitiativeLifeTest {
     Models models;
 
     @Test
-    void registering_opens_the_first_step_of_the_mobilisation() {
+    void registeringOpensTheFirstStepOfTheMobilisation() {
         Stage stage = fixture.registered();
         assertThat(fixture.openSteps(stage)).containsExactly("formulate-hypothesis");
         assertThat(fixture.initiative(stage).status()).isEqualTo(InitiativeStatus.IN_CREATION);
@@ -97,7 +97,7 @@ class InitiativeLifeTest {
     }
 
     @Test
-    void four_approved_milestones_and_the_launch_lead_to_operation() {
+    void fourApprovedMilestonesAndTheLaunchLeadToOperation() {
         Stage stage = fixture.registered();
         for (Phase phase : Phase.values()) {
             if (phase == Phase.IMPLEMENTATION) {
@@ -140,7 +140,7 @@ class InitiativeLifeTest {
     }
 
     @Test
-    void a_returned_milestone_comes_back_with_remarks_and_is_approved_in_round_two() {
+    void aReturnedMilestoneComesBackWithRemarksAndIsApprovedInRoundTwo() {
         Stage stage = fixture.registered();
         fixture.completeAllSteps(stage);
         fixture.council(stage, Vote.RETURN);
@@ -198,7 +198,7 @@ class InitiativeLifeTest {
     }
 
     @Test
-    void a_return_may_be_answered_without_reopening_a_step() {
+    void aReturnMayBeAnsweredWithoutReopeningAStep() {
         Stage stage = fixture.registered();
         fixture.completeAllSteps(stage);
         fixture.council(stage, Vote.RETURN);
@@ -210,7 +210,7 @@ class InitiativeLifeTest {
     }
 
     @Test
-    void a_rejected_milestone_closes_the_initiative() {
+    void aRejectedMilestoneClosesTheInitiative() {
         Stage stage = fixture.registered();
         fixture.completeAllSteps(stage);
         fixture.council(stage, Vote.REJECT);
@@ -226,7 +226,7 @@ class InitiativeLifeTest {
     }
 
     @Test
-    void an_activity_that_is_not_validated_goes_back_to_its_characterisation() {
+    void anActivityThatIsNotValidatedGoesBackToItsCharacterisation() {
         Stage stage = fixture.registered();
         fixture.completeAllSteps(stage);
         fixture.council(stage, Vote.APPROVE);
@@ -272,7 +272,7 @@ class InitiativeLifeTest {
     }
 
     @Test
-    void a_hold_ends_on_its_day_and_open_votes_get_the_time_back() {
+    void aHoldEndsOnItsDayAndOpenVotesGetTheTimeBack() {
         Stage stage = fixture.registered();
         fixture.completeAllSteps(stage);
         Round before = fixture.openRound(stage);
@@ -306,7 +306,7 @@ class InitiativeLifeTest {
     }
 
     @Test
-    void withdrawing_closes_the_initiative_its_tasks_and_its_rounds() {
+    void withdrawingClosesTheInitiativeItsTasksAndItsRounds() {
         Stage stage = fixture.registered();
         fixture.completeAllSteps(stage);
         Round round = fixture.openRound(stage);
@@ -336,7 +336,7 @@ class InitiativeLifeTest {
     }
 
     @Test
-    void an_initiative_on_hold_can_be_withdrawn() {
+    void anInitiativeOnHoldCanBeWithdrawn() {
         Stage stage = fixture.registered();
         act(
                 stage,
@@ -366,7 +366,7 @@ class InitiativeLifeTest {
     }
 
     @Test
-    void replanning_moves_the_reminder_and_stays_on_record() {
+    void replanningMovesTheReminderAndStaysOnRecord() {
         Stage stage = fixture.registered();
         LocalDate later = TestClock.today().plusMonths(4);
         act(
@@ -384,7 +384,7 @@ class InitiativeLifeTest {
     }
 
     @Test
-    void a_submitted_dossier_keeps_its_hash_and_refuses_any_change() {
+    void aSubmittedDossierKeepsItsHashAndRefusesAnyChange() {
         Stage stage = fixture.registered();
         fixture.completeAllSteps(stage);
         FrozenDossier dossier = frozen.of(stage.initiative()).get(0);
@@ -405,7 +405,7 @@ class InitiativeLifeTest {
     }
 
     @Test
-    void the_decision_of_a_milestone_is_the_councils_outcome() {
+    void theDecisionOfAMilestoneIsTheCouncilsOutcome() {
         for (Outcome outcome : Outcome.values()) {
             assertThat(MilestoneStatus.values()).extracting(Enum::name).contains(outcome.name());
         }

@@ -61,7 +61,7 @@ class ReopeningTest {
     BriefTexts texts;
 
     @Test
-    void the_milestone_is_voted_on_again_while_the_phase_goes_on_and_the_next_submission_waits() {
+    void theMilestoneIsVotedOnAgainWhileThePhaseGoesOnAndTheNextSubmissionWaits() {
         Stage stage = lapsed();
         assertThat(milestone(stage).status()).isEqualTo(MilestoneStatus.SUBMITTED);
         assertThat(milestone(stage).round()).isEqualTo(2);

@@ -63,7 +63,7 @@ class CreationWebTest {
     FormCommands commands;
 
     @Test
-    void a_director_registers_by_api_and_reads_it_back() throws Exception {
+    void aDirectorRegistersByApiAndReadsItBack() throws Exception {
         Stage other = fixture.registered();
         UUID director = other.director();
         String body = json.createObjectNode()
@@ -224,7 +224,7 @@ class CreationWebTest {
     }
 
     @Test
-    void a_closed_initiative_takes_no_more_evidence() throws Exception {
+    void aClosedInitiativeTakesNoMoreEvidence() throws Exception {
         Stage stage = fixture.registered();
         MockMultipartFile file = new MockMultipartFile(
                 "file", "acta.txt", "text/plain", "Acta de la reunión".getBytes(StandardCharsets.UTF_8));
@@ -257,7 +257,7 @@ class CreationWebTest {
     }
 
     @Test
-    void the_dossier_is_read_by_its_team_live_and_by_the_council_as_submitted() throws Exception {
+    void theDossierIsReadByItsTeamLiveAndByTheCouncilAsSubmitted() throws Exception {
         Stage stage = fixture.registered();
         String path = "/initiatives/" + stage.initiative();
         UUID chair = fixture.chair(stage);
@@ -303,7 +303,7 @@ class CreationWebTest {
     }
 
     @Test
-    void the_registration_page_keeps_what_was_typed() throws Exception {
+    void theRegistrationPageKeepsWhatWasTyped() throws Exception {
         Stage stage = fixture.registered();
         Cookie director = as.cookie(stage.director());
         assertThat(page(200, get("/initiatives/new").cookie(director))).contains("name=\"name\"");

@@ -155,7 +155,7 @@ class AdviserFirmsTest {
     }
 
     @Test
-    void a_firm_has_one_seat_however_it_is_spelt() {
+    void aFirmHasOneSeatHoweverItIsSpelt() {
         Stage stage = fixture.registered();
         tell(stage, "Energías del Nus S.A.", ActorKind.FIRM);
         UUID admin = fixture.person("admin", "ADMINISTRATOR");
@@ -233,7 +233,7 @@ class AdviserFirmsTest {
     }
 
     @Test
-    void a_firm_has_one_seat_under_all_its_names() {
+    void aFirmHasOneSeatUnderAllItsNames() {
         Stage stage = fixture.registered();
         String mark = UUID.randomUUID().toString().substring(0, 8);
         String before = "Hilanderías " + mark;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class AdvisorySeatsTest {
 
     @Test
-    void different_firms_and_people_are_fine() {
+    void differentFirmsAndPeopleAreFine() {
         assertThat(errors(List.of("Hilos", "Telas"), List.of("Ana", "Luis"))).isEmpty();
     }
 
@@ -42,7 +42,7 @@ class AdvisorySeatsTest {
     }
 
     @Test
-    void a_firm_by_its_former_name_is_the_same_firm() {
+    void aFirmByItsFormerNameIsTheSameFirm() {
         UUID firm = UUID.randomUUID();
         KnownFirms known = new KnownFirms(
                 Map.of("hilos", firm, FirmsOfCluster.plain("Hilanderías de Antaño"), firm), Map.of(firm, firm));

@@ -59,7 +59,7 @@ class ContributionWebTest {
     }
 
     @Test
-    void cash_is_promised_received_in_parts_and_spent() {
+    void cashIsPromisedReceivedInPartsAndSpent() {
         String id = id(record(cash("Fundación Semilla", "1000000.50")));
         String first = send(200, post(path(id, "/receipts")), movement("400000.25", "Primer desembolso"));
         assertThat(text(first, "$.status")).isEqualTo("SIGNED");
@@ -118,7 +118,7 @@ class ContributionWebTest {
     }
 
     @Test
-    void an_organisation_is_named_by_its_tax_id_too() {
+    void anOrganisationIsNamedByItsTaxIdToo() {
         String digits =
                 "90" + String.format("%07d", Math.floorMod(UUID.randomUUID().hashCode(), 10_000_000));
         String taxId = new org.hito.platform.TaxId(digits).toString();
@@ -165,7 +165,7 @@ class ContributionWebTest {
     }
 
     @Test
-    void bad_data_is_refused_by_field() {
+    void badDataIsRefusedByField() {
         String id = id(record(cash("Con Errores", "10")));
         assertThat(text(send(422, post("/api/contributions"), cash("Con Errores", "0")), "$.errors[0].code"))
                 .isEqualTo("min");
@@ -194,7 +194,7 @@ class ContributionWebTest {
     }
 
     @Test
-    void two_expenses_at_once_never_spend_more_than_there_is() throws Exception {
+    void twoExpensesAtOnceNeverSpendMoreThanThereIs() throws Exception {
         String id = id(record(cash("Uno de Dos", "100")));
         send(200, post(path(id, "/receipts")), movement("100", "Todo"));
         CyclicBarrier barrier = new CyclicBarrier(2);

@@ -217,7 +217,7 @@ class PhaseContributionsTest {
     }
 
     @Test
-    void a_project_knows_whether_a_firm_contributes() {
+    void aProjectKnowsWhetherAFirmContributes() {
         UUID project = UUID.randomUUID();
         fixture.inTransaction(() -> {
             register.register(

@@ -53,7 +53,7 @@ class FundingPagesTest {
     }
 
     @Test
-    void a_contribution_is_recorded_and_received_with_its_receipt() {
+    void aContributionIsRecordedAndReceivedWithItsReceipt() {
         assertThat(page(200, get(path("")))).contains("Todavía no hay recursos", "Registrar un aporte");
         assertThat(page(422, record("Alcaldía", ""))).contains("Alcaldía");
         page(302, record("Alcaldía", "1500000"));

@@ -247,7 +247,7 @@ class ServiceDeliveryTest {
     }
 
     @Test
-    void the_form_offers_a_few_firms_and_takes_any_other_by_id_or_tax_id() {
+    void theFormOffersAFewFirmsAndTakesAnyOtherByIdOrTaxId() {
         String today = TestClock.today().toString();
         String one = service(first, "Curso", "TRAINING", "FREE");
         for (int i = 0; i <= DeliveryFirmOptions.OFFERED; i++) {
@@ -292,7 +292,7 @@ class ServiceDeliveryTest {
     }
 
     @Test
-    void lists_are_paged_by_key() {
+    void listsArePagedByKey() {
         List<String> made = new ArrayList<>();
         for (String name : List.of("Ábaco", "ábaco", "Zafiro")) {
             made.add(service(first, name, "FINANCING", "FREE"));

@@ -35,7 +35,7 @@ class ServicePagesTest {
     CreationFixture fixture;
 
     @Test
-    void a_service_is_registered_delivered_refused_and_asked_of_the_council() {
+    void aServiceIsRegisteredDeliveredRefusedAndAskedOfTheCouncil() {
         Stage stage = fixture.registered();
         UUID director = stage.director();
         String path = "/initiatives/" + stage.initiative() + "/services";

@@ -34,7 +34,7 @@ class DayParserTest {
         "Primer semestre 2025, 2025-06-30",
         "2025 S2, 2025-12-31"
     })
-    void a_day_is_read_however_it_is_written(String typed, LocalDate day) {
+    void aDayIsReadHoweverItIsWritten(String typed, LocalDate day) {
         assertThat(DayParser.read(typed, DateOrder.DMY, PeriodKind.MONTH).map(DateRange::last))
                 .contains(day);
     }

@@ -41,7 +41,7 @@ class VotesEndWithInitiativeTest {
     JdbcClient jdbc;
 
     @Test
-    void a_rejected_milestone_ends_other_votes_too() {
+    void aRejectedMilestoneEndsOtherVotesToo() {
         Stage stage = fixture.registered();
         UUID item = asked(stage);
         fixture.completeAllSteps(stage);

@@ -106,7 +106,7 @@ class YearPagesTest {
     }
 
     @Test
-    void an_action_is_added_only_to_a_running_year() {
+    void anActionIsAddedOnlyToARunningYear() {
         Stage stage = fixture.registered();
         OperatingYear operatingYear = begun(stage);
         String plan = "/initiatives/" + stage.initiative() + "/years";

@@ -93,7 +93,7 @@ class ContactTest {
     }
 
     @Test
-    void a_contact_is_recorded_with_its_consent_and_seen_by_the_team_only() {
+    void aContactIsRecordedWithItsConsentAndSeenByTheTeamOnly() {
         CreationFixture.Stage stage = fixture.registered();
         String firm = actor(stage);
         String person = "Ana Luz " + UUID.randomUUID();

@@ -60,7 +60,7 @@ class EnrolmentWebTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void a_firm_is_proposed_decided_on_and_enters_the_register_of_the_initiative() {
+    void aFirmIsProposedDecidedOnAndEntersTheRegisterOfTheInitiative() {
         CreationFixture.Stage stage = fixture.registered();
         String taxId = firm(stage.director(), "Envigado", true);
 
@@ -98,7 +98,7 @@ class EnrolmentWebTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void the_second_initiative_asks_for_the_identity_and_a_third_is_refused() {
+    void theSecondInitiativeAsksForTheIdentityAndAThirdIsRefused() {
         CreationFixture.Stage first = fixture.registered();
         CreationFixture.Stage second = fixture.registered();
         CreationFixture.Stage third = fixture.registered();

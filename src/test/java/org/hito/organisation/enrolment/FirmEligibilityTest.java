@@ -20,7 +20,7 @@ class FirmEligibilityTest {
 
     @ParameterizedTest
     @EnumSource(FirmSize.class)
-    void a_constituted_firm_of_the_region_in_a_link_is_eligible_whatever_its_size(FirmSize size) {
+    void aConstitutedFirmOfTheRegionInALinkIsEligibleWhateverItsSize(FirmSize size) {
         assertThat(reasons(ActorKind.FIRM, size, true, "Itagüí", ChainLink.MACHINERY, 1))
                 .isEmpty();
     }

@@ -45,7 +45,7 @@ class OrganisationWebTest {
     TransactionTemplate transaction;
 
     @Test
-    void an_organisation_is_registered_found_and_corrected() {
+    void anOrganisationIsRegisteredFoundAndCorrected() {
         TaxId taxId = taxId();
         String made = send(201, "professional", post("/api/actors"), firm("Telares del Río", taxId.toString()));
         String id = JsonPath.read(made, "$.id");
@@ -118,7 +118,7 @@ class OrganisationWebTest {
     }
 
     @Test
-    void a_wrong_check_digit_is_refused_with_the_right_one() {
+    void aWrongCheckDigitIsRefusedWithTheRightOne() {
         TaxId taxId = taxId();
         String wrong = taxId.digits() + "-" + (taxId.checkDigit() + 1) % 10;
 
@@ -129,7 +129,7 @@ class OrganisationWebTest {
     }
 
     @Test
-    void a_tax_id_belongs_to_one_organisation() {
+    void aTaxIdBelongsToOneOrganisation() {
         TaxId taxId = taxId();
         String first = send(201, "director", post("/api/actors"), firm("La Primera", taxId.toString()));
 

@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Test;
 class ParticipantKindsPolicyTest {
 
     @Test
-    void one_of_each_of_the_four_kinds_is_enough() {
+    void oneOfEachOfTheFourKindsIsEnough() {
         var verdict = check(ActorKind.FIRM, ActorKind.PUBLIC_LOCAL, ActorKind.ACADEMIA, ActorKind.SUPPORT_MIXED);
         assertThat(verdict.met()).isTrue();
         assertThat(verdict.reasons()).isEmpty();
     }
 
     @Test
-    void each_missing_kind_is_named_with_its_reason() {
+    void eachMissingKindIsNamedWithItsReason() {
         var verdict = check(ActorKind.FIRM, ActorKind.FIRM, ActorKind.MEDIA, ActorKind.FINANCE);
         assertThat(verdict.met()).isFalse();
         assertThat(verdict.missing()).containsExactly(KindGroup.PUBLIC, KindGroup.ACADEMIA, KindGroup.SUPPORT);
@@ -28,12 +28,12 @@ class ParticipantKindsPolicyTest {
     }
 
     @Test
-    void an_organisation_of_unknown_kind_counts_for_none() {
+    void anOrganisationOfUnknownKindCountsForNone() {
         assertThat(ParticipantKindsPolicy.check(List.of(actor(null))).missing()).isEqualTo(KindGroup.REQUIRED);
     }
 
     @Test
-    void spellings_of_a_name_are_one_organisation() {
+    void spellingsOfANameAreOneOrganisation() {
         assertThat(ClusterParticipant.normalised("  Cámara de Comercio, de Medellín "))
                 .isEqualTo(ClusterParticipant.normalised("camara de comercio de MEDELLIN"));
         assertThat(ClusterParticipant.normalised("Café 21")).isNotEqualTo(ClusterParticipant.normalised("Café 12"));

@@ -129,7 +129,7 @@ class FilesAsSavedTest {
                 "9018500044",
                 "901 850 004-4"
             })
-    void a_tax_id_is_the_same_however_it_is_written(String written) {
+    void aTaxIdIsTheSameHoweverItIsWritten(String written) {
         ImportLine line = check("Nombre\tNIT\nAlfarería Ñapanga\t" + written + "\u00a0\n", ActorKind.FIRM);
 
         assertThat(line.errors()).isEmpty();
@@ -137,14 +137,14 @@ class FilesAsSavedTest {
     }
 
     @Test
-    void a_tax_id_that_lost_digits_to_an_exponent_is_wrong() {
+    void aTaxIdThatLostDigitsToAnExponentIsWrong() {
         assertThat(check("Nombre\tNIT\nAlfarería\t9,0185E+08\n", ActorKind.FIRM).errors())
                 .extracting(FieldError::field)
                 .containsExactly("taxId");
     }
 
     @Test
-    void a_firm_may_be_called_like_a_total() {
+    void aFirmMayBeCalledLikeATotal() {
         Sheet sheet = map("Nombre;NIT;Tipo\nAlfar;;Empresa\nSuma;901.850.004-4;Empresa\nTotal 360;;Empresa\n", null)
                 .sheet()
                 .sheet();
@@ -153,7 +153,7 @@ class FilesAsSavedTest {
     }
 
     @Test
-    void a_wrong_check_digit_stays_wrong() {
+    void aWrongCheckDigitStaysWrong() {
         assertThat(check("Nombre\tNIT\nAlfarería Ñapanga\t901850004-5\n", ActorKind.FIRM)
                         .errors())
                 .singleElement()

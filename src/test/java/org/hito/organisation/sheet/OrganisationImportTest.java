@@ -153,7 +153,7 @@ class OrganisationImportTest {
     }
 
     @Test
-    void a_list_without_a_column_for_the_kind_asks_once_and_keeps_the_file() throws Exception {
+    void aListWithoutAColumnForTheKindAsksOnceAndKeepsTheFile() throws Exception {
         String mark = UUID.randomUUID().toString().substring(0, 8);
         byte[] list = ("RAZÓN SOCIAL;NIT;DV;CIIU\nALFARERÍA " + mark + ";" + taxId().replace("-", ";") + ";2393\n")
                 .getBytes(StandardCharsets.UTF_8);
@@ -431,7 +431,7 @@ class OrganisationImportTest {
     }
 
     @Test
-    void a_row_of_an_organisation_that_was_merged_into_another_is_already_registered() {
+    void aRowOfAnOrganisationThatWasMergedIntoAnotherIsAlreadyRegistered() {
         String name = "Absorbida " + UUID.randomUUID();
         jdbc.sql(
                         """
@@ -451,7 +451,7 @@ class OrganisationImportTest {
     }
 
     @Test
-    void a_preview_of_an_earlier_version_still_names_its_columns() {
+    void aPreviewOfAnEarlierVersionStillNamesItsColumns() {
         byte[] file = "Listado\nRazón social;Tipo;Fax\nAlfar;Empresa;1\n".getBytes(StandardCharsets.UTF_8);
         String id = JsonPath.read(bring("director", "a.csv", file), "$.id");
         jdbc.sql("UPDATE actor_import SET summary = NULL WHERE id = ?")

@@ -28,13 +28,13 @@ class AmountsTest {
     }
 
     @Test
-    void amounts_follow_the_language_of_their_reader() {
+    void amountsFollowTheLanguageOfTheirReader() {
         LocaleContextHolder.setLocale(Locale.ENGLISH);
         assertThat(amounts.of(new BigDecimal("1250000.50"), "COP")).isEqualTo("1,250,000.50 COP");
     }
 
     @Test
-    void a_stored_number_reads_the_same_in_both_languages() {
+    void aStoredNumberReadsTheSameInBothLanguages() {
         LocaleContextHolder.setLocale(Locale.ENGLISH);
         assertThat(amounts.unambiguous(new BigDecimal("11800"))).isEqualTo("11\u00a0800");
         LocaleContextHolder.setLocale(Locale.forLanguageTag("es"));

@@ -18,7 +18,7 @@ class ProjectAggregateReaderTest {
 
     /** The demo data have projects at every gate, so each of a project's lists is filled in at least one of them. */
     @Test
-    void reads_what_the_repository_has_stored() {
+    void readsWhatTheRepositoryHasStored() {
         List<Project> stored = repository.findAll();
 
         assertThat(stored).hasSizeGreaterThanOrEqualTo(12).allSatisfy(it -> assertThat(

@@ -101,7 +101,7 @@ class MeasurementFileTest {
     }
 
     @Test
-    void the_page_asks_for_the_block_first_and_then_for_the_column() {
+    void thePageAsksForTheBlockFirstAndThenForTheColumn() {
         Stage stage = fixture.registered();
         indicator(stage, "Empleos");
         String block = "Fecha;Periodo;Empleos\n15/10/2025;2025-09;";
@@ -123,7 +123,7 @@ class MeasurementFileTest {
     }
 
     @Test
-    void the_preview_names_each_value_that_it_replaces() throws IOException {
+    void thePreviewNamesEachValueThatItReplaces() throws IOException {
         Stage stage = fixture.registered();
         indicator(stage, "Ahorro en compras");
         send(200, "", "Ahorro en compras;2026-04-03;7", stage);
@@ -254,7 +254,7 @@ class MeasurementFileTest {
     }
 
     @Test
-    void a_value_far_from_the_others_in_its_file_is_flagged() {
+    void aValueFarFromTheOthersInItsFileIsFlagged() {
         Stage stage = fixture.registered();
         indicator(stage, "Ventas");
 
@@ -310,7 +310,7 @@ class MeasurementFileTest {
     }
 
     @Test
-    void a_preview_that_is_out_of_date_is_shown_again_instead_of_recorded() {
+    void aPreviewThatIsOutOfDateIsShownAgainInsteadOfRecorded() {
         Stage stage = fixture.registered();
         String stored = "/api/indicators/" + indicator(stage, "Ventas") + "/measurements";
         String path = "/initiatives/" + stage.initiative() + "/results/lines";
@@ -327,7 +327,7 @@ class MeasurementFileTest {
     }
 
     @Test
-    void merged_headings_saved_by_libreoffice_are_imported_unedited() throws IOException {
+    void mergedHeadingsSavedByLibreofficeAreImportedUnedited() throws IOException {
         Stage stage = fixture.registered();
         indicator(stage, "Exportaciones");
         indicator(stage, "Ahorro en compras");
@@ -343,7 +343,7 @@ class MeasurementFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"es", "en"})
-    void an_export_is_accepted_back_unchanged_and_has_no_values_of_firms(String language) {
+    void anExportIsAcceptedBackUnchangedAndHasNoValuesOfFirms(String language) {
         Stage stage = fixture.registered();
         indicator(stage, "Ventas");
         send(

@@ -71,7 +71,7 @@ class ParsedMeasurementSheetTest {
             workbook-part-renamed.xlsx | Aho 2026-03-31 7
             strict-ooxml.xlsx | Exp 2026-11-03 1234.5, Emp 2026-10-05 2480, Aho 2026-09-28 12.25
             """)
-    void reads_a_file_without_a_question(String name, String expected) throws IOException {
+    void readsAFileWithoutAQuestion(String name, String expected) throws IOException {
         Mapping mapping = file(name);
 
         assertThat(values(mapping)).containsExactly(expected.split(", "));
@@ -134,7 +134,7 @@ class ParsedMeasurementSheetTest {
             Fecha;Ventas ~ 2023;1,5 ~ 2024;2,5 ~ 2025;3.5 | Ven 2023-12-31 1.5, Ven 2024-12-31 2.5, Ven 2025-12-31 ?
             Fecha;Ventas ~ 30/01/2024;7 ~ 31/01/2024;8 ~ 02/28/2024;9 | Ven 2024-01-30 7, Ven 2024-01-31 8, Ven ? 9
             """)
-    void reads_a_layout_without_a_question(String rows, String expected) {
+    void readsALayoutWithoutAQuestion(String rows, String expected) {
         Mapping mapping = text(rows.replace(" ~ ", "\n"));
 
         assertThat(values(mapping)).containsExactly(expected.split(", "));
@@ -142,7 +142,7 @@ class ParsedMeasurementSheetTest {
     }
 
     @Test
-    void reads_quarters_under_merged_years() throws IOException {
+    void readsQuartersUnderMergedYears() throws IOException {
         assertThat(values(file("merged-heading-quarters.xlsx"))).isEqualTo(quarters("Exp", 101));
         assertThat(values(file("dane-quarters-with-marks.xlsx")))
                 .hasSize(16)
@@ -151,7 +151,7 @@ class ParsedMeasurementSheetTest {
     }
 
     @Test
-    void reads_more_than_a_hundred_periods() throws IOException {
+    void readsMoreThanAHundredPeriods() throws IOException {
         assertThat(values(file("more-than-100-columns.xlsx")))
                 .hasSize(110)
                 .startsWith("Exp 2017-01-28 1")
@@ -159,7 +159,7 @@ class ParsedMeasurementSheetTest {
     }
 
     @Test
-    void reads_published_periods_and_asks_about_a_bare_number() throws IOException {
+    void readsPublishedPeriodsAndAsksAboutABareNumber() throws IOException {
         Mapping mapping = file("period-forms.csv");
 
         assertThat(mapping.openQuestions()).extracting(Question::key).containsExactly("periodKind.B");
@@ -185,7 +185,7 @@ class ParsedMeasurementSheetTest {
     }
 
     @Test
-    void reads_published_numbers_and_names_errors() throws IOException {
+    void readsPublishedNumbersAndNamesErrors() throws IOException {
         Mapping mapping = file("number-forms.csv");
         ParsedMeasurementSheet table = schema.read(mapping.sheet());
 
@@ -202,7 +202,7 @@ class ParsedMeasurementSheetTest {
     }
 
     @Test
-    void does_not_read_a_value_that_is_merged_across_periods() {
+    void doesNotReadAValueThatIsMergedAcrossPeriods() {
         String table = "<table><tr><td>Indicador<td>2023<td>2024<td>2025<tr><td>Ventas<td colspan=2>7<td>8</table>";
         Workbook workbook = reader.open("ventas.xls", table.getBytes(StandardCharsets.UTF_8));
 
@@ -211,7 +211,7 @@ class ParsedMeasurementSheetTest {
     }
 
     @Test
-    void asks_which_department_or_caption_to_import() {
+    void asksWhichDepartmentOrCaptionToImport() {
         Mapping rows = text("Departamento;Año;Ventas\nAntioquia;2024;30\nMeta;2025;20");
         Mapping columns = text("Indicador;Bruto;;Neto;\n;2024;2025;2024;2025\nVentas;40;45;12;15");
 
@@ -223,21 +223,21 @@ class ParsedMeasurementSheetTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Miles de dólares FOB\nIndicador;2024;2025\nExportaciones;7;8", "Exportaciones;2024;80%"})
-    void warns_about_another_unit_in_a_title_or_a_cell(String rows) {
+    void warnsAboutAnotherUnitInATitleOrACell(String rows) {
         assertThat(schema.read(text(rows).sheet()).remarks())
                 .extracting(Remark::code)
                 .containsExactly("OTHER_UNIT");
     }
 
     @Test
-    void rejects_an_unclosed_quote() {
+    void rejectsAnUnclosedQuote() {
         assertThatThrownBy(() -> file("unclosed-quote-measurements.csv"))
                 .isInstanceOfSatisfying(ProblemException.class, it -> assertThat(it.messageKey())
                         .contains("quote"));
     }
 
     @Test
-    void names_footnotes_and_unused_columns() throws IOException {
+    void namesFootnotesAndUnusedColumns() throws IOException {
         assertThat(file("footnotes-measurements.csv").remarks())
                 .extracting(it -> it.code() + it.rows())
                 .containsExactly("FOOTNOTE[5]", "FOOTNOTE[6]");
@@ -247,7 +247,7 @@ class ParsedMeasurementSheetTest {
     }
 
     @Test
-    void asks_once_for_the_indicator_of_a_series_without_a_name() throws IOException {
+    void asksOnceForTheIndicatorOfASeriesWithoutAName() throws IOException {
         Mapping mapping = file("single-series-without-name.csv");
 
         assertThat(mapping.openQuestions()).extracting(Question::key).containsExactly("indicator", "dateOrder.C");
@@ -260,20 +260,20 @@ class ParsedMeasurementSheetTest {
     }
 
     @Test
-    void joins_years_with_the_captions_above_them() {
+    void joinsYearsWithTheCaptionsAboveThem() {
         assertThat(values(text("Indicador;Línea base;Resultado;Meta\n;2023;2024;2025\nExportaciones;10;11;12")))
                 .containsExactly("Exp 2024-12-31 11");
     }
 
     @Test
-    void gaps_show_whether_a_series_passes_the_end_of_its_year() {
+    void gapsShowWhetherASeriesPassesTheEndOfItsYear() {
         assertThat(values(text("Indicador;2024;;;\n;IV;III;II;I\nVentas;40;..;..;10")))
                 .containsExactly("Ven 2024-12-31 40", "Ven 2024-03-31 10");
         assertThat(values(text("Indicador;2024;\n;Dic;Ene\nVentas;..;10"))).containsExactly("Ven ? 10");
     }
 
     @Test
-    void asks_once_for_each_unknown_name() {
+    void asksOnceForEachUnknownName() {
         Mapping mapping = text("Concepto;2024;2025\nVentas externas;7;8\nImportaciones;1;2");
 
         assertThat(mapping.openQuestions()).extracting(Question::key).containsExactly("indicator.2", "indicator.3");
@@ -282,7 +282,7 @@ class ParsedMeasurementSheetTest {
     }
 
     @Test
-    void asks_for_one_country_of_a_world_bank_file() {
+    void asksForOneCountryOfAWorldBankFile() {
         Mapping mapping = text("Data Source;World Development Indicators\n\nLast Updated Date;2025-07-01\n\n"
                 + "Country Name;Country Code;Indicator Name;Indicator Code;2022;2023;2024\n"
                 + IntStream.range(0, 30)
@@ -296,7 +296,7 @@ class ParsedMeasurementSheetTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Bruto;Neto", "Cantidad;Valor FOB", "Valor;Valor", "Línea base;Meta"})
-    void never_picks_a_value_column(String headings) {
+    void neverPicksAValueColumn(String headings) {
         Mapping mapping = text("Indicador;Fecha;" + headings + "\nVentas;2025;7;8");
 
         assertThat(mapping.settled()).isFalse();
@@ -306,7 +306,7 @@ class ParsedMeasurementSheetTest {
     }
 
     @Test
-    void asks_which_of_several_stacked_blocks_to_read() throws IOException {
+    void asksWhichOfSeveralStackedBlocksToRead() throws IOException {
         Mapping mapping = answered(
                 answered(file("stacked-city-blocks.csv"), "series", "Tasa de desocupación"),
                 "indicator",
@@ -333,7 +333,7 @@ class ParsedMeasurementSheetTest {
                 "Bello ~ Serie;2025; ~ ;III;IV ~ Ventas;1;2 ~ Cali ~ Serie;2025; ~ ;III;IV ~ Ventas;..;8",
                 "Bello ~ Serie;ene-25;feb-25 ~ Ventas;1;2 ~ Cali ~ Serie;nov-25;dic-25 ~ Ventas;..;8"
             })
-    void finds_blocks_under_subtitles_and_under_other_headings(String rows) {
+    void findsBlocksUnderSubtitlesAndUnderOtherHeadings(String rows) {
         Mapping mapping = text(rows.replace(" ~ ", "\n"));
 
         assertThat(mapping.awaitsBlock()).isTrue();
@@ -341,7 +341,7 @@ class ParsedMeasurementSheetTest {
     }
 
     @Test
-    void limits_the_values_of_the_chosen_block() {
+    void limitsTheValuesOfTheChosenBlock() {
         String months = IntStream.range(0, 250)
                 .mapToObj(it -> ";" + YearMonth.of(2001, 1).plusMonths(it))
                 .collect(Collectors.joining());
@@ -354,7 +354,7 @@ class ParsedMeasurementSheetTest {
     }
 
     @Test
-    void asks_about_a_text_column_that_divides_the_series() throws IOException {
+    void asksAboutATextColumnThatDividesTheSeries() throws IOException {
         Mapping countries = answered(file("countries-long.csv"), "indicator", "Exportaciones");
         assertThat(countries.openQuestions()).extracting(Question::key).containsExactly("group");
         assertThat(values(answered(countries, "group", "Surlandia")))
@@ -367,7 +367,7 @@ class ParsedMeasurementSheetTest {
     }
 
     @Test
-    void a_caption_above_one_year_divides_nothing() throws IOException {
+    void aCaptionAboveOneYearDividesNothing() throws IOException {
         Mapping mapping = answered(file("caption-over-last-year.csv"), "indicator", "Ahorro en compras");
 
         assertThat(mapping.settled()).isTrue();
@@ -375,7 +375,7 @@ class ParsedMeasurementSheetTest {
     }
 
     @Test
-    void asks_which_column_dates_the_value() throws IOException {
+    void asksWhichColumnDatesTheValue() throws IOException {
         Mapping mapping = file("date-and-period.csv");
 
         assertThat(mapping.openQuestions()).extracting(Question::key).containsExactly("columnFor.DAY");
@@ -386,7 +386,7 @@ class ParsedMeasurementSheetTest {
     }
 
     @Test
-    void reads_periods_of_four_months_and_asks_if_only_their_numbers_suggest_them() throws IOException {
+    void readsPeriodsOfFourMonthsAndAsksIfOnlyTheirNumbersSuggestThem() throws IOException {
         Mapping named = answered(file("four-month-periods.csv"), "indicator", "Ahorro en compras");
         assertThat(named.settled()).isTrue();
         assertThat(values(named)).containsExactly("Aho 2026-04-30 7", "Aho 2026-08-31 8", "Aho 2025-12-31 6");
@@ -399,7 +399,7 @@ class ParsedMeasurementSheetTest {
     }
 
     @Test
-    void warns_about_a_date_outside_the_month_of_its_row() {
+    void warnsAboutADateOutsideTheMonthOfItsRow() {
         Mapping mapping = text("Fecha;Mes;Ventas\n15/10/2025;Septiembre;5\n30/11/2025;Noviembre;6");
 
         assertThat(schema.read(mapping.sheet()).remarks())
@@ -408,7 +408,7 @@ class ParsedMeasurementSheetTest {
     }
 
     @Test
-    void warns_about_half_converted_dates() throws IOException {
+    void warnsAboutHalfConvertedDates() throws IOException {
         assertThat(answered(file("half-converted-dates.xlsx"), "indicator", "Ventas")
                         .remarks())
                 .extracting(it -> it.code() + it.rows())
@@ -416,13 +416,13 @@ class ParsedMeasurementSheetTest {
     }
 
     @Test
-    void reads_day_numbers_with_a_time() throws IOException {
+    void readsDayNumbersWithATime() throws IOException {
         assertThat(values(answered(file("serial-date-with-time.csv"), "indicator", "Ahorro en compras")))
                 .containsExactly("Aho 2026-06-30 8", "Aho 2026-07-31 9");
     }
 
     @Test
-    void never_proposes_a_budget() throws IOException {
+    void neverProposesABudget() throws IOException {
         Mapping mapping = file("budget-as-value.csv");
 
         assertThat(mapping.settled()).isFalse();
@@ -430,7 +430,7 @@ class ParsedMeasurementSheetTest {
     }
 
     @Test
-    void asks_which_column_holds_the_value() {
+    void asksWhichColumnHoldsTheValue() {
         Mapping mapping = text("Indicador;Fecha;Bruto;Neto\nVentas;2025;7;8");
 
         assertThat(mapping.openQuestions()).extracting(Question::key).containsExactly("columnFor.VALUE");
@@ -438,7 +438,7 @@ class ParsedMeasurementSheetTest {
     }
 
     @Test
-    void describes_the_readings_of_a_number_by_their_size() {
+    void describesTheReadingsOfANumberByTheirSize() {
         MessageSource texts = MessageBundles.of("i18n/spreadsheet");
         LocaleContextHolder.setLocale(Locale.forLanguageTag("es"));
         try {

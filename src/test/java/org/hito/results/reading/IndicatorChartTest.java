@@ -62,7 +62,7 @@ class IndicatorChartTest {
             List.of());
 
     @Test
-    void a_series_is_drawn_until_the_next_one_begins() {
+    void aSeriesIsDrawnUntilTheNextOneBegins() {
         IndicatorChart chart = IndicatorChart.of(read);
 
         assertThat(chart).isNotNull();

@@ -56,7 +56,7 @@ class IndicatorWebTest {
     JdbcClient jdbc;
 
     @Test
-    void an_indicator_without_baseline_gets_one_is_measured_and_read() {
+    void anIndicatorWithoutBaselineGetsOneIsMeasuredAndRead() {
         Stage stage = fixture.registered();
         UUID director = stage.director();
         String results = "/initiatives/" + stage.initiative() + "/results";
@@ -145,7 +145,7 @@ class IndicatorWebTest {
     }
 
     @Test
-    void a_vote_on_another_baseline_ends_with_its_initiative() {
+    void aVoteOnAnotherBaselineEndsWithItsInitiative() {
         Stage stage = fixture.registered();
         UUID director = stage.director();
         String initiative = "/initiatives/" + stage.initiative();
@@ -170,7 +170,7 @@ class IndicatorWebTest {
     }
 
     @Test
-    void targets_are_added_for_later_days_only() {
+    void targetsAreAddedForLaterDaysOnly() {
         Stage stage = fixture.registered();
         UUID director = stage.director();
         String results = "/initiatives/" + stage.initiative() + "/results";
@@ -184,7 +184,7 @@ class IndicatorWebTest {
     }
 
     @Test
-    void a_late_measurement_is_a_task_until_somebody_measures() {
+    void aLateMeasurementIsATaskUntilSomebodyMeasures() {
         Stage stage = fixture.registered();
         UUID director = stage.director();
         String results = "/initiatives/" + stage.initiative() + "/results";
@@ -214,7 +214,7 @@ class IndicatorWebTest {
     }
 
     @Test
-    void an_implausible_measurement_is_asked_about_in_forms_and_imports() {
+    void anImplausibleMeasurementIsAskedAboutInFormsAndImports() {
         Stage stage = fixture.registered();
         UUID director = stage.director();
         String id = percentage(stage);
@@ -236,7 +236,7 @@ class IndicatorWebTest {
     }
 
     @Test
-    void a_task_records_an_implausible_measurement_only_after_confirmation() {
+    void aTaskRecordsAnImplausibleMeasurementOnlyAfterConfirmation() {
         Stage stage = fixture.registered();
         String id = percentage(stage);
         jdbc.sql("UPDATE initiative SET status = 'OPERATING' WHERE id = ?")
@@ -280,7 +280,7 @@ class IndicatorWebTest {
     }
 
     @Test
-    void measurements_come_from_a_spreadsheet_all_or_none() {
+    void measurementsComeFromASpreadsheetAllOrNone() {
         Stage stage = fixture.registered();
         UUID director = stage.director();
         String results = "/initiatives/" + stage.initiative() + "/results";

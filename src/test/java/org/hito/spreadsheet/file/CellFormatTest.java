@@ -40,14 +40,14 @@ class CellFormatTest {
     }
 
     @Test
-    void only_trailing_commas_scale() {
+    void onlyTrailingCommasScale() {
         assertThat(CellFormat.of("#,##0,").scaled()).isTrue();
         assertThat(CellFormat.of("#,##0.00").scaled()).isFalse();
     }
 
     @ParameterizedTest
     @CsvSource({"46295,false", "44833,true", "202609,true"})
-    void a_date_without_its_format_follows_the_date_system(BigDecimal stored, boolean from1904) {
+    void aDateWithoutItsFormatFollowsTheDateSystem(BigDecimal stored, boolean from1904) {
         Cell cell = CellFormat.GENERAL.cell(stored, from1904);
 
         assertThat(DateColumn.of("", List.of(cell), null, null)

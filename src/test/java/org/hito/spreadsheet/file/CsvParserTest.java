@@ -47,7 +47,7 @@ class CsvParserTest {
                 "a; b\nx; \"1,5\"",
                 "a;b\n\u200bx\u00a0;=\"1,5\""
             })
-    void detects_the_separator(String text) {
+    void detectsTheSeparator(String text) {
         assertThat(read(text, StandardCharsets.UTF_8).lines())
                 .extracting(Sheet.Line::cells)
                 .containsExactly(List.of("x", "1,5"));
@@ -55,7 +55,7 @@ class CsvParserTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Pérez, Ana", "\"La Cañada\" S.A.S.", "Tubos de 5\"", "SÃO PAULO"})
-    void keeps_punctuation_in_a_single_column(String name) {
+    void keepsPunctuationInASingleColumn(String name) {
         assertThat(read("Nombre\n" + name, StandardCharsets.UTF_8)
                         .lines()
                         .get(0)
@@ -65,7 +65,7 @@ class CsvParserTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"x;\"y\nz;w", "x;\"y\nz;\"w\"", "x;\"y\nz;5\"\nu;v", "\"x;y\nz\";w", "\"x;\"y\""})
-    void names_the_row_of_an_unclosed_quote(String rows) {
+    void namesTheRowOfAnUnclosedQuote(String rows) {
         assertThatThrownBy(() -> read("a;b\n" + rows, StandardCharsets.UTF_8))
                 .isInstanceOfSatisfying(BadInput.class, it -> {
                     assertThat(it.messageKey()).isEqualTo("problem.sheet-quote");
@@ -74,14 +74,14 @@ class CsvParserTest {
     }
 
     @Test
-    void pasted_lines_may_mix_tabs_and_semicolons() {
+    void pastedLinesMayMixTabsAndSemicolons() {
         assertThat(new SheetReader().paste("x\t1,5\nx;1,5").grids().get(0).rows())
                 .extracting(it -> it.cell(1))
                 .containsExactly("1,5", "1,5");
     }
 
     @Test
-    void quotes_and_line_breaks_in_cells_are_kept_and_lines_counted_as_a_spreadsheet_does() {
+    void quotesAndLineBreaksInCellsAreKeptAndLinesCountedAsASpreadsheetDoes() {
         Sheet sheet = read("Nombre;Tipo\n\"La \"\"Uno\"\"\nS.A.\";FIRM\n;\n\nDos;FIRM\n", StandardCharsets.UTF_8);
 
         assertThat(sheet.lines()).extracting(Sheet.Line::number).containsExactly(2, 5);
@@ -114,7 +114,7 @@ class CsvParserTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"IBM850", "x-MacRoman"})
-    void warns_about_a_rare_encoding(String charset) {
+    void warnsAboutARareEncoding(String charset) {
         assertThat(read("Nombre\nAna Muñoz Peña\nJosé", Charset.forName(charset))
                         .left())
                 .containsExactly(new IgnoredPart(IgnoredPart.Kind.RARE_ENCODING, 0, "Muñoz"));
@@ -122,7 +122,7 @@ class CsvParserTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"MARíA MUñOZ PEñA", "François Conceição", "Tubos de ½ pulgada"})
-    void one_odd_cell_does_not_change_the_encoding_of_a_file(String name) {
+    void oneOddCellDoesNotChangeTheEncodingOfAFile(String name) {
         Sheet sheet = read("Nombre\n" + name + "\nJosé Muñoz".repeat(10), Charset.forName("windows-1252"));
 
         assertThat(sheet.lines()).extracting(Sheet.Line::words).containsOnly(name, "José Muñoz");
@@ -130,7 +130,7 @@ class CsvParserTest {
     }
 
     @Test
-    void the_cells_of_a_streamed_file_share_one_encoding() {
+    void theCellsOfAStreamedFileShareOneEncoding() {
         Charset dos = Charset.forName("IBM850");
         UnaryOperator<String> decoder = CsvDecoder.cellDecoder("Bogotá;Muñoz;Medellín".getBytes(dos));
 

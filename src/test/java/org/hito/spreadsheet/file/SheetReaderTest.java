@@ -34,7 +34,7 @@ class SheetReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"xlsx", "xls", "ods"})
-    void every_workbook_format_gives_the_same_table(String extension) throws IOException {
+    void everyWorkbookFormatGivesTheSameTable(String extension) throws IOException {
         Workbook book = open(sample("all-cell-types." + extension));
         Sheet sheet = book.sheet(row -> 0, null, null);
 
@@ -64,7 +64,7 @@ class SheetReaderTest {
     }
 
     @Test
-    void merged_headings_survive_saving_as_csv() throws IOException {
+    void mergedHeadingsSurviveSavingAsCsv() throws IOException {
         assertThat(read(sample("all-cell-types.csv")).header())
                 .containsExactly("Indicador", "2024 I", "2024 II", "2025 I", "2025 II");
     }
@@ -87,12 +87,12 @@ class SheetReaderTest {
             date-cell-with-time.xlsx           | 1 | 2026-11-07
             percent-formats.xlsx               | 2 | 12.5%;14%;12.5%
             """)
-    void reads_the_sample(String file, int column, String values) throws IOException {
+    void readsTheSample(String file, int column, String values) throws IOException {
         assertThat(read(sample(file)).column(column)).extracting(Cell::text).containsExactly(values.split(";"));
     }
 
     @Test
-    void reads_a_long_xls_whose_texts_span_many_records() throws IOException {
+    void readsALongXlsWhoseTextsSpanManyRecords() throws IOException {
         List<String> names = IntStream.range(0, 3_000)
                 .mapToObj(it -> (it % 2 == 0 ? "Peña " : "Łódź ") + it)
                 .toList();
@@ -110,7 +110,7 @@ class SheetReaderTest {
     }
 
     @Test
-    void reads_html_without_closing_tags() {
+    void readsHtmlWithoutClosingTags() {
         String html =
                 "<TABLE><TR><TH>A<TH>B<TR><TD ROWSPAN=2>Pe&ntilde;a<br>Alta<TD>1<sup>2</sup><TR><TD>3<script>x</script>";
 
@@ -121,20 +121,20 @@ class SheetReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"%PDF-1.4", "<?xml version=\"1.0\"?><Workbook/>", "<html><frameset>", "MIME-Version: 1.0"})
-    void explains_how_to_save_other_formats(String content) {
+    void explainsHowToSaveOtherFormats(String content) {
         assertRejected(content.getBytes(StandardCharsets.UTF_8), SheetReader.UNSUPPORTED);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"xlsx", "xls", "ods"})
-    void rejects_a_truncated_workbook(String extension) throws IOException {
+    void rejectsATruncatedWorkbook(String extension) throws IOException {
         byte[] whole = sample("all-cell-types." + extension);
 
         assertRejected(Arrays.copyOf(whole, whole.length / 2), SheetReader.BROKEN);
     }
 
     @Test
-    void names_the_password_of_an_ods_file() throws IOException {
+    void namesThePasswordOfAnOdsFile() throws IOException {
         Map<String, byte[]> parts = Archives.parts(sample("libreoffice.ods"));
         parts.put("content.xml", new byte[] {-3, 17, 92, -120});
         assertRejected(Archives.of(parts), SheetReader.BROKEN);
@@ -146,7 +146,7 @@ class SheetReaderTest {
 
     @Test
     @AtDepth(Depth.CI)
-    void the_files_of_one_upload_share_the_limits() {
+    void theFilesOfOneUploadShareTheLimits() {
         byte[] wide = (";".repeat(1_999) + "x\n").repeat(1_600).getBytes(StandardCharsets.UTF_8);
         CellBudget used = new CellBudget();
         new SheetReader().open("first.csv", wide, used);

@@ -64,7 +64,7 @@ class XlsxParserTest {
     }
 
     @Test
-    void a_workbook_without_formats_is_read() throws IOException {
+    void aWorkbookWithoutFormatsIsRead() throws IOException {
         assertThat(read(without(workbook(), "xl/styles.xml")).lines().get(0).cells())
                 .containsExactly("Una", "8909049961", "true");
     }
@@ -135,7 +135,7 @@ class XlsxParserTest {
     }
 
     @Test
-    void a_number_out_of_range_is_an_error_and_a_long_text_stays_whole() throws IOException {
+    void aNumberOutOfRangeIsAnErrorAndALongTextStaysWhole() throws IOException {
         String text = "a".repeat(30_000);
         byte[] file = withCells("<c r=\"D2\"><v>1E999999999</v></c><c t=\"str\"><v>" + text + "</v></c>");
 
@@ -143,7 +143,7 @@ class XlsxParserTest {
     }
 
     @Test
-    void a_formula_without_a_saved_result_is_an_error_and_is_named() throws IOException {
+    void aFormulaWithoutASavedResultIsAnErrorAndIsNamed() throws IOException {
         Sheet sheet = read(withCells("<c r=\"D2\"><f>1+1</f><v/></c>"));
 
         assertThat(sheet.lines().get(0).cell(3)).isEqualTo("#N/A");
@@ -162,7 +162,7 @@ class XlsxParserTest {
     }
 
     @Test
-    void the_names_of_parts_may_have_any_case() throws IOException {
+    void theNamesOfPartsMayHaveAnyCase() throws IOException {
         Map<String, byte[]> parts = new LinkedHashMap<>();
         Archives.parts(workbook()).forEach((name, part) -> parts.put(name.toUpperCase(Locale.ROOT), part));
 
@@ -170,7 +170,7 @@ class XlsxParserTest {
     }
 
     @Test
-    void a_very_long_row_keeps_its_cells_apart() throws IOException {
+    void aVeryLongRowKeepsItsCellsApart() throws IOException {
         List<String> texts = List.of("a".repeat(30_000), "b".repeat(30_000), "c".repeat(30_000), "d");
         String cells = "<c r=\"C2\"/>"
                 + texts.stream().map("<c t=\"str\"><v>%s</v></c>"::formatted).collect(Collectors.joining());

@@ -47,7 +47,7 @@ class TableFinderTest {
             Cuentas~;2023;2024~A;1;2                             | ;2023;2024
             Nombre;2023;2024~A;sí;no                             | Nombre;2023;2024
             """)
-    void joins_heading_rows_and_keeps_the_first_data_row(String table, String header) {
+    void joinsHeadingRowsAndKeepsTheFirstDataRow(String table, String header) {
         Sheet sheet = read(table, null);
 
         assertThat(String.join(";", sheet.header())).isEqualTo(header);
@@ -67,7 +67,7 @@ class TableFinderTest {
             Nombre;Municipio                             | REPEATED_HEADING
             ~Municipio;Nombre~Urrao;B                    | OTHER_TABLE
             """)
-    void names_the_rows_that_are_not_data(String end, String kinds) {
+    void namesTheRowsThatAreNotData(String end, String kinds) {
         Sheet sheet = read("Nombre;Municipio~A;Urrao~" + end, null);
 
         assertThat(sheet.lines()).hasSize(1);
@@ -85,13 +85,13 @@ class TableFinderTest {
                 "Nota: nuevas~Mieles",
                 "~Asociación de productores de panela del norte S.A.S."
             })
-    void keeps_a_real_last_row(String end) {
+    void keepsARealLastRow(String end) {
         assertThat(read("Nombre;Municipio~A;Urrao~" + end, null).lines()).hasSize(2);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"Indicador", ""})
-    void does_not_read_a_second_block_of_years_under_the_first(String corner) {
+    void doesNotReadASecondBlockOfYearsUnderTheFirst(String corner) {
         String table = corner + ";2022;2023~A;1;2~~" + corner + ";2024;2025~A;3;4";
 
         assertThat(read(table, null).lines()).extracting(Sheet.Line::number).containsExactly(2);
@@ -99,7 +99,7 @@ class TableFinderTest {
     }
 
     @Test
-    void headings_are_repeated_only_if_all_their_rows_are() {
+    void headingsAreRepeatedOnlyIfAllTheirRowsAre() {
         String start = "Indicador;2024~;I;II~A;1;2~Indicador;2024~";
 
         assertThat(read(start + ";I;II~B;3;4", null).lines()).hasSize(2);
@@ -108,13 +108,13 @@ class TableFinderTest {
     }
 
     @Test
-    void the_heading_row_may_be_absent_but_not_empty() {
+    void theHeadingRowMayBeAbsentButNotEmpty() {
         assertThat(read("A;1~B;2", 0).lines()).hasSize(2);
         assertThatThrownBy(() -> read("A;1~~B;2", 2)).isInstanceOf(BadInput.class);
     }
 
     @Test
-    void rejects_too_many_columns_instead_of_cutting_them() {
+    void rejectsTooManyColumnsInsteadOfCuttingThem() {
         assertThat(read("a;".repeat(Sheet.MAX_COLUMNS), null).header()).hasSize(Sheet.MAX_COLUMNS);
         assertThatThrownBy(() -> read("a;".repeat(Sheet.MAX_COLUMNS + 1), null)).isInstanceOf(TooLarge.class);
     }

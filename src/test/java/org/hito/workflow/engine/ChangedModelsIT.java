@@ -50,7 +50,7 @@ class ChangedModelsIT extends ReleaseTestBase {
     JobRunner jobRunner;
 
     @Test
-    void running_work_shows_the_diagram_steps_and_texts_of_its_own_version() {
+    void runningWorkShowsTheDiagramStepsAndTextsOfItsOwnVersion() {
         deploy(
                 shipped(MODEL).replace("Formular la hipótesis", "Plantear la apuesta"),
                 Map.of(
@@ -93,8 +93,7 @@ class ChangedModelsIT extends ReleaseTestBase {
     }
 
     @Test
-    void an_error_in_deployed_models_is_shown_and_only_a_new_one_stops_the_start(@TempDir Path folder)
-            throws IOException {
+    void anErrorInDeployedModelsIsShownAndOnlyANewOneStopsTheStart(@TempDir Path folder) throws IOException {
         String faulty =
                 shipped(MODEL).replace("id=\"" + STEP + "\"", "id=\"" + STEP + "\" camunda:candidateUsers=\"ana\"");
         deploy(faulty, Map.of());
@@ -118,7 +117,7 @@ class ChangedModelsIT extends ReleaseTestBase {
     }
 
     @Test
-    void a_duration_counts_from_when_its_timer_was_set() {
+    void aDurationCountsFromWhenItsTimerWasSet() {
         String timer =
                 """
                 <bpmn:boundaryEvent id="Timeout" attachedToRef="UserTask_FormulateHypothesis">

@@ -50,7 +50,7 @@ class ModelIncidentsIT extends ReleaseTestBase {
     Processes processes;
 
     @Test
-    void a_failed_task_keeps_its_input_and_is_one_incident_until_it_is_migrated() {
+    void aFailedTaskKeepsItsInputAndIsOneIncidentUntilItIsMigrated() {
         // The application has a bean of this name, which a model must not reach.
         activateUnchecked(
                 asking(NOTES).branch("exclusiveGateway", "dataSource != null").files());
@@ -93,7 +93,7 @@ class ModelIncidentsIT extends ReleaseTestBase {
     }
 
     @Test
-    void a_deciding_vote_that_fails_can_be_cast_again_once_the_next_phase_is_fixed() {
+    void aDecidingVoteThatFailsCanBeCastAgainOnceTheNextPhaseIsFixed() {
         activateUnchecked(failingAtStart("phase-strategy"));
         Stage stage = creation.registered();
         creation.completeAllSteps(stage);
@@ -114,7 +114,7 @@ class ModelIncidentsIT extends ReleaseTestBase {
     }
 
     @Test
-    void a_process_that_cannot_start_is_an_incident_until_the_next_release() {
+    void aProcessThatCannotStartIsAnIncidentUntilTheNextRelease() {
         activateUnchecked(failingAtStart("phase-mobilisation"));
 
         RequestAttributes request = new ServletRequestAttributes(new MockHttpServletRequest());
@@ -132,7 +132,7 @@ class ModelIncidentsIT extends ReleaseTestBase {
     }
 
     @Test
-    void a_failed_message_is_an_incident_while_the_process_waits_for_it() {
+    void aFailedMessageIsAnIncidentWhileTheProcessWaitsForIt() {
         Stage stage = creation.registered();
         creation.completeAllSteps(stage);
         String item = creation.openRound(stage).item().id().toString();
@@ -148,7 +148,7 @@ class ModelIncidentsIT extends ReleaseTestBase {
     }
 
     @Test
-    void a_concurrent_change_or_a_lost_connection_is_no_model_error() {
+    void aConcurrentChangeOrALostConnectionIsNoModelError() {
         assertThat(ModelFailure.of(new OptimisticLockingException("changed"))).isEmpty();
         assertThat(ModelFailure.of(new IllegalStateException(new SQLException("lost", "08006"))))
                 .isEmpty();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class WalkedFlowsTest {
 
     @Test
-    void a_flow_that_leads_back_was_taken_only_if_its_target_was_entered_again() {
+    void aFlowThatLeadsBackWasTakenOnlyIfItsTargetWasEnteredAgain() {
         ProcessNode once = node(Map.of("Idea", visits(1, 2), "Gateway", visits(2, 2), "Screening", visits(2, null)));
         assertThat(once.went("Gateway", "Screening")).isTrue();
         assertThat(once.went("Gateway", "Idea")).isFalse();

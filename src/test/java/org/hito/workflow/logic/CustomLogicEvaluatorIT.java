@@ -48,7 +48,7 @@ class CustomLogicEvaluatorIT extends ReleaseTestBase {
     History history;
 
     @Test
-    void an_inclusive_gateway_follows_each_kind_of_answer_and_the_engine_stores_none() {
+    void anInclusiveGatewayFollowsEachKindOfAnswerAndTheEngineStoresNone() {
         activate(asking(CHECKBOX, AMOUNT, DATE, ZONE)
                 .branch(
                         "inclusiveGateway",
@@ -75,7 +75,7 @@ class CustomLogicEvaluatorIT extends ReleaseTestBase {
     }
 
     @Test
-    void a_flow_that_leaves_a_task_follows_its_condition() {
+    void aFlowThatLeavesATaskFollowsItsCondition() {
         activate(asking(CHECKBOX)
                 .branch("exclusiveGateway", "needsPermit")
                 .replace(
@@ -90,7 +90,7 @@ class CustomLogicEvaluatorIT extends ReleaseTestBase {
     }
 
     @Test
-    void a_later_round_reads_reworked_and_earlier_answers() {
+    void aLaterRoundReadsReworkedAndEarlierAnswers() {
         activate(asking(CHECKBOX, AMOUNT)
                 .decide(table("amount", "integer", "> 5", "<= 5"))
                 .after("ServiceTask_CheckMobilisation")
@@ -108,7 +108,7 @@ class CustomLogicEvaluatorIT extends ReleaseTestBase {
     }
 
     @Test
-    void a_table_of_the_instances_own_release_decides_and_is_logged() {
+    void aTableOfTheInstancesOwnReleaseDecidesAndIsLogged() {
         activate(asking(AMOUNT)
                 .decide(table("amount", "integer", "> 5", "<= 5"))
                 .branch("exclusiveGateway", "risk == 'R0'")
@@ -136,7 +136,7 @@ class CustomLogicEvaluatorIT extends ReleaseTestBase {
     }
 
     @Test
-    void read_only_fields_show_corrected_answers_but_a_deciding_answer_cannot_be_corrected() {
+    void readOnlyFieldsShowCorrectedAnswersButADecidingAnswerCannotBeCorrected() {
         activate(asking(CHECKBOX, NOTES, ZONE)
                 .branch("exclusiveGateway", "needsPermit")
                 .form(
@@ -159,7 +159,7 @@ class CustomLogicEvaluatorIT extends ReleaseTestBase {
     }
 
     @Test
-    void an_external_task_waits_visibly() {
+    void anExternalTaskWaitsVisibly() {
         activate(asking(NOTES).external().files());
 
         Stage stage = answered(it -> {});

@@ -29,7 +29,7 @@ class BpmnAllowListTest {
                 "${!(round == 1) or !(!(activityValidated))}",
                 "#{initiativeId == \"a.b(c)\" or !activityValidated}"
             })
-    void a_condition_in_the_grammar_is_accepted(String condition) {
+    void aConditionInTheGrammarIsAccepted(String condition) {
         assertThat(faults(MODEL.replace(CONDITION, condition))).isEmpty();
     }
 
@@ -51,7 +51,7 @@ class BpmnAllowListTest {
                 "${compileDossierDelegate}",
                 "activityValidated"
             })
-    void any_other_condition_is_rejected_on_every_kind_of_gateway(String condition) {
+    void anyOtherConditionIsRejectedOnEveryKindOfGateway(String condition) {
         for (String gateway : List.of("exclusiveGateway", "inclusiveGateway")) {
             assertThat(faults(MODEL.replace(CONDITION, condition).replace("exclusiveGateway", gateway)))
                     .singleElement()
@@ -69,7 +69,7 @@ class BpmnAllowListTest {
                 "camunda:candidateUsers='ana'",
                 "xmlns:a='http://activiti.org/bpmn' a:formHandlerClass='org.example.Handler'"
             })
-    void an_attribute_that_runs_code_or_blocks_the_task_is_an_error(String attribute) {
+    void anAttributeThatRunsCodeOrBlocksTheTaskIsAnError(String attribute) {
         assertErrorOnTask(MODEL.replace(TASK, TASK + " " + attribute));
     }
 
@@ -81,19 +81,19 @@ class BpmnAllowListTest {
                 "<camunda:list><camunda:value>#{now()}</camunda:value></camunda:list>",
                 "<camunda:script scriptFormat='juel'>1</camunda:script>"
             })
-    void code_in_a_mapping_is_an_error(String value) {
+    void codeInAMappingIsAnError(String value) {
         assertErrorOnTask(withMapping(value));
     }
 
     @Test
-    void the_help_of_a_task_may_name_a_variable_but_call_nothing() {
+    void theHelpOfATaskMayNameAVariableButCallNothing() {
         assertThat(faults(insertInTask("<bpmn:documentation>", "Ronda ${round}. ")))
                 .isEmpty();
         assertErrorOnTask(insertInTask("<bpmn:documentation>", "${execution.getId()}"));
     }
 
     @Test
-    void a_harmless_extra_is_one_warning() {
+    void aHarmlessExtraIsOneWarning() {
         for (String model : List.of(withMapping("texto"), MODEL.replace(TASK, TASK + " camunda:owner='ana'"))) {
             assertThat(faults(model)).extracting(ModelFault::warning).containsExactly(true);
         }
@@ -108,7 +108,7 @@ class BpmnAllowListTest {
     }
 
     @Test
-    void lanes_and_annotations_are_drawings() {
+    void lanesAndAnnotationsAreDrawings() {
         String drawn = MODEL.replaceFirst(
                         "<bpmn:startEvent",
                         "<bpmn:laneSet id='Lanes'><bpmn:lane id='Lane' name='Equipo'/></bpmn:laneSet>$0")
@@ -120,7 +120,7 @@ class BpmnAllowListTest {
     }
 
     @Test
-    void a_fifth_phase_is_rejected_with_the_way_to_add_steps() {
+    void aFifthPhaseIsRejectedWithTheWayToAddSteps() {
         String id = "phase-consolidation";
         byte[] copy = MODEL.replace("\"phase-strategy\"", "\"" + id + "\"").getBytes(UTF_8);
 

@@ -33,7 +33,7 @@ class LogicCheckTest {
             DmnEngineConfiguration.createDefaultDmnEngineConfiguration().buildEngine();
 
     @Test
-    void every_shipped_table_is_a_valid_replacement() {
+    void everyShippedTableIsAValidReplacement() {
         List<String> tables = ShippedModels.files().keySet().stream()
                 .filter(it -> it.endsWith(".dmn"))
                 .toList();
@@ -54,7 +54,7 @@ class LogicCheckTest {
             >lag<                     | >lag + 1<                 | ERROR dmn-columns
             expressionLanguage="feel" | expressionLanguage="juel" | ERROR dmn-language
             """)
-    void a_replacement_changes_only_the_rules(String text, String replacement, String problem) {
+    void aReplacementChangesOnlyTheRules(String text, String replacement, String problem) {
         assertThat(problems(Map.of(READING, shipped(READING).replace(text, replacement))))
                 .contains(problem);
     }
@@ -82,7 +82,7 @@ class LogicCheckTest {
             id='Input'   | id='Input' camunda:inputVariable='x' | WARNING dmn-unsupported
             id='Risks'   | id='Risks' expressionLanguage='juel' | ERROR dmn-language
             """)
-    void an_own_table_is_checked(String text, String replacement, String problem) {
+    void anOwnTableIsChecked(String text, String replacement, String problem) {
         String table = table("amount", "double", "<= 5", "> 5").replace(text, replacement);
         assertThat(problems(asking(AMOUNT, CHECKBOX).decide(table).files())).contains(problem);
     }
@@ -109,7 +109,7 @@ class LogicCheckTest {
             'erp-centre'  | '${round}'                                     | external-task
             'external'    | 'mail'                                         | external-task
             """)
-    void automatic_tasks_are_checked(String text, String replacement, String problem) {
+    void automaticTasksAreChecked(String text, String replacement, String problem) {
         ChangedPhase phase =
                 asking(AMOUNT).decide(table("amount", "double", "-")).external();
         assertThat(problems(phase.replace(text, replacement).files())).contains("ERROR " + problem);
@@ -127,7 +127,7 @@ class LogicCheckTest {
             story       | 'textarea'                                        | ERROR answer-unreadable
             mail        | 'textfield','validate':{'validationType':'email'} | ERROR answer-unreadable
             """)
-    void some_answers_cannot_be_read(String key, String type, String problem) {
+    void someAnswersCannotBeRead(String key, String type, String problem) {
         ChangedPhase phase = asking("{'key':'%s','label':'Dato','type':%s}".formatted(key, type));
         assertThat(problems(phase.branch("exclusiveGateway", key + " != null").files()))
                 .contains(problem);
@@ -152,7 +152,7 @@ class LogicCheckTest {
             not funded          | funded > 5 and 'CC' != costCentre           |
             not funded          | funded < amount or costCentre == null       |
             """)
-    void the_mapping_and_errors_of_an_external_task_are_checked(String text, String replacement, String problem) {
+    void theMappingAndErrorsOfAnExternalTaskAreChecked(String text, String replacement, String problem) {
         assertThat(problems(
                         asking(AMOUNT).accounting().replace(text, replacement).files()))
                 .filteredOn(it -> !it.equals("NOTICE external-waits"))
@@ -160,7 +160,7 @@ class LogicCheckTest {
     }
 
     @Test
-    void a_ballot_cannot_be_read() {
+    void aBallotCannotBeRead() {
         String file = "bpmn/council/council-approval.bpmn";
         assertThat(problems(Map.of(file, shipped(file).replace("${choosing}", "${vote == 'APPROVE'}"))))
                 .contains("ERROR answer-unreadable");
@@ -185,7 +185,7 @@ class LogicCheckTest {
                 "not(null)",
                 "< 1, null"
             })
-    void the_check_reads_a_cell_as_the_engine_does(String text) {
+    void theCheckReadsACellAsTheEngineDoes(String text) {
         FeelCell cell = FeelCell.parse(text, CustomVariables.Kind.NUMBER).orElseThrow();
         DmnDecision decision = ENGINE.parseDecision(
                 "risk-class",

@@ -61,7 +61,7 @@ class OrdinaryBpmnIT extends ReleaseTestBase {
     private final ModelChangeBuilder phase = new ModelChangeBuilder("creation/phase-mobilisation");
 
     @Test
-    void links_and_manual_tasks_are_passed_in_a_file_without_lists_of_flows() {
+    void linksAndManualTasksArePassedInAFileWithoutListsOfFlows() {
         phase.link(phase.insert(phase.after(FIRST), phase.add(ManualTask.class)), "A", "A");
         Map<String, String> files = new HashMap<>(phase.texts());
         files.replaceAll((name, text) -> text.replaceAll("<bpmn:(incoming|outgoing)>[^>]*>", ""));
@@ -80,7 +80,7 @@ class OrdinaryBpmnIT extends ReleaseTestBase {
     }
 
     @Test
-    void a_later_phase_reads_the_registration_and_an_earlier_answer() {
+    void aLaterPhaseReadsTheRegistrationAndAnEarlierAnswer() {
         phase.insert(phase.after(FIRST), phase.step("early"));
         ModelChangeBuilder second = new ModelChangeBuilder("creation/phase-strategy");
         second.askIf(
@@ -95,7 +95,7 @@ class OrdinaryBpmnIT extends ReleaseTestBase {
     }
 
     @Test
-    void a_called_process_has_the_callers_team_and_dossier_and_shares_its_answers() {
+    void aCalledProcessHasTheCallersTeamAndDossierAndSharesItsAnswers() {
         ModelChangeBuilder called = ModelChangeBuilder.blank("creation/due-diligence");
         called.askIf(called.after("Start"), "outerRisk == 'HIGH'", "inner");
         SequenceFlow after = phase.insert(phase.after(FIRST), phase.step("outer"));
@@ -119,7 +119,7 @@ class OrdinaryBpmnIT extends ReleaseTestBase {
     }
 
     @Test
-    void each_member_answers_and_a_condition_reads_the_last_run() {
+    void eachMemberAnswersAndAConditionReadsTheLastRun() {
         UserTask review = phase.memberStep("each");
         review.setCamundaCandidateGroups("professional,secretary");
         ExclusiveGateway gateway = phase.add(ExclusiveGateway.class);
@@ -144,7 +144,7 @@ class OrdinaryBpmnIT extends ReleaseTestBase {
     }
 
     @Test
-    void the_director_answers_once_for_a_group_without_members() {
+    void theDirectorAnswersOnceForAGroupWithoutMembers() {
         UserTask review = phase.memberStep("each");
         review.setCamundaCandidateGroups(
                 "nobody-" + UUID.randomUUID().toString().substring(0, 8));

@@ -36,13 +36,13 @@ class OrdinaryBpmnTest {
     private final ModelChangeBuilder phase = new ModelChangeBuilder("creation/phase-strategy");
 
     @Test
-    void a_file_needs_no_lists_of_incoming_and_outgoing_flows() {
+    void aFileNeedsNoListsOfIncomingAndOutgoingFlows() {
         assertThat(faults(phase, it -> it.replaceAll("<bpmn:(incoming|outgoing)>[^>]*>", "")))
                 .isEmpty();
     }
 
     @Test
-    void a_link_continues_the_path_and_needs_its_other_end() {
+    void aLinkContinuesThePathAndNeedsItsOtherEnd() {
         phase.link(phase.after(STEP), "A", "A");
         assertThat(faults(phase)).isEmpty();
 
@@ -51,7 +51,7 @@ class OrdinaryBpmnTest {
     }
 
     @Test
-    void a_link_cannot_bypass_the_method() {
+    void aLinkCannotBypassTheMethod() {
         SequenceFlow flow = phase.after(STEP);
         phase.redirect(flow, phase.node("ServiceTask_CompileDossier"));
         phase.link(flow, "A", "A");
@@ -101,7 +101,7 @@ class OrdinaryBpmnTest {
             creation/initiative-lifecycle, CallActivity_Strategy, lateRisk == 'HIGH', variable-unset
             project/project-stage, UserTask_ScreenProject, scope == 'NATIONAL' and lateTicked,
             """)
-    void a_condition_reads_the_registration_and_earlier_phases(
+    void aConditionReadsTheRegistrationAndEarlierPhases(
             String path, String step, String condition, @Nullable String problem) {
         ModelChangeBuilder first = new ModelChangeBuilder("creation/phase-mobilisation");
         first.insert(first.after("UserTask_ConveneActors"), first.step("early"));
@@ -116,7 +116,7 @@ class OrdinaryBpmnTest {
     }
 
     @Test
-    void a_called_process_shares_its_answers_without_mappings() {
+    void aCalledProcessSharesItsAnswersWithoutMappings() {
         ModelChangeBuilder called = ModelChangeBuilder.blank("creation/due-diligence");
         called.askIf(called.insert(called.after("Start"), called.step("inner")), "outerTicked", "more");
         CallActivity call = phase.call("due-diligence");
@@ -142,7 +142,7 @@ class OrdinaryBpmnTest {
             any(eachTicked = true), members-condition
             any(round > 1), members-condition
             """)
-    void a_condition_asks_for_all_or_any_of_the_members(String condition, @Nullable String problem) {
+    void aConditionAsksForAllOrAnyOfTheMembers(String condition, @Nullable String problem) {
         phase.askIf(phase.insert(phase.after(STEP), phase.memberStep("each")), condition, "extra");
 
         assertThat(keys(phase).stream().filter(it -> problem == null || !it.equals("expression")))
@@ -150,7 +150,7 @@ class OrdinaryBpmnTest {
     }
 
     @Test
-    void a_fixed_number_of_tasks_is_rejected_with_the_fix() {
+    void aFixedNumberOfTasksIsRejectedWithTheFix() {
         UserTask task = phase.step("each");
         task.builder().multiInstance().cardinality("3");
         phase.insert(phase.after(STEP), task);
@@ -162,7 +162,7 @@ class OrdinaryBpmnTest {
     }
 
     @Test
-    void a_key_of_two_parallel_steps_cannot_be_read() {
+    void aKeyOfTwoParallelStepsCannotBeRead() {
         List<SequenceFlow> branches = phase.branch(phase.after(STEP), "", ParallelGateway.class, ParallelGateway.class);
         phase.askIf(phase.after("UserTask_DefineVision"), "leftTicked or rightTicked", "extra");
         assertThat(faults(phase)).isEmpty();
@@ -181,7 +181,7 @@ class OrdinaryBpmnTest {
         "structuring, UserTask_SecureResources, ServiceTask_RequestOpinions",
         "implementation, UserTask_PromoteInitiative, ServiceTask_CheckFoundations"
     })
-    void an_early_end_is_drawn_as_a_proposal_to_close(String name, String step, String way) {
+    void anEarlyEndIsDrawnAsAProposalToClose(String name, String step, String way) {
         ModelChangeBuilder model = new ModelChangeBuilder("creation/phase-" + name);
         ExclusiveGateway gateway = model.add(ExclusiveGateway.class);
         model.otherwise(model.insert(model.insert(model.after(step), model.step("stop")), gateway));
@@ -199,7 +199,7 @@ class OrdinaryBpmnTest {
     }
 
     @Test
-    void a_questionnaire_moves_to_another_phase_as_a_copy() {
+    void aQuestionnaireMovesToAnotherPhaseAsACopy() {
         ModelChangeBuilder first = new ModelChangeBuilder("creation/phase-mobilisation");
         first.remove(first.node("UserTask_BenchmarkExperiences"));
         UserTask moved = phase.step("comparison");
@@ -218,7 +218,7 @@ class OrdinaryBpmnTest {
     }
 
     @Test
-    void a_check_before_the_vote_belongs_in_the_life_cycle() {
+    void aCheckBeforeTheVoteBelongsInTheLifeCycle() {
         ModelChangeBuilder vote = new ModelChangeBuilder("council/council-approval");
         vote.insert(vote.after("StartEvent_ItemSubmitted"), vote.step("prior"));
         assertThat(vote.faults()).singleElement().asString().contains("between the phase and its approval");

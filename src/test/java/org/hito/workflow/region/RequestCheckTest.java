@@ -31,7 +31,7 @@ class RequestCheckTest {
     }
 
     @Test
-    void a_request_reads_its_start_form_and_the_vote_and_can_be_sent_back() {
+    void aRequestReadsItsStartFormAndTheVoteAndCanBeSentBack() {
         ExclusiveGateway limit = request.add(ExclusiveGateway.class);
         request.otherwise(request.insert(request.after("Start"), limit));
         CallActivity vote = request.call("request-vote");
@@ -55,14 +55,14 @@ class RequestCheckTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"chair", "director,requester"})
-    void only_team_roles_and_groups_start_a_request(String starters) {
+    void onlyTeamRolesAndGroupsStartARequest(String starters) {
         request.process().setCamundaCandidateStarterGroups(starters);
 
         assertThat(errors()).containsExactly("request-starters");
     }
 
     @Test
-    void a_request_needs_a_start_form_and_named_outcomes() {
+    void aRequestNeedsAStartFormAndNamedOutcomes() {
         request.node("Start").removeAttributeNs(BpmnModelConstants.CAMUNDA_NS, "formRef");
         request.node("End").setName(" ");
         request.connect(request.node("Start"), request.add(EndEvent.class));
@@ -71,7 +71,7 @@ class RequestCheckTest {
     }
 
     @Test
-    void a_request_uses_none_of_the_standard_steps() {
+    void aRequestUsesNoneOfTheStandardSteps() {
         request.insert(request.after("Start"), request.service("${compileDossierDelegate}"));
         request.insert(request.after("Start"), request.call("council-approval"));
 
@@ -79,14 +79,14 @@ class RequestCheckTest {
     }
 
     @Test
-    void the_result_of_a_vote_cannot_be_read_before_it() {
+    void theResultOfAVoteCannotBeReadBeforeIt() {
         request.when(request.after("Start"), "councilApproved");
 
         assertThat(errors()).containsExactly("variable-unset");
     }
 
     @Test
-    void a_vote_has_a_question_and_no_mapping_and_is_never_cancelled() {
+    void aVoteHasAQuestionAndNoMappingAndIsNeverCancelled() {
         CallActivity vote = request.call("request-vote");
         request.insert(request.after("Start"), vote);
         vote.builder().name("").camundaIn("a", "b");
@@ -96,7 +96,7 @@ class RequestCheckTest {
     }
 
     @Test
-    void parallel_branches_cannot_have_different_outcomes() {
+    void parallelBranchesCannotHaveDifferentOutcomes() {
         ParallelGateway split = request.add(ParallelGateway.class);
         request.insert(request.after("Start"), split);
         request.insert(request.connect(split, request.add(EndEvent.class)), request.step("review"));
@@ -169,7 +169,7 @@ class RequestCheckTest {
     }
 
     @Test
-    void a_mistyped_key_is_named_and_the_own_answers_are_listed_first() {
+    void aMistypedKeyIsNamedAndTheOwnAnswersAreListedFirst() {
         request.when(request.after("Start"), "askAmout > 5");
 
         assertThat(request.faults()).anySatisfy(it -> assertThat(it.message(Locale.ENGLISH))

@@ -26,7 +26,7 @@ class SimulationCheckTest {
     private final ModelChangeBuilder phase = new ModelChangeBuilder("creation/phase-strategy");
 
     @Test
-    void the_shipped_models_pass() {
+    void theShippedModelsPass() {
         assertThat(new RegionModels(ShippedModels.files(), ShippedModels.files()).faults())
                 .isEmpty();
     }
@@ -49,7 +49,7 @@ class SimulationCheckTest {
             leftTicked | true | variable-unset
             checksMet | true | variable-unset
             """)
-    void conditions_are_tried_with_every_answer(String first, String second, String problem) {
+    void conditionsAreTriedWithEveryAnswer(String first, String second, String problem) {
         List<SequenceFlow> branches = phase.branch(afterQuestion(), "", ExclusiveGateway.class, ExclusiveGateway.class);
         phase.when(branches.get(0), first);
         phase.when(branches.get(1), second);
@@ -58,7 +58,7 @@ class SimulationCheckTest {
     }
 
     @Test
-    void a_gateway_needs_the_step_that_sets_its_variable() {
+    void aGatewayNeedsTheStepThatSetsItsVariable() {
         phase.remove(phase.node("UserTask_ValidateActivity"));
 
         assertThat(phase.faults()).singleElement().satisfies(it -> {
@@ -70,7 +70,7 @@ class SimulationCheckTest {
     }
 
     @Test
-    void a_parallel_join_of_optional_branches_is_a_deadlock() {
+    void aParallelJoinOfOptionalBranchesIsADeadlock() {
         phase.when(
                 phase.branch(afterQuestion(), "", InclusiveGateway.class, ParallelGateway.class)
                         .get(0),
@@ -80,7 +80,7 @@ class SimulationCheckTest {
     }
 
     @Test
-    void an_inclusive_join_waits_only_for_the_branches_taken() {
+    void anInclusiveJoinWaitsOnlyForTheBranchesTaken() {
         phase.when(
                 phase.branch(afterQuestion(), "", InclusiveGateway.class, InclusiveGateway.class)
                         .get(0),
@@ -90,7 +90,7 @@ class SimulationCheckTest {
     }
 
     @Test
-    void an_alternative_needs_a_condition_unless_it_is_the_default() {
+    void anAlternativeNeedsAConditionUnlessItIsTheDefault() {
         phase.otherwise(phase.branch(afterQuestion(), "", ExclusiveGateway.class, ExclusiveGateway.class)
                 .get(0));
 
@@ -98,14 +98,14 @@ class SimulationCheckTest {
     }
 
     @Test
-    void parallel_branches_need_a_join() {
+    void parallelBranchesNeedAJoin() {
         phase.branch(phase.after(STEP), "", ParallelGateway.class, ExclusiveGateway.class);
 
         assertThat(keys(phase)).containsExactly("runs-twice");
     }
 
     @Test
-    void a_parallel_gateway_takes_no_conditions() {
+    void aParallelGatewayTakesNoConditions() {
         phase.when(
                 phase.branch(afterQuestion(), "", ParallelGateway.class, ParallelGateway.class)
                         .get(0),
@@ -115,7 +115,7 @@ class SimulationCheckTest {
     }
 
     @Test
-    void a_loop_needs_an_answer_that_can_change() {
+    void aLoopNeedsAnAnswerThatCanChange() {
         UserTask repeated = phase.step("again");
         ExclusiveGateway gateway = phase.add(ExclusiveGateway.class);
         phase.otherwise(phase.insert(phase.insert(afterQuestion(), repeated), gateway));
@@ -130,7 +130,7 @@ class SimulationCheckTest {
     }
 
     @Test
-    void a_reminder_has_its_own_end() {
+    void aReminderHasItsOwnEnd() {
         SequenceFlow last = phase.insert(
                 phase.connect(phase.timerOn(phase.node(STEP), false), phase.add(EndEvent.class)),
                 phase.service(Vocabulary.REMINDER));
@@ -141,7 +141,7 @@ class SimulationCheckTest {
     }
 
     @Test
-    void a_service_of_another_process_is_rejected() {
+    void aServiceOfAnotherProcessIsRejected() {
         phase.insert(phase.after(STEP), phase.service("${closeYearDelegate}"));
 
         assertThat(keys(phase)).containsExactly("standard-step-misplaced");
@@ -155,7 +155,7 @@ class SimulationCheckTest {
     }
 
     @Test
-    void thirty_conditional_steps_are_within_the_limit() {
+    void thirtyConditionalStepsAreWithinTheLimit() {
         for (int i = 0; i < 30; i++) {
             SequenceFlow asked = phase.insert(phase.after(STEP), phase.step("ask" + i));
             List<SequenceFlow> branches = phase.branch(asked, "", ExclusiveGateway.class, ExclusiveGateway.class);
@@ -167,7 +167,7 @@ class SimulationCheckTest {
     }
 
     @Test
-    void twenty_parallel_steps_are_beyond_the_limit() {
+    void twentyParallelStepsAreBeyondTheLimit() {
         ParallelGateway split = phase.add(ParallelGateway.class);
         ParallelGateway join = phase.add(ParallelGateway.class);
         phase.insert(phase.insert(phase.after(STEP), split), join);
@@ -185,7 +185,7 @@ class SimulationCheckTest {
         "project/project-gate, Gateway_MustMet, UserTask_DecideUnmet, ServiceTask_AskDecider",
         "operation/operating-year, Gateway_Advised, ServiceTask_SubmitPlan, UserTask_ReportQuarter"
     })
-    void a_decision_cannot_be_bypassed(String path, String gateway, String target, String shortcut) {
+    void aDecisionCannotBeBypassed(String path, String gateway, String target, String shortcut) {
         ModelChangeBuilder model = new ModelChangeBuilder(path);
         model.redirect(model.flow(gateway, target), model.node(shortcut));
 
@@ -203,7 +203,7 @@ class SimulationCheckTest {
             forms/creation/own.form | {"id":"own","components":[{"type":"select","key":"a","valuesKey":"b","validate":{"required":true}}]}
             forms/creation/own.form | {"id":"own","components":[{"type":"image"}]}
             """)
-    void an_unusable_file_is_an_error_in_both_languages(String file, String content) {
+    void anUnusableFileIsAnErrorInBothLanguages(String file, String content) {
         List<ModelFault> faults =
                 new RegionModels(ShippedModels.files(), new TreeMap<>(Map.of(file, content.getBytes(UTF_8)))).faults();
 
@@ -229,7 +229,7 @@ class SimulationCheckTest {
     }
 
     @Test
-    void funding_may_run_beside_another_step_but_cannot_time_out() {
+    void fundingMayRunBesideAnotherStepButCannotTimeOut() {
         ModelChangeBuilder model = new ModelChangeBuilder("creation/phase-structuring");
         UserTask funding = model.node(MethodCheck.FUNDING);
         ParallelGateway split = model.add(ParallelGateway.class);
@@ -245,7 +245,7 @@ class SimulationCheckTest {
     }
 
     @Test
-    void a_form_may_have_capitals_in_its_file_name() {
+    void aFormMayHaveCapitalsInItsFileName() {
         assertThat(ModelFiles.spelledLikeId(
                         "forms/creation/Check-Plan.form", "{\"id\":\"check-plan\"}".getBytes(UTF_8)))
                 .isEqualTo("forms/creation/check-plan.form");

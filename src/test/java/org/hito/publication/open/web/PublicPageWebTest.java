@@ -55,7 +55,7 @@ class PublicPageWebTest {
     CommunitySchemaValidator schemaValidator;
 
     @Test
-    void a_page_is_public_from_its_approval_until_it_is_withdrawn() throws Exception {
+    void aPageIsPublicFromItsApprovalUntilItIsWithdrawn() throws Exception {
         Stage stage = fixture.registered();
         UUID director = stage.director();
         UUID chair = fixture.chair(stage);
