@@ -70,33 +70,33 @@ class Verify {
                 included.addAll(folder());
                 entries += entries();
             }
-            System.out.println("Todo coincide / Everything fits: " + all.size() + " archivos/files, " + entries + " asientos/entries");
-            if (all.contains("sample.json")) System.out.println("El sorteo coincide. No se prueba que la lista de candidatos sea completa"
-                    + " / The draw fits. This does not prove that the list of candidates is complete");
-            System.out.println("Compare con lo que conoce de otra parte / Compare with what you know from elsewhere:");
+            System.out.println("Todo coincide / Everything matches: " + all.size() + " archivos/files, " + entries + " registros/entries");
+            if (all.contains("sample.json")) System.out.println("La muestra coincide. No se prueba que la lista de candidatos sea completa"
+                    + " / The sample matches. This does not prove that the list of candidates is complete");
+            System.out.println("Compare con una fuente independiente / Compare with an independent source:");
             for (String hash : included) System.out.println("  punto de control/checkpoint " + hash);
             for (String key : KEYS.keySet()) System.out.println("  clave/key " + key);
-            for (var one : WRITERS.entrySet()) System.out.println("  escribe/writes " + hex(sha256(Base64.getDecoder().decode(one.getKey())))
+            for (var one : WRITERS.entrySet()) System.out.println("  clave de instancia/instance key " + hex(sha256(Base64.getDecoder().decode(one.getKey())))
                     + " desde/since " + one.getValue());
             boolean allCompared = true;
             for (var one : arguments.entrySet()) {
                 Set<String> places = new HashSet<>();
                 for (String hash : one.getValue()) places.addAll(CHECKPOINTS.getOrDefault(hash, Set.of()));
                 boolean compared = !Collections.disjoint(places, COMPARED);
-                System.out.println((compared ? "Coincide / Fits: "
-                        : places.isEmpty() ? "NO SE SABE, no es una falta: esta prueba no trae ese punto de control."
-                        + " Pida su archivo / CANNOT TELL, which is no fault: not in this proof. Ask for its file: "
-                        : "NO SE SABE, no es una falta: no nombra ninguno de estos asientos. Indique la carpeta con todos los que"
-                        + " guarda / CANNOT TELL, which is no fault: it names none of these entries. Give the folder with all that you keep: ")
+                System.out.println((compared ? "Coincide / Matches: "
+                        : places.isEmpty() ? "SIN COMPARAR, no es un error: esta prueba no incluye ese punto de control."
+                        + " Pida su archivo / NOT COMPARED, which is not a failure: this proof does not include the checkpoint. Ask for its file: "
+                        : "SIN COMPARAR, no es un error: el punto de control no firma ninguno de estos registros. Indique la carpeta con todos sus"
+                        + " puntos de control / NOT COMPARED, which is not a failure: the checkpoint signs none of these entries. Pass the folder with all your checkpoints: ")
                         + one.getKey());
                 allCompared &= compared;
             }
             if (!allCompared) System.exit(2);
         } catch (Wrong wrong) {
-            System.out.println("MAL / WRONG: " + wrong.getMessage());
+            System.out.println("ERROR / FAILED: " + wrong.getMessage());
             System.exit(1);
         } catch (IOException | RuntimeException | java.security.GeneralSecurityException unreadable) {
-            System.out.println("MAL / WRONG: no se puede leer / cannot be read: " + unreadable);
+            System.out.println("ERROR / FAILED: no se puede leer / cannot be read: " + unreadable);
             System.exit(1);
         }
     }
@@ -113,7 +113,7 @@ class Verify {
         byte[] list = Files.readAllBytes(HERE.resolve("files.txt"));
         boolean sealed = false;
         for (byte[] key : KEYS.values()) sealed |= signed(key, list, seal);
-        must(sealed, "La firma no es de esta lista", "The signature is not of this list", "files.txt, files.sig");
+        must(sealed, "La firma no corresponde a la lista de archivos", "The signature does not match the file list", "files.txt, files.sig");
         return checkpoints;
     }
 
@@ -130,10 +130,10 @@ class Verify {
             must(line.length() > 66, "No se entiende files.txt", "Damaged line in files.txt", line);
             String name = line.substring(66);
             must(HASHES.containsKey(name), "Falta un archivo de files.txt", "files.txt names a file that is not here", name);
-            must(line.equals(HASHES.get(name) + "  " + name), "No coincide con files.txt", "Does not fit files.txt", name);
+            must(line.equals(HASHES.get(name) + "  " + name), "No coincide con files.txt", "Does not match files.txt", name);
             listed.add(name);
         }
-        for (String name : HASHES.keySet()) must(listed.contains(name), "Sobra en files.txt", "Not in files.txt", name);
+        for (String name : HASHES.keySet()) must(listed.contains(name), "No figura en files.txt", "Not in files.txt", name);
     }
 
     /**
@@ -158,7 +158,7 @@ class Verify {
         String statement = text(file.get("statement"));
         byte[] key = Base64.getDecoder().decode(text(file.get("publicKey")));
         byte[] signature = Base64.getDecoder().decode(text(file.get("signature")));
-        must(signed(key, bytes(statement), signature), "La firma no coincide", "The signature does not fit", name);
+        must(signed(key, bytes(statement), signature), "La firma no coincide", "The signature does not match", name);
         KEYS.put(hex(sha256(key)), key);
         Set<String> places = new HashSet<>();
         for (var head : fields(fields(statement).get("heads")).entrySet()) {
@@ -201,12 +201,12 @@ class Verify {
                     Map<String, String> entry = fields(line);
                     Map<String, String> leaf = fields(entry.get("leaf"));
                     place = text(leaf.get("stream")) + " " + ++number;
-                    must(leaf.get("seq").equals("" + number), "Falta un asiento", "An entry is missing", place);
+                    must(leaf.get("seq").equals("" + number), "Falta un registro", "An entry is missing", place);
                     must(!FORGED.containsKey(place) || RESOLVED.contains(place + FORGED.get(place)),
-                            "Este asiento no es de Hito", "Hito did not write this entry", place);
+                            "Este registro no fue escrito por Hito", "Hito did not write this entry", place);
                     hash = sha256(hash, bytes(entry.get("leaf")));
                     if (SIGNED.containsKey(place)) COMPARED.add(place);
-                    must(SIGNED.getOrDefault(place, hex(hash)).equals(hex(hash)), "Historia reescrita hasta", "History rewritten up to", place);
+                    must(SIGNED.getOrDefault(place, hex(hash)).equals(hex(hash)), "Historial reescrito hasta", "History rewritten up to", place);
                     if (entry.containsKey("data")) values(leaf, text(entry.get("salt")).split(" "), entry.get("data"), place);
                     if (entry.containsKey("data")) noteExpense(text(leaf.get("event")), fields(entry.get("data")));
                     for (Map<String, String> record : RECORDS.getOrDefault(place, List.of())) compare(record, line, place);
@@ -215,8 +215,8 @@ class Verify {
             }
             must(SIGNED.containsKey(place), "No hay punto de control que firme hasta", "No checkpoint signs up to", place);
         }
-        for (String lost : ERASED.keySet()) must(false, "Falta un dato y no consta su borrado", "A value is missing and no entry erased it", lost);
-        for (var left : RECORDS.entrySet()) must(false, "La historia no dice esto", "The trail does not say this", left.getValue().get(0) + "");
+        for (String lost : ERASED.keySet()) must(false, "Falta un dato y no consta su borrado", "A value is missing and its erasure is not recorded", lost);
+        for (var left : RECORDS.entrySet()) must(false, "Este dato no consta en el historial", "The record has no audit entry", left.getValue().get(0) + "");
         return entries;
     }
 
@@ -239,7 +239,7 @@ class Verify {
         String hash = hex(saltPerValue ? all.digest() : sha256(HexFormat.of().parseHex(salts[0]), bytes(data)));
         boolean valid = hash.equals(text(leaf.get(saltPerValue ? "values" : "commitment")));
         if (!valid && salts[0].isEmpty()) ERASED.put(place + " ", data);
-        else must(valid, "El asiento ya no es el mismo", "The entry was changed", place);
+        else must(valid, "El registro fue modificado", "The entry was changed", place);
         if (text(leaf.get("event")).equals("audit.value-erased")) {
             String of = text(leaf.get("stream")) + " " + values.get("entry") + " ";
             ERASED.remove(of, values.get("values"));
@@ -277,22 +277,22 @@ class Verify {
                 .sorted((one, other) -> one.hash.multiply(other.amount).compareTo(other.hash.multiply(one.amount)))
                 .limit(Long.parseLong(sample.get("size"))).toList();
         List<String> stated = fields(sample.get("drawn")).values().stream().map(Verify::text).toList();
-        must(drawn.stream().map(Candidate::id).toList().equals(stated), "El sorteo da otros gastos", "The draw gives other expenses", "sample.json");
+        must(drawn.stream().map(Candidate::id).toList().equals(stated), "La semilla selecciona otros gastos", "The seed selects different expenses", "sample.json");
         for (Candidate it : drawn) {
             String withoutId = expense("", it.day, "" + it.amount);
             must(EXPENSES.remove(it.id + withoutId) || EXPENSES.remove(withoutId),
-                    "El gasto no coincide con su asiento", "The expense differs from its entry", it.id + withoutId);
+                    "El gasto no coincide con su registro", "The expense differs from its entry", it.id + withoutId);
         }
     }
 
     /** Verifies that a record's value, or the SHA-256 of its file, equals the value at the path "at" in its entry. */
     static void compare(Map<String, String> record, String entry, String place) {
         String file = record.containsKey("file") ? text(record.get("file")) : null;
-        must(file == null || HASHES.containsKey(file), "Falta lo sellado", "What was sealed is missing", record + " | " + place);
+        must(file == null || HASHES.containsKey(file), "Falta un archivo que consta en el historial", "A file that the audit log refers to is missing", record + " | " + place);
         String value = file == null ? record.get("value") : '"' + HASHES.get(file) + '"';
         String logged = entry;
         for (String step : text(record.get("at")).split("/")) logged = fields(logged).getOrDefault(step, "null");
-        must(logged.equals(value), "El registro no dice lo que dice la historia", "The record differs from the trail",
+        must(logged.equals(value), "El dato no coincide con el historial", "The record differs from the audit log",
                 record + " | " + place + ": " + logged);
     }
 

@@ -198,7 +198,7 @@ class ThousandChangesIT {
             String how = spoil(file, before);
             UnpackedProof.Verdict verdict = proof.verify();
             assertThat(verdict.exitCode()).as(how + " " + name).isOne();
-            assertThat(verdict.output()).as(how).contains("MAL / WRONG").contains(name);
+            assertThat(verdict.output()).as(how).contains("ERROR / FAILED").contains(name);
             Files.write(file, before);
         }
         assertThat(proof.verify().exitCode()).isZero();

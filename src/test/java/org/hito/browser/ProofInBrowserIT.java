@@ -64,11 +64,11 @@ class ProofInBrowserIT {
         try (Visitor outsider = new Visitor(port, Screen.DESK)) {
             outsider.page.navigate(folder.resolve("index.html").toUri().toString());
             outsider.page.locator("a[href='check.html']").click();
-            says(outsider, "Everything fits");
+            says(outsider, "Everything matches");
 
             Path changed = folder.resolve("records.jsonl");
             Files.writeString(changed, Files.readString(changed).replaceFirst("APPROVE", "REJECT!"));
-            says(outsider, "Does not fit: records.jsonl");
+            says(outsider, "Does not match files.txt: records.jsonl");
         }
         assertThat(proof.verify().output()).contains("records.jsonl");
     }
@@ -88,10 +88,10 @@ class ProofInBrowserIT {
         }
         try (Visitor outsider = new Visitor(port, Screen.DESK)) {
             outsider.page.navigate(folder.resolve("check.html").toUri().toString());
-            says(outsider, "Everything fits");
+            says(outsider, "Everything matches");
             Path changed = folder.resolve("002/records.jsonl");
             Files.writeString(changed, Files.readString(changed) + "{}");
-            says(outsider, "Does not fit: 002/records.jsonl");
+            says(outsider, "Does not match files.txt: 002/records.jsonl");
         }
     }
 
@@ -107,8 +107,8 @@ class ProofInBrowserIT {
         }
         try (Visitor outsider = new Visitor(port, Screen.DESK)) {
             outsider.page.navigate(folder.resolve("check.html").toUri().toString());
-            says(outsider, "Everything fits");
-            assertThat(outsider.page.locator("#compare")).containsText("The draw fits");
+            says(outsider, "Everything matches");
+            assertThat(outsider.page.locator("#compare")).containsText("The sample matches");
         }
     }
 

@@ -202,7 +202,7 @@ class TamperedDatabaseIT {
                 .getResponse()
                 .getContentAsByteArray();
         assertThat(UnpackedProof.of(zip, folder).verify().output())
-                .contains("A value is missing and no entry erased it: initiative:" + initiative + " 2");
+                .contains("A value is missing and its erasure is not recorded: initiative:" + initiative + " 2");
         String history = "/initiatives/" + initiative + "/history";
         assertThat(page("auditor", history + "/2"))
                 .contains("Este registro fue alterado", "no consta que se haya borrado");
@@ -270,7 +270,7 @@ class TamperedDatabaseIT {
                 .getResponse()
                 .getContentAsByteArray();
         assertThat(UnpackedProof.of(zip, folder).verify().output())
-                .contains("The record differs from the trail", "paper");
+                .contains("The record differs from the audit log", "paper");
         asOwner(List.of(flip, "ALTER TABLE council_minutes_file ENABLE TRIGGER USER"), "SELECT 1");
         assertThat(records.compare()).isEmpty();
     }
@@ -708,7 +708,7 @@ class TamperedDatabaseIT {
         assertThat(page("auditor", "/audit/verification")).contains("Formulario o modelo", version);
 
         UnpackedProof proof = proof(found[1], folder.resolve("changed"));
-        assertThat(proof.verify().output()).contains("The record differs from the trail", "vote-on-milestone");
+        assertThat(proof.verify().output()).contains("The record differs from the audit log", "vote-on-milestone");
         assertThat(proof.text("index.html"))
                 .contains(
                         "Parte de esta prueba se modificó fuera de Hito",
@@ -768,7 +768,7 @@ class TamperedDatabaseIT {
                         paper[0],
                         round,
                         proof(paper[1], Files.createTempDirectory(folder, "content")),
-                        "differs from the trail");
+                        "differs from the audit log");
                 asOwner(
                         List.of(
                                 "UPDATE operation_paper SET sha256 = encode(sha256(convert_to(content, 'UTF8')), 'hex') WHERE id = (SELECT id FROM was)"),
@@ -777,7 +777,7 @@ class TamperedDatabaseIT {
                         paper[0],
                         round,
                         proof(paper[1], Files.createTempDirectory(folder, "both")),
-                        "differs from the trail");
+                        "differs from the audit log");
                 if (content.equals(REWRITTEN)) {
                     assertThat(page("auditor", paper[0])).contains("En el historial figura", "Otra cosa.");
                 }
@@ -787,7 +787,11 @@ class TamperedDatabaseIT {
                         "SELECT 1");
             }
             asOwner(List.of("DELETE FROM operation_paper WHERE id = (SELECT id FROM was)"), "SELECT 1");
-            differs(paper[0], round, proof(paper[1], folder.resolve("gone")), "What was sealed is missing");
+            differs(
+                    paper[0],
+                    round,
+                    proof(paper[1], folder.resolve("gone")),
+                    "A file that the audit log refers to is missing");
             MockHttpServletResponse missed = mvc.perform(get("/api" + paper[0]).with(as.person("auditor")))
                     .andReturn()
                     .getResponse();
@@ -815,7 +819,7 @@ class TamperedDatabaseIT {
                 .allSatisfy(it -> assertThat(it.path()).isEqualTo(paper));
         assertThat(page("auditor", round)).contains("En el historial figura");
         assertThat(page("auditor", "/audit/verification")).contains("Plan o informe anual", paper);
-        assertThat(proof.verify().output()).contains("MAL / WRONG", said);
+        assertThat(proof.verify().output()).contains("ERROR / FAILED", said);
         assertThat(proof.text("index.html")).contains("Parte de esta prueba se modificó fuera de Hito");
     }
 
@@ -961,7 +965,7 @@ class TamperedDatabaseIT {
                 .getResponse()
                 .getContentAsByteArray();
         assertThat(UnpackedProof.of(zip, folder).verify().output())
-                .contains("The record differs from the trail", "\"Beatriz Ochoa Salazar\"");
+                .contains("The record differs from the audit log", "\"Beatriz Ochoa Salazar\"");
         asOwner(List.of(swap), "SELECT 1");
         assertThat(records.compare()).isEmpty();
     }

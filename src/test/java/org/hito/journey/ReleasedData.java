@@ -254,7 +254,7 @@ abstract class ReleasedData {
         UnpackedProof.Verdict verdict = UnpackedProof.of(zip, folder)
                 .verify(checkpoints.toAbsolutePath().toString());
 
-        assertThat(verdict.output()).contains("Everything fits");
+        assertThat(verdict.output()).contains("Everything matches");
         assertThat(verdict.exitCode()).as(verdict.output()).isZero();
     }
 
@@ -291,7 +291,7 @@ abstract class ReleasedData {
         UnpackedProof proof = UnpackedProof.of(zip, folder);
 
         assertThat(proof.text("candidates.csv").lines()).hasSizeGreaterThan(1);
-        assertThat(proof.verify().output()).contains("The draw fits");
+        assertThat(proof.verify().output()).contains("The sample matches");
     }
 
     /** Reads each list, and all details of its first element. */

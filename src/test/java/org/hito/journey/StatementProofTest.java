@@ -44,7 +44,7 @@ class StatementProofTest extends ProjectJourney {
 
         UnpackedProof proof = download("secretary", path);
 
-        assertVerdict(proof, 0, "Everything fits");
+        assertVerdict(proof, 0, "Everything matches");
         assertThat(page("secretary", statement)).contains(statement + "/proof.zip");
         assertThat(proof.text("index.en.html")).contains("statement.pdf", "does not prove");
         assertThat(proof.text("records.jsonl")).contains("7351", "Estudio de Fondo Propio", "Laboratorio Compartido");
@@ -67,7 +67,7 @@ class StatementProofTest extends ProjectJourney {
         }
 
         assertVerdict(
-                download("auditor", path + "?to=" + LocalDate.parse(today()).minusDays(5)), 0, "Everything fits");
+                download("auditor", path + "?to=" + LocalDate.parse(today()).minusDays(5)), 0, "Everything matches");
         for (String outsider : List.of("council1", "admin")) {
             Answer.of(pages, 404, get(path).with(as.person(outsider)));
         }

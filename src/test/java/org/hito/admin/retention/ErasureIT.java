@@ -227,7 +227,7 @@ class ErasureIT {
                 .getResponse()
                 .getContentAsByteArray();
         UnpackedProof proof = UnpackedProof.of(zip, folder);
-        assertThat(proof.verify().output()).contains("Everything fits");
+        assertThat(proof.verify().output()).contains("Everything matches");
         assertThat(proof.text("entries/initiative-" + stage.initiative() + ".jsonl"))
                 .contains("audit.value-erased", "stays as it is", "Lo dijo [borrado")
                 .doesNotContain(mark);

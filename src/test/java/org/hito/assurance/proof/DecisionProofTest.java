@@ -71,7 +71,7 @@ class DecisionProofTest {
         fixture.council(stage, Vote.APPROVE);
         UnpackedProof proof = UnpackedProof.of(zip(fixture.chair(stage)), folder.resolve("proof"));
         Verdict whole = proof.verify();
-        assertThat(whole.output()).contains("Todo coincide / Everything fits");
+        assertThat(whole.output()).contains("Todo coincide / Everything matches");
         assertThat(whole.exitCode()).isZero();
         List<String> files = proof.files();
         assertThat(files)
@@ -100,7 +100,7 @@ class DecisionProofTest {
                 Files.write(path, flipped);
                 Verdict changed = proof.verify();
                 assertThat(changed.exitCode()).as(file).isOne();
-                assertThat(changed.output()).contains("MAL / WRONG").contains(file);
+                assertThat(changed.output()).contains("ERROR / FAILED").contains(file);
                 Files.write(path, content);
             }
         }
@@ -109,7 +109,9 @@ class DecisionProofTest {
         String forged = records.replace("APPROVE", "REJECTS");
         Files.writeString(proof.folder().resolve("records.jsonl"), forged);
         Files.writeString(proof.folder().resolve("files.txt"), list.replace(Sha256.hex(records), Sha256.hex(forged)));
-        assertThat(proof.verify().output()).as("with its right hash").contains("signature is not of this list");
+        assertThat(proof.verify().output())
+                .as("with its right hash")
+                .contains("signature does not match the file list");
         Files.writeString(proof.folder().resolve("records.jsonl"), records);
         Files.writeString(proof.folder().resolve("files.txt"), list);
 
@@ -134,7 +136,7 @@ class DecisionProofTest {
         UnpackedProof proof = UnpackedProof.of(zip(chair), folder);
         Verdict changed = proof.verify();
         assertThat(changed.exitCode()).isOne();
-        assertThat(changed.output()).contains("The record differs from the trail", "ballot", "REJECT", "APPROVE");
+        assertThat(changed.output()).contains("The record differs from the audit log", "ballot", "REJECT", "APPROVE");
         assertThat(proof.text("index.html"))
                 .as("whoever only reads it is told as well")
                 .contains(

@@ -69,7 +69,7 @@ class ExpenseSampleIT {
     void theZipHoldsTheReceiptsAndVerifies() throws Exception {
         UnpackedProof proof = download(100);
 
-        assertThat(proof.verify().output()).contains("Everything fits", "does not prove that the list");
+        assertThat(proof.verify().output()).contains("Everything matches", "does not prove that the list");
         String receipt = proof.files().stream()
                 .filter(it -> it.startsWith("files/"))
                 .findFirst()
@@ -89,7 +89,7 @@ class ExpenseSampleIT {
         assertThat(proof.verify().output()).contains("The expense differs from its entry", first);
 
         sign(proof, "candidates.csv", proof.text("candidates.csv").replaceFirst(first + ".*\n", ""));
-        assertThat(proof.verify().output()).contains("The draw gives other expenses");
+        assertThat(proof.verify().output()).contains("The seed selects different expenses");
     }
 
     @Test

@@ -82,14 +82,15 @@ class ProofAmongCheckpointsTest {
                 .hasSizeBetween(2, 5);
         Path kept = keep(checkpoints());
         Verdict all = decision.verify(kept.toString());
-        assertThat(all.output()).contains("Coincide / Fits: " + kept);
+        assertThat(all.output()).contains("Coincide / Matches: " + kept);
         assertThat(all.exitCode()).isZero();
 
         Path last = lastCheckpoint();
         Verdict one = decision.verify(last.toString());
         assertThat(Files.readString(last)).doesNotContain(stage.initiative().toString());
         assertThat(one.output())
-                .contains("it names none of these entries. Give the folder with all that you keep: " + last);
+                .contains("the checkpoint signs none of these entries. Pass the folder with all your checkpoints: "
+                        + last);
         assertThat(one.exitCode()).isEqualTo(2);
     }
 
@@ -100,7 +101,7 @@ class ProofAmongCheckpointsTest {
                 .writeTo(zip, percent -> {});
         UnpackedProof unpacked = UnpackedProof.of(zip.toByteArray(), folder.resolve("decision"));
         Verdict verdict = unpacked.verify();
-        assertThat(verdict.output()).contains("Everything fits");
+        assertThat(verdict.output()).contains("Everything matches");
         assertThat(verdict.exitCode()).isZero();
         return unpacked;
     }

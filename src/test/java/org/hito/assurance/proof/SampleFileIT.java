@@ -67,11 +67,13 @@ class SampleFileIT {
 
         assertThat(sample.text("files.txt")).contains("  001/records.jsonl", "  003/files.sig", "  index.html");
         Verdict whole = sample.verifyFromSource();
-        assertThat(whole.output()).contains("Todo coincide").doesNotContain(" 0 asientos");
+        assertThat(whole.output()).contains("Todo coincide").doesNotContain(" 0 registros");
         assertThat(whole.exitCode()).isZero();
         Path records = sample.folder().resolve("002/records.jsonl");
         Files.writeString(records, Files.readString(records) + "{}\n");
-        assertThat(sample.verify().output()).contains("Does not fit files.txt").contains("002/records.jsonl");
+        assertThat(sample.verify().output())
+                .contains("Does not match files.txt")
+                .contains("002/records.jsonl");
         String right = Sha256.hex(later.text("002/records.jsonl"));
         String forged = Sha256.hex(sample.text("002/records.jsonl"));
         for (String list : List.of("002/files.txt", "files.txt")) {

@@ -151,13 +151,15 @@ class WholeProofIT {
 
         Verdict unknown = proof.verify("0".repeat(64));
         assertThat(unknown.exitCode()).isEqualTo(2);
-        assertThat(unknown.output()).contains("Everything fits", "CANNOT TELL").doesNotContain("WRONG");
+        assertThat(unknown.output())
+                .contains("Everything matches", "NOT COMPARED")
+                .doesNotContain("FAILED");
 
         ExportedCheckpoint kept =
                 checkpoints.numbered(checkpoints.covering(Map.of("system", 1L)).get(0));
         Path file = Files.writeString(folder.resolve("kept.json"), kept.content());
         Verdict compared = proof.verify(printed.replaceFirst(".* ", ""), file.toString());
-        assertThat(compared.output()).contains("Coincide / Fits: " + file);
+        assertThat(compared.output()).contains("Coincide / Matches: " + file);
         assertThat(compared.exitCode()).isZero();
     }
 
@@ -328,7 +330,7 @@ class WholeProofIT {
         proof.writeTo(zip, percent -> {});
         UnpackedProof unpacked = UnpackedProof.of(zip.toByteArray(), folder.resolve(proof.file()));
         Verdict verdict = unpacked.verify();
-        assertThat(verdict.output()).contains("Everything fits");
+        assertThat(verdict.output()).contains("Everything matches");
         assertThat(verdict.exitCode()).isZero();
         assertThat(unpacked.text("index.html")).doesNotContain("id=\"spoiled\"");
         assertThat(unpacked.text("README.txt")).startsWith("PRUEBA DE HITO");
