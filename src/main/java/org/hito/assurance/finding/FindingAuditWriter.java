@@ -26,7 +26,13 @@ class FindingAuditWriter {
     }
 
     void stepAdded(Finding it, Finding.Step step) {
-        auditLog.record(of(it, "finding." + step.act().name().toLowerCase(java.util.Locale.ROOT))
+        String event =
+                switch (step.act()) {
+                    case ANSWERED -> "finding.answered";
+                    case RETURNED -> "finding.returned";
+                    case CLOSED -> "finding.closed";
+                };
+        auditLog.record(of(it, event)
                 .with("words", step.words())
                 .with("givenAt", step.at().toString()));
     }

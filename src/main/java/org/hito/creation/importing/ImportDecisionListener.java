@@ -1,7 +1,6 @@
 package org.hito.creation.importing;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -68,7 +67,7 @@ class ImportDecisionListener {
                 confirmed ? InitiativeImport.Confirmation.CONFIRMED : InitiativeImport.Confirmation.REFUSED;
         importTable.settled(initiativeImport.initiative(), now);
         UUID id = initiativeImport.initiative();
-        String event = "initiative.arrival-" + now.name().toLowerCase(Locale.ROOT);
+        String event = confirmed ? "initiative.arrival-confirmed" : "initiative.arrival-refused";
         auditLog.record(AuditEntry.of(AuditStream.initiative(id), event));
         inAppNotifications.put(
                 List.of(InAppNotifications.key(TeamRole.DIRECTOR.modelName(), id)),

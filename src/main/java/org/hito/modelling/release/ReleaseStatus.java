@@ -1,6 +1,5 @@
 package org.hito.modelling.release;
 
-import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -30,11 +29,16 @@ public enum ReleaseStatus {
 
     /** The audit event that gives a release this status. */
     String event() {
-        return "model.release-"
-                + switch (this) {
-                    case DRAFT -> "drafted";
-                    case ACTIVE -> "activated";
-                    default -> name().toLowerCase(Locale.ROOT);
-                };
+        return switch (this) {
+            case DRAFT -> "model.release-drafted";
+            case SUBMITTED -> "model.release-submitted";
+            case APPROVED -> "model.release-approved";
+            case ACTIVE -> "model.release-activated";
+            case SUPERSEDED -> "model.release-superseded";
+            case RETURNED -> "model.release-returned";
+            case REJECTED -> "model.release-rejected";
+            case WITHDRAWN -> "model.release-withdrawn";
+            case DISCARDED -> "model.release-discarded";
+        };
     }
 }
