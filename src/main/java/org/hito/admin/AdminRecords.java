@@ -16,13 +16,13 @@ class AdminRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.withoutTable("administration")
                 .events(
-                        "community.export-prepared",
-                        "community.exported",
-                        "upkeep.alarms-had-been-put-away",
-                        "upkeep.alarms-put-away",
-                        IncidentRepairs.RETRIED,
-                        IncidentRepairs.REASSIGNED,
-                        IncidentRepairs.SKIPPED,
-                        IncidentRepairs.DUPLICATE_REMOVED));
+                        AdminAuditEvents.COMMUNITY_EXPORT_PREPARED,
+                        AdminAuditEvents.COMMUNITY_EXPORTED,
+                        AdminAuditEvents.ALARMS_HAD_BEEN_PUT_AWAY,
+                        AdminAuditEvents.ALARMS_PUT_AWAY,
+                        AdminAuditEvents.UPKEEP_RETRIED,
+                        AdminAuditEvents.STEP_REASSIGNED,
+                        AdminAuditEvents.STEP_SKIPPED,
+                        AdminAuditEvents.DUPLICATE_STEP_REMOVED));
     }
 }

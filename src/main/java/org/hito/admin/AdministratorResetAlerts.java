@@ -9,7 +9,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.HistoryQuery;
-import org.hito.identity.AdministratorReset;
+import org.hito.identity.IdentityAuditEvents;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.web.DateFormatter;
@@ -49,7 +49,7 @@ class AdministratorResetAlerts implements PendingActions {
         HistoryQuery recent = new HistoryQuery(
                 AuditStream.SYSTEM,
                 null,
-                AdministratorReset.EVENT,
+                IdentityAuditEvents.ADMINISTRATOR_RESET,
                 clock.instant().minus(SHOWN_FOR),
                 null,
                 true);

@@ -36,7 +36,7 @@ class DismissSolvedAlarms implements ButtonCommand<None, None> {
 
     @Override
     public None execute(None none) {
-        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, SolvedAlarms.PUT_AWAY));
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, AdminAuditEvents.ALARMS_PUT_AWAY));
         return None.NONE;
     }
 }

@@ -20,11 +20,6 @@ import org.springframework.stereotype.Component;
 @Component
 class IncidentRepairs {
 
-    static final String RETRIED = "upkeep.retried";
-    static final String REASSIGNED = "upkeep.step-reassigned";
-    static final String SKIPPED = "upkeep.step-skipped";
-    static final String DUPLICATE_REMOVED = "upkeep.duplicate-step-removed";
-
     private final BlockedSteps steps;
     private final StuckJobs jobs;
     private final AuditLog auditLog;
@@ -44,25 +39,26 @@ class IncidentRepairs {
 
     void retry(String id, @Nullable String grounds) {
         steps.find(id).ifPresentOrElse(steps::retry, () -> jobs.retry(id));
-        AuditEntry entry = AuditEntry.of(AuditStream.SYSTEM, RETRIED).with("job", id);
+        AuditEntry entry = AuditEntry.of(AuditStream.SYSTEM, AdminAuditEvents.UPKEEP_RETRIED)
+                .with("job", id);
         auditLog.record(grounds == null ? entry : entry.with("grounds", grounds));
     }
 
     void reassign(String id, UUID person, String grounds) {
         BlockedStep step = step(id);
         steps.reassign(step, person);
-        auditLog.record(entry(REASSIGNED, step, grounds).with("person", person.toString()));
+        auditLog.record(entry(AdminAuditEvents.STEP_REASSIGNED, step, grounds).with("person", person.toString()));
     }
 
     void skip(String id, String grounds) {
         BlockedStep step = step(id);
-        auditLog.record(entry(SKIPPED, step, grounds));
+        auditLog.record(entry(AdminAuditEvents.STEP_SKIPPED, step, grounds));
         steps.skip(step, grounds);
     }
 
     void removeDuplicate(String id, String grounds) {
         BlockedStep step = step(id);
-        auditLog.record(entry(DUPLICATE_REMOVED, step, grounds));
+        auditLog.record(entry(AdminAuditEvents.DUPLICATE_STEP_REMOVED, step, grounds));
         steps.removeDuplicate(step);
     }
 

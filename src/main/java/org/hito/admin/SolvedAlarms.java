@@ -29,8 +29,6 @@ import org.springframework.stereotype.Component;
 public class SolvedAlarms implements AuditBackfill {
 
     private static final int FEW = 3;
-    static final String PUT_AWAY = "upkeep.alarms-put-away";
-    private static final String PUT_AWAY_BEFORE = "upkeep.alarms-had-been-put-away";
     private static final String PERSON = "person";
     private static final String UNTIL = "until";
 
@@ -100,8 +98,8 @@ public class SolvedAlarms implements AuditBackfill {
                               JOIN audit_value v USING (stream, seq) CROSS JOIN LATERAL (SELECT audit_readable(v.data) AS data) told
                             WHERE e.stream = 'system' AND e.event = :before AND told.data ->> 'person' = CAST(:person AS text)))
                         """)
-                .param("away", PUT_AWAY)
-                .param("before", PUT_AWAY_BEFORE)
+                .param("away", AdminAuditEvents.ALARMS_PUT_AWAY)
+                .param("before", AdminAuditEvents.ALARMS_HAD_BEEN_PUT_AWAY)
                 .param(PERSON, requireReader().id())
                 .query((row, n) -> Optional.ofNullable(row.getTimestamp(1)).map(Timestamp::toInstant))
                 .single()
@@ -116,7 +114,7 @@ public class SolvedAlarms implements AuditBackfill {
                         SELECT a.person, p.display_name, a.until FROM upkeep_alarms_put_away a JOIN person_view p ON p.id = a.person
                         ORDER BY a.until, a.person
                         """)
-                .query((row, n) -> AuditEntry.of(AuditStream.SYSTEM, PUT_AWAY_BEFORE)
+                .query((row, n) -> AuditEntry.of(AuditStream.SYSTEM, AdminAuditEvents.ALARMS_HAD_BEEN_PUT_AWAY)
                         .with(PERSON, row.getString(1))
                         .with("name", row.getString(2))
                         .with(UNTIL, row.getTimestamp(3).toInstant().toString()))

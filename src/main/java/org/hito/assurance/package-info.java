@@ -10,6 +10,7 @@
             "audit :: search",
             "audit",
             "command",
+            "council",
             "council :: body",
             "council :: condition",
             "council :: decision",
@@ -30,7 +31,9 @@
             "initiative",
             "notification",
             "platform",
+            "project",
             "project :: register",
+            "workflow",
             "workflow :: engine",
             "workflow :: history",
             "workflow :: task"

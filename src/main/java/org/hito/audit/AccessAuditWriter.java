@@ -44,12 +44,13 @@ public class AccessAuditWriter {
 
     @Transactional(propagation = Propagation.REQUIRES_NEW)
     public void logRead(String path) {
-        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "audit.read").with("path", RequestPaths.readable(path)));
+        auditLog.record(
+                AuditEntry.of(AuditStream.SYSTEM, LogAuditEvents.READ).with("path", RequestPaths.readable(path)));
     }
 
     @Transactional(propagation = Propagation.REQUIRES_NEW)
     public void logExport(Export export, @Nullable String fileName) {
-        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "audit.exported")
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, LogAuditEvents.EXPORTED)
                 .with("path", RequestPaths.readable(export.path()))
                 .with("format", export.format())
                 .with("fileName", fileName));
@@ -57,7 +58,7 @@ public class AccessAuditWriter {
 
     @Transactional(propagation = Propagation.REQUIRES_NEW)
     public void verified(String path, boolean whole) {
-        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "audit.verified")
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, LogAuditEvents.VERIFIED)
                 .with("path", RequestPaths.readable(path))
                 .with("whole", whole));
     }

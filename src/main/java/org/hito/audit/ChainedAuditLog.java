@@ -162,7 +162,7 @@ class ChainedAuditLog implements AuditLog, AuditLog.EngineHistory {
         @Override
         public void beforeCommit(boolean readOnly) {
             if (!unattached.isEmpty()) {
-                add(attributed(AuditEntry.of(AuditStream.SYSTEM, "audit.steps-recorded"), ActingUser.PROCESS));
+                add(attributed(AuditEntry.of(AuditStream.SYSTEM, LogAuditEvents.STEPS_RECORDED), ActingUser.PROCESS));
             }
             write();
         }

@@ -58,7 +58,7 @@ class CheckpointScheduler implements SmartLifecycle {
         checkpoints
                 .begin()
                 .ifPresent(last -> transaction.executeWithoutResult(
-                        status -> auditLog.record(AuditEntry.of(AuditStream.SYSTEM, Restorations.STOPPED)
+                        status -> auditLog.record(AuditEntry.of(AuditStream.SYSTEM, LogAuditEvents.STOPPED_SUDDENLY)
                                 .with("checkpoint", last.number())
                                 .with("since", last.at().toString()))));
     }

@@ -85,7 +85,7 @@ public class EntryCheck {
                         Long.class,
                         entryRef.stream(),
                         entryRef.seq(),
-                        ValueCheck.ERASED,
+                        LogAuditEvents.VALUE_ERASED,
                         String.valueOf(entryRef.seq()));
     }
 
@@ -108,7 +108,7 @@ public class EntryCheck {
                     },
                     stream,
                     missing.stream().min(Long::compare).orElseThrow(),
-                    ValueCheck.ERASED);
+                    LogAuditEvents.VALUE_ERASED);
         }
         return values.missing();
     }

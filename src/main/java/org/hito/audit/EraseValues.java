@@ -77,7 +77,7 @@ public class EraseValues {
 
     /** If this is an erasure entry, returns the number of the entry whose values it erased. */
     public static Optional<Long> erasedIn(HistoryEntry entry) {
-        return entry.event().equals(ValueCheck.ERASED)
+        return entry.event().equals(LogAuditEvents.VALUE_ERASED)
                         && entry.data() != null
                         && entry.data().get("entry") instanceof Number seq
                 ? Optional.of(seq.longValue())
@@ -98,7 +98,7 @@ public class EraseValues {
         jdbc.query("SELECT pg_advisory_xact_lock(hashtext('audit.erase'))", row -> {});
         List<Change> changes = changes(terms, staying);
         for (Change change : changes) {
-            AuditEntry entry = AuditEntry.of(new AuditStream(change.found.stream), ValueCheck.ERASED)
+            AuditEntry entry = AuditEntry.of(new AuditStream(change.found.stream), LogAuditEvents.VALUE_ERASED)
                     .with("entry", change.found.seq)
                     .with(ValueCheck.VALUES, parsed(change.loggedValues()));
             for (Map.Entry<String, String> one : why.entrySet()) {

@@ -29,8 +29,6 @@ public class HistorySearch {
     /** The lookaround assertions of a regular expression. They are slow in PostgreSQL, so rows are first matched without them. */
     private static final Pattern AROUND = Pattern.compile("\\(\\?<?![^()]*\\)");
 
-    private static final String READ = "audit.read";
-
     /**
      * One search term, with everything that it may refer to.
      *
@@ -128,8 +126,8 @@ public class HistorySearch {
 
     /** The read event is excluded by a literal, so that PostgreSQL uses the partial index without reads. */
     private static String without(AuditSearchQueryBuilder finder, Collection<String> events) {
-        return (events.contains(READ) ? "w.event <> '" + READ + "' AND " : "") + "w.event <> ALL ("
-                + finder.texts(events) + ")";
+        return (events.contains(LogAuditEvents.READ) ? "w.event <> '" + LogAuditEvents.READ + "' AND " : "")
+                + "w.event <> ALL (" + finder.texts(events) + ")";
     }
 
     /** A term matches an entry's data or description, or the name of its acting user, its subject or its stream. */

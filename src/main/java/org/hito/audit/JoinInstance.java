@@ -55,7 +55,7 @@ public final class JoinInstance {
         StreamHeadLog heads = new StreamHeadLog(data);
         Checkpoints checkpoints = new Checkpoints(data, heads, jdbc, transaction, json, clock);
         checkpoints.reserveUpTo(Math.max(last, new CheckpointTable(jdbc).last()));
-        AuditEntry entry = AuditEntry.of(AuditStream.SYSTEM, "audit.copy-joined")
+        AuditEntry entry = AuditEntry.of(AuditStream.SYSTEM, LogAuditEvents.COPY_JOINED)
                 .with("person", person)
                 .with("aside", aside);
         ChainedAuditLog auditLog =

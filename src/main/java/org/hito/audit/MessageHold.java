@@ -24,9 +24,6 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 @Component
 public class MessageHold implements SmartInitializingSingleton {
 
-    public static final String HELD = "audit.messages-held";
-    public static final String WENT_LIVE = "audit.went-live";
-
     private static final Logger LOG = LoggerFactory.getLogger(MessageHold.class);
 
     private final JdbcClient jdbc;
@@ -44,7 +41,8 @@ public class MessageHold implements SmartInitializingSingleton {
      * @param person the operating system's user
      */
     public static AuditEntry entry(boolean live, String person) {
-        return AuditEntry.of(AuditStream.SYSTEM, live ? WENT_LIVE : HELD).with("person", person);
+        return AuditEntry.of(AuditStream.SYSTEM, live ? LogAuditEvents.WENT_LIVE : LogAuditEvents.MESSAGES_HELD)
+                .with("person", person);
     }
 
     /** Needs no database connection. */
@@ -59,7 +57,7 @@ public class MessageHold implements SmartInitializingSingleton {
 
     /** Ends the hold when the current transaction commits. Other instances follow within seconds. */
     public void release() {
-        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, WENT_LIVE));
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, LogAuditEvents.WENT_LIVE));
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
             @Override
             public void afterCommit() {
@@ -96,7 +94,7 @@ public class MessageHold implements SmartInitializingSingleton {
     private boolean isHeldInLog() {
         String latest = "coalesce((SELECT max(seq) FROM audit_entry WHERE stream = 'system' AND event = ?), 0)";
         return jdbc.sql("SELECT " + latest + " > " + latest)
-                .params(HELD, WENT_LIVE)
+                .params(LogAuditEvents.MESSAGES_HELD, LogAuditEvents.WENT_LIVE)
                 .query(Boolean.class)
                 .single();
     }

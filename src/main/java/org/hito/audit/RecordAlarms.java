@@ -36,9 +36,6 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 public class RecordAlarms {
 
-    public static final String FOUND = "audit.difference-found";
-    public static final String RESOLVED = "audit.difference-resolved";
-
     private static final Logger LOG = LoggerFactory.getLogger(RecordAlarms.class);
     private static final String KEY = "recordAlarm";
     private static final String PATH = "path";
@@ -75,13 +72,13 @@ public class RecordAlarms {
                         SELECT e.event, e.at, v.data FROM audit_entry e JOIN audit_value v USING (stream, seq)
                         WHERE e.stream = 'system' AND e.event IN (?, ?) ORDER BY e.seq
                         """)
-                .params(FOUND, RESOLVED)
+                .params(LogAuditEvents.DIFFERENCE_FOUND, LogAuditEvents.DIFFERENCE_RESOLVED)
                 .query(row -> {
                     JsonNode data = parse(row.getString("data"));
                     Instant at = row.getTimestamp("at").toInstant();
                     String key = data.path(KEY).asString("");
                     Integer index = open.remove(key);
-                    if (row.getString("event").equals(RESOLVED)) {
+                    if (row.getString("event").equals(LogAuditEvents.DIFFERENCE_RESOLVED)) {
                         if (index != null) {
                             alarms.set(index, alarms.get(index).resolved(at));
                         }
@@ -136,12 +133,15 @@ public class RecordAlarms {
 
     private void write(Map<String, List<Difference>> found, @Nullable LocalDate day, Set<String> cleared) {
         // several instances find the same difference
-        jdbc.sql("SELECT pg_advisory_xact_lock(hashtext(?))").param(FOUND).query(row -> {});
+        jdbc.sql("SELECT pg_advisory_xact_lock(hashtext(?))")
+                .param(LogAuditEvents.DIFFERENCE_FOUND)
+                .query(row -> {});
         Map<String, RecordAlarm> open = open();
         for (String key : cleared) {
             RecordAlarm alarm = open.remove(key);
             if (alarm != null) {
-                auditLog.record(entry(RESOLVED, key, alarm.kind(), alarm.stream(), alarm.path()));
+                auditLog.record(
+                        entry(LogAuditEvents.DIFFERENCE_RESOLVED, key, alarm.kind(), alarm.stream(), alarm.path()));
             }
         }
         found.entrySet().stream()
@@ -169,7 +169,7 @@ public class RecordAlarms {
 
     private static AuditEntry found(String key, List<Difference> differences, @Nullable LocalDate day) {
         Difference first = differences.get(0);
-        return entry(FOUND, key, first.kind(), first.stream(), first.path())
+        return entry(LogAuditEvents.DIFFERENCE_FOUND, key, first.kind(), first.stream(), first.path())
                 .with("recordIds", first.ids())
                 .with("day", Objects.toString(day, null))
                 .with(

@@ -40,7 +40,7 @@ class RecordedRefusals implements RejectionLog {
 
     private static AuditEntry entry(
             String problem, String method, String path, String detail, List<Object> figures, String origin) {
-        AuditEntry entry = AuditEntry.of(AuditStream.SYSTEM, "access.refused")
+        AuditEntry entry = AuditEntry.of(AuditStream.SYSTEM, LogAuditEvents.ACCESS_REFUSED)
                 .with("problem", problem)
                 .with("method", method)
                 .with("path", path)

@@ -18,8 +18,6 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 public class Restorations {
 
-    static final String STOPPED = "audit.stopped-suddenly";
-
     private static final Duration NEWS = Duration.ofDays(30);
 
     private final JdbcTemplate jdbc;

@@ -64,7 +64,7 @@ public final class RestoredAuditLog {
         Checkpoints checkpoints = goingOn();
         Lost lost = former == null ? null : lost(checkpoints(former).pins());
         AuditEntry entry = AuditEntry.of(
-                        AuditStream.SYSTEM, lost == null ? "audit.restored-elsewhere" : "audit.restored")
+                        AuditStream.SYSTEM, lost == null ? LogAuditEvents.RESTORED_ELSEWHERE : LogAuditEvents.RESTORED)
                 .with("backup", backup.toString())
                 .with("checkpoint", checkpoint)
                 .with(

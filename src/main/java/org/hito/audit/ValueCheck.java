@@ -14,9 +14,6 @@ import tools.jackson.databind.JsonNode;
  */
 final class ValueCheck {
 
-    /** The event that records the replacements for the erased {@code values} of an earlier {@code entry} in the same stream. */
-    static final String ERASED = "audit.value-erased";
-
     /** The key in a leaf whose values each have their own salt. Older leaves have one {@code commitment} for all values. */
     static final String VALUES = "values";
 
@@ -38,7 +35,7 @@ final class ValueCheck {
             return Flaw.VALUE_MISSING;
         }
         boolean apart = leaf.has(VALUES);
-        boolean tells = ERASED.equals(leaf.path("event").asString(""));
+        boolean tells = LogAuditEvents.VALUE_ERASED.equals(leaf.path("event").asString(""));
         Map<String, String> values = apart || tells ? JsonMembers.of(data) : Map.of();
         if (tells) {
             noteErasure(values);

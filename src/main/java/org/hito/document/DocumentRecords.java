@@ -35,7 +35,7 @@ class DocumentRecords implements RecordDeclaration {
     private static final String SIZE = "size";
     private static final String TYPE = "mediaType";
     private static final String AT = "uploadedAt";
-    private static final Set<String> UPLOADED = Set.of(FileIntegrityCheck.UPLOADED);
+    private static final Set<String> UPLOADED = Set.of(DocumentAuditEvents.UPLOADED);
     private static final List<String> ID = List.of(DOCUMENT);
 
     private static final String TOLD =
@@ -81,7 +81,7 @@ class DocumentRecords implements RecordDeclaration {
                 .searchable(Searchable.of("file", "document it", "it.name", "/documents/{it.id}/details")
                         .dated("it.uploaded_at AT TIME ZONE :zone")
                         .onlyIf(NOT_WITHDRAWN))
-                .events("document.uploaded")
+                .events(DocumentAuditEvents.UPLOADED)
                 .address("/documents/{id}")
                 .titledBy("name")
                 .files(PageFiles.onPage("/initiatives/{id}/history/{number}", IN_ENTRY + "'initiative:' || :id"))

@@ -51,7 +51,7 @@ public class DocumentStore {
                 now,
                 null);
         file.store(bytes -> insert(document, bytes));
-        auditLog.record(AuditEntry.of(AuditStream.initiative(initiativeId), FileIntegrityCheck.UPLOADED)
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiativeId), DocumentAuditEvents.UPLOADED)
                 .with("document", document.id().toString())
                 .with("name", file.name())
                 .with("mediaType", file.mediaType())

@@ -24,8 +24,6 @@ import org.springframework.stereotype.Component;
 @Component
 public class FileIntegrityCheck {
 
-    static final String UPLOADED = "document.uploaded";
-
     private final History history;
     private final RecordCheck records;
     private final AsOfReader asOfReader;
@@ -80,6 +78,8 @@ public class FileIntegrityCheck {
     }
 
     private Map<String, String> recordedHashes(UUID initiative, Set<String> ids) {
-        return ids.isEmpty() ? Map.of() : history.evidence(AuditStream.initiative(initiative), UPLOADED, ids);
+        return ids.isEmpty()
+                ? Map.of()
+                : history.evidence(AuditStream.initiative(initiative), DocumentAuditEvents.UPLOADED, ids);
     }
 }

@@ -16,7 +16,9 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.audit.History.EntryRef;
 import org.hito.audit.HistoryEntry;
+import org.hito.audit.LogAuditEvents;
 import org.hito.audit.PeopleNames;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.history.InitiativeHistory.DescribedEntry;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -30,6 +32,7 @@ import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -45,19 +48,19 @@ public class ActivityFeed {
      * its own entry.
      */
     private static final Set<String> ROUTINE = Set.of(
-            "task.created",
-            "task.claimed",
-            "task.given-back",
-            "operation.action-carried-over",
-            "operation.action-planned",
-            "operation.action-removed",
-            "operation.action-reported",
-            "business.network-carried-over",
-            "audit.read",
-            "audit.exported",
-            "audit.verified",
-            "audit.value-erased",
-            "access.refused");
+            WorkflowAuditEvents.TASK_CREATED,
+            WorkflowAuditEvents.TASK_CLAIMED,
+            WorkflowAuditEvents.TASK_GIVEN_BACK,
+            SharedAuditEvents.ACTION_CARRIED_OVER,
+            SharedAuditEvents.ACTION_PLANNED,
+            SharedAuditEvents.ACTION_REMOVED,
+            SharedAuditEvents.ACTION_REPORTED,
+            SharedAuditEvents.NETWORK_CARRIED_OVER,
+            LogAuditEvents.READ,
+            LogAuditEvents.EXPORTED,
+            LogAuditEvents.VERIFIED,
+            LogAuditEvents.VALUE_ERASED,
+            LogAuditEvents.ACCESS_REFUSED);
 
     /**
      * @param initiative only this one, or null

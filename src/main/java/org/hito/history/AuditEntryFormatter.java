@@ -20,12 +20,14 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.EraseValues;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
+import org.hito.audit.LogAuditEvents;
 import org.hito.document.DocumentView;
 import org.hito.form.FormDocument;
 import org.hito.form.FormSchema;
 import org.hito.form.FormValue;
 import org.hito.form.FormValues;
 import org.hito.initiative.document.ReadDocument;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.engine.DeployedForms.DeployedForm;
 import org.hito.workflow.task.FormEntries;
@@ -80,7 +82,6 @@ public class AuditEntryFormatter {
     /** A document's path, which adds nothing to its name. */
     private static final Pattern PLACE_OF_PAPER = Pattern.compile("papers\\[\\d+]\\.path");
 
-    private static final String SUBMITTED = "task.submitted";
     private static final String REPEATED = "values";
 
     /** The keys that identify the form that was filled in. */
@@ -217,10 +218,10 @@ public class AuditEntryFormatter {
         Map<String, @Nullable Object> entered = Objects.requireNonNullElse(entry.data(), Map.of());
         Map<String, @Nullable Object> data = new TreeMap<>(MOVEMENT_FIRST);
         data.putAll(
-                entry.event().equals(AuditValueFormatter.REFUSED)
+                entry.event().equals(LogAuditEvents.ACCESS_REFUSED)
                         ? values.describeRejection(entered)
                         : BeforeAfterPairs.joined(entry.event(), modelElementLabels.in(entered, entry.reference())));
-        boolean form = entry.event().equals(SUBMITTED) || !corrected.isEmpty();
+        boolean form = entry.event().equals(WorkflowAuditEvents.TASK_SUBMITTED) || !corrected.isEmpty();
         data.forEach((key, value) -> {
             if (!(form && key.equals("data")) && !key.equals(MODELS)) {
                 add(lines, entry.event(), key, value);

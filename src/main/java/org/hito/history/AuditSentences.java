@@ -11,11 +11,17 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.hito.audit.HistoryEntry;
+import org.hito.audit.LogAuditEvents;
+import org.hito.audit.SharedAuditEvents;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.item.ItemTitles;
+import org.hito.document.DocumentAuditEvents;
+import org.hito.identity.IdentityAuditEvents;
 import org.hito.platform.Ids;
 import org.hito.platform.web.Amounts;
 import org.hito.platform.web.DateFormatter;
 import org.hito.platform.web.MessageFormatter;
+import org.hito.project.ProjectAuditEvents;
 import org.hito.workflow.engine.Models;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -51,13 +57,8 @@ class AuditSentences {
     /** Smaller numbers, such as years and counts, are shown without separators. */
     private static final int LONG = 10_000;
 
-    private static final String REFUSED = "access.refused";
-
     /** Firms' users are logged by their unique user name, but shown by the name of their account. */
     private static final String OF_PEOPLE = "identity.";
-
-    /** An upload's entry names the form in which the file was attached, if any. */
-    private static final String UPLOADED = "document.uploaded";
 
     private static final String FORM = "form";
 
@@ -70,47 +71,47 @@ class AuditSentences {
 
     /** Events that have a shorter sentence for when this field is missing or hidden from the user. */
     private static final Map<String, String> BRIEF = Map.ofEntries(
-            Map.entry("actor.contribution-spent", "payee"),
-            Map.entry("business.commitment-kept", "was"),
-            Map.entry("business.commitment-partly-kept", "was"),
-            Map.entry("business.commitment-not-kept", "was"),
-            Map.entry("project.money-spent", "amount"),
-            Map.entry("project.spending-refused", "amount"),
-            Map.entry("project.scope-flagged", "flags"),
-            Map.entry(UPLOADED, "name"),
-            Map.entry("initiative.milestone-submitted", OF_PAPER),
-            Map.entry("initiative.operating", "since"),
-            Map.entry("project.before-council", OF_PAPER),
-            Map.entry("publication.submitted", OF_PAGE),
-            Map.entry("publication.published", OF_PAGE),
-            Map.entry("publication.withdrawn", OF_PAGE),
-            Map.entry("council.recusal-claimed", "holder"),
-            Map.entry("council.recusal-dismissed", "holder"),
-            Map.entry("council.recusal-of-director", "holder"),
-            Map.entry("council.recusal-upheld", "holder"),
-            Map.entry("council.seat-given", "holder"),
-            Map.entry("council.seat-taken", "holder"),
-            Map.entry("council.substitute-given", "substitute"),
-            Map.entry("council.substitute-taken", "substitute"),
-            Map.entry("council.session-joined", "person"),
-            Map.entry("council.session-left", "person"),
-            Map.entry("council.session-represented", "person"),
-            Map.entry("identity.sign-in-failed", "person"),
-            Map.entry("identity.sign-in-throttled", "person"));
+            Map.entry(SharedAuditEvents.CONTRIBUTION_SPENT, "payee"),
+            Map.entry(SharedAuditEvents.COMMITMENT_KEPT, "was"),
+            Map.entry(SharedAuditEvents.COMMITMENT_PARTLY_KEPT, "was"),
+            Map.entry(SharedAuditEvents.COMMITMENT_NOT_KEPT, "was"),
+            Map.entry(SharedAuditEvents.PROJECT_MONEY_SPENT, "amount"),
+            Map.entry(ProjectAuditEvents.SPENDING_REFUSED, "amount"),
+            Map.entry(ProjectAuditEvents.SCOPE_FLAGGED, "flags"),
+            Map.entry(DocumentAuditEvents.UPLOADED, "name"),
+            Map.entry(SharedAuditEvents.INITIATIVE_MILESTONE_SUBMITTED, OF_PAPER),
+            Map.entry(SharedAuditEvents.INITIATIVE_OPERATING, "since"),
+            Map.entry(ProjectAuditEvents.BEFORE_COUNCIL, OF_PAPER),
+            Map.entry(SharedAuditEvents.PUBLICATION_SUBMITTED, OF_PAGE),
+            Map.entry(SharedAuditEvents.PUBLICATION_PUBLISHED, OF_PAGE),
+            Map.entry(SharedAuditEvents.PUBLICATION_WITHDRAWN, OF_PAGE),
+            Map.entry(CouncilAuditEvents.RECUSAL_CLAIMED, "holder"),
+            Map.entry(CouncilAuditEvents.RECUSAL_DISMISSED, "holder"),
+            Map.entry(CouncilAuditEvents.RECUSAL_OF_DIRECTOR, "holder"),
+            Map.entry(CouncilAuditEvents.RECUSAL_UPHELD, "holder"),
+            Map.entry(CouncilAuditEvents.SEAT_GIVEN, "holder"),
+            Map.entry(CouncilAuditEvents.SEAT_TAKEN, "holder"),
+            Map.entry(CouncilAuditEvents.SUBSTITUTE_GIVEN, "substitute"),
+            Map.entry(CouncilAuditEvents.SUBSTITUTE_TAKEN, "substitute"),
+            Map.entry(CouncilAuditEvents.SESSION_JOINED, "person"),
+            Map.entry(CouncilAuditEvents.SESSION_LEFT, "person"),
+            Map.entry(CouncilAuditEvents.SESSION_REPRESENTED, "person"),
+            Map.entry(IdentityAuditEvents.SIGN_IN_FAILED, "person"),
+            Map.entry(IdentityAuditEvents.SIGN_IN_THROTTLED, "person"));
 
     /** Events that have another sentence, {@code trail.<event>.<field>}, for when this field has a value. */
     private static final Map<String, String> VARIANTS = Map.of(
-            "initiative.earlier-milestone-corrected",
+            SharedAuditEvents.INITIATIVE_EARLIER_MILESTONE_CORRECTED,
             "undocumented",
-            "initiative.earlier-launch-corrected",
+            SharedAuditEvents.INITIATIVE_EARLIER_LAUNCH_CORRECTED,
             "undocumented",
-            "initiative.milestone-brought-in",
+            SharedAuditEvents.INITIATIVE_MILESTONE_BROUGHT_IN,
             "undocumented",
-            "actor.contribution-movement-annulled",
+            SharedAuditEvents.CONTRIBUTION_MOVEMENT_ANNULLED,
             EntryChanges.REPLACED_BY,
-            "actor.payment-annulled",
+            SharedAuditEvents.PAYMENT_ANNULLED,
             EntryChanges.REPLACED_BY,
-            "project.expense-annulled",
+            SharedAuditEvents.PROJECT_EXPENSE_ANNULLED,
             EntryChanges.REPLACED_BY);
 
     /** The message prefix for a field's constants, if it differs from the field's key. */
@@ -191,7 +192,7 @@ class AuditSentences {
             String step = models.label(process, element, LocaleContextHolder.getLocale());
             placeholders.put("name", about == null ? step : step + ": " + about);
         }
-        if (entry.event().equals(REFUSED)) {
+        if (entry.event().equals(LogAuditEvents.ACCESS_REFUSED)) {
             placeholders.put("detail", rejectionTexts.describe(data));
         }
         if (data.get(AuditNames.PATH) instanceof String path) {
@@ -201,7 +202,7 @@ class AuditSentences {
                 && !placeholders.getOrDefault(PERSON, "").isEmpty()) {
             placeholders.put("name", placeholders.get(PERSON));
         }
-        if (entry.event().equals(UPLOADED) && placeholders.remove(FORM) != null) {
+        if (entry.event().equals(DocumentAuditEvents.UPLOADED) && placeholders.remove(FORM) != null) {
             forms.title(String.valueOf(data.get(FORM))).ifPresent(it -> placeholders.put(FORM, it));
         }
         placeholders.put("actor", actingUserName == null ? text("audit.process", "") : actingUserName);
@@ -236,10 +237,10 @@ class AuditSentences {
         if (needed != null && placeholders.getOrDefault(needed, "").isEmpty()) {
             return "trail." + entry.event() + ".brief";
         }
-        if (entry.event().equals(UPLOADED) && placeholders.containsKey(FORM)) {
-            return "trail." + UPLOADED + ".in-form";
+        if (entry.event().equals(DocumentAuditEvents.UPLOADED) && placeholders.containsKey(FORM)) {
+            return "trail." + DocumentAuditEvents.UPLOADED + ".in-form";
         }
-        if (entry.event().equals("council.round-adjourned") && data.get("session") != null) {
+        if (entry.event().equals(CouncilAuditEvents.ROUND_ADJOURNED) && data.get("session") != null) {
             return "trail.council.round-adjourned.to-session";
         }
         String variant = VARIANTS.get(entry.event());

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.hito.audit.LogAuditEvents;
 import org.hito.platform.web.SearchableMessageSource;
 import org.hito.workflow.engine.Models;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,6 @@ public class AuditValueFormatter {
     private static final Pattern SENTENCE = Pattern.compile("[a-z][\\w-]*(\\.[\\w-]+)+");
     private static final Set<String> FORMS = Set.of("form", "definition");
     private static final int OF_KEY = 2;
-    static final String REFUSED = "access.refused";
     private static final String PROBLEM = "problem";
 
     /** The key that names the changed field of a firm's contact. The values themselves are not stored. */
@@ -102,7 +102,7 @@ public class AuditValueFormatter {
         if (!(value instanceof String kept) || !formatted.equals(kept)) {
             return formatted;
         }
-        if (key.equals(PROBLEM) && event.equals(REFUSED)) {
+        if (key.equals(PROBLEM) && event.equals(LogAuditEvents.ACCESS_REFUSED)) {
             return rejectionTexts.ofType(kept);
         }
         if (key.equals(FIELD)) {

@@ -4,6 +4,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.hito.audit.SharedAuditEvents;
+import org.hito.council.CouncilAuditEvents;
+import org.hito.project.ProjectAuditEvents;
 import org.jspecify.annotations.Nullable;
 
 /** Pairs the old and new values that an audit entry stores under separate keys, so that each shows as one change. */
@@ -16,16 +19,17 @@ final class BeforeAfterPairs {
 
     /** By event, the key of each old value and the key of its new value. */
     private static final Map<String, Map<String, String>> KEYS = Map.of(
-            "actor.renamed", Map.of("earlier", NAME),
-            "business.commitment-kept", Map.of("was", "became"),
-            "business.commitment-partly-kept", Map.of("was", "became"),
-            "business.commitment-not-kept", Map.of("was", "became"),
-            "council.session-moved", Map.of("from", "planned"),
-            "initiative.earlier-launch-corrected", Map.of("was", "launchedOn"),
-            "initiative.earlier-milestone-corrected", Map.of("was", "decided", "wasDecidedBy", "decidedBy"),
-            "initiative.standing-corrected", Map.of("standingBefore", "standing"),
-            "project.group-changed", Map.of("was", "theme"),
-            "results.measurement-corrected", Map.of("was", "value", BEFORE, "day"));
+            SharedAuditEvents.ORGANISATION_RENAMED, Map.of("earlier", NAME),
+            SharedAuditEvents.COMMITMENT_KEPT, Map.of("was", "became"),
+            SharedAuditEvents.COMMITMENT_PARTLY_KEPT, Map.of("was", "became"),
+            SharedAuditEvents.COMMITMENT_NOT_KEPT, Map.of("was", "became"),
+            CouncilAuditEvents.SESSION_MOVED, Map.of("from", "planned"),
+            SharedAuditEvents.INITIATIVE_EARLIER_LAUNCH_CORRECTED, Map.of("was", "launchedOn"),
+            SharedAuditEvents.INITIATIVE_EARLIER_MILESTONE_CORRECTED,
+                    Map.of("was", "decided", "wasDecidedBy", "decidedBy"),
+            SharedAuditEvents.INITIATIVE_STANDING_CORRECTED, Map.of("standingBefore", "standing"),
+            ProjectAuditEvents.GROUP_CHANGED, Map.of("was", "theme"),
+            SharedAuditEvents.RESULTS_MEASUREMENT_CORRECTED, Map.of("was", "value", BEFORE, "day"));
 
     private BeforeAfterPairs() {}
 

@@ -11,12 +11,14 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.audit.HistoryEntry;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.form.FormDocument;
 import org.hito.form.FormSchema;
 import org.hito.form.FormValue;
 import org.hito.form.FormValues;
 import org.hito.history.AuditEntryFormatter.Line;
 import org.hito.initiative.document.ReadDocument;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.engine.DeployedForms.DeployedForm;
 import org.hito.workflow.task.FormEntries;
@@ -32,7 +34,8 @@ import tools.jackson.databind.json.JsonMapper;
 class CorrectionFormatter {
 
     /** The events whose data contain each field's old and new value, by field path. */
-    private static final Set<String> EVENTS = Set.of("task.corrected", "initiative.registration-corrected");
+    private static final Set<String> EVENTS =
+            Set.of(WorkflowAuditEvents.TASK_CORRECTED, SharedAuditEvents.INITIATIVE_REGISTRATION_CORRECTED);
 
     private static final Pattern ROW = Pattern.compile("([^.\\[]+)\\[(\\d+)]");
 

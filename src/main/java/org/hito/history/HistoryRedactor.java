@@ -16,12 +16,15 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.EraseValues;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordTypes;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.round.RestrictedDocuments;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundStatus;
+import org.hito.document.DocumentAuditEvents;
 import org.hito.document.Documents;
 import org.hito.document.SubmittedFiles;
 import org.hito.identity.People;
@@ -109,11 +112,11 @@ class HistoryRedactor {
 
     /** Correcting an import recalls its open confirmation, with the same reason. */
     private static final Set<String> RECALLS = Set.of(
-            "council.question-taken-back",
-            "initiative.earlier-launch-corrected",
-            "initiative.earlier-milestone-corrected",
-            "initiative.earlier-milestone-open",
-            "initiative.standing-corrected");
+            CouncilAuditEvents.QUESTION_TAKEN_BACK,
+            SharedAuditEvents.INITIATIVE_EARLIER_LAUNCH_CORRECTED,
+            SharedAuditEvents.INITIATIVE_EARLIER_MILESTONE_CORRECTED,
+            SharedAuditEvents.INITIATIVE_EARLIER_MILESTONE_OPEN,
+            SharedAuditEvents.INITIATIVE_STANDING_CORRECTED);
 
     private static final Set<String> GROUNDS = Set.of("grounds");
     private static final Set<String> REPEATED = Set.of("values");
@@ -197,7 +200,7 @@ class HistoryRedactor {
                 // it repeats values of another entry, which this user may not see
                 return without(entry, data, REPEATED);
             }
-            if (entry.event().equals("document.uploaded")
+            if (entry.event().equals(DocumentAuditEvents.UPLOADED)
                     && withdrawnFiles.get().contains(String.valueOf(data.get("document")))) {
                 return without(entry, data, FILE);
             }
@@ -334,7 +337,8 @@ class HistoryRedactor {
                 .map(it -> it.id().toString())
                 .collect(Collectors.toUnmodifiableSet());
         RestrictedDocuments closed = roundAccess.restrictedDocuments(initiative.id());
-        long submitted = history.last(AuditStream.initiative(initiative.id()), "initiative.milestone-submitted");
+        long submitted =
+                history.last(AuditStream.initiative(initiative.id()), SharedAuditEvents.INITIATIVE_MILESTONE_SUBMITTED);
         Set<String> shown = sight == Sight.BODY
                 ? projects.shown().stream().map(UUID::toString).collect(Collectors.toUnmodifiableSet())
                 : Set.of();
@@ -366,7 +370,8 @@ class HistoryRedactor {
                 .collect(Collectors.toUnmodifiableSet());
         Map<UUID, RestrictedDocuments> closed = roundAccess.restrictedDocuments(sights.keySet());
         Map<String, Long> submitted = history.last(
-                sights.keySet().stream().map(AuditStream::initiative).toList(), "initiative.milestone-submitted");
+                sights.keySet().stream().map(AuditStream::initiative).toList(),
+                SharedAuditEvents.INITIATIVE_MILESTONE_SUBMITTED);
         Set<String> shown = sights.containsValue(Sight.BODY)
                 ? projects.shown().stream().map(UUID::toString).collect(Collectors.toUnmodifiableSet())
                 : Set.of();
@@ -416,7 +421,9 @@ class HistoryRedactor {
         if (types.readRule(entry) != ReadRule.READERS) {
             return withheld(entry);
         }
-        return entry.event().equals("council.opinion-given") ? Visibility.without(entry, data, OPINION) : entry;
+        return entry.event().equals(CouncilAuditEvents.OPINION_GIVEN)
+                ? Visibility.without(entry, data, OPINION)
+                : entry;
     }
 
     /** Whether the user may see what was entered at that moment. Council members may once it has been submitted to them. */
@@ -427,7 +434,7 @@ class HistoryRedactor {
         }
         AuditStream stream = AuditStream.initiative(initiative.id());
         return !roundAccess.restrictedDocuments(initiative.id()).cover(enteredAt)
-                && history.entry(stream, history.last(stream, "initiative.milestone-submitted"))
+                && history.entry(stream, history.last(stream, SharedAuditEvents.INITIATIVE_MILESTONE_SUBMITTED))
                         .filter(it -> !enteredAt.isAfter(it.at()))
                         .isPresent();
     }

@@ -4,14 +4,13 @@ import java.util.Optional;
 import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Finds the process model version that created a task, from the audit entry of the task's creation. */
 @Component
 public class TaskModelVersion {
-
-    private static final String OPENED = "task.created";
 
     private final History history;
 
@@ -23,9 +22,10 @@ public class TaskModelVersion {
     public @Nullable String of(HistoryEntry entry) {
         return Optional.ofNullable(entry.data())
                 .filter(it ->
-                        entry.event().startsWith("task.") && !entry.event().equals(OPENED))
+                        entry.event().startsWith("task.") && !entry.event().equals(WorkflowAuditEvents.TASK_CREATED))
                 .map(it -> it.get("task"))
-                .flatMap(it -> history.find(new AuditStream(entry.stream()), OPENED, "task", String.valueOf(it)))
+                .flatMap(it -> history.find(
+                        new AuditStream(entry.stream()), WorkflowAuditEvents.TASK_CREATED, "task", String.valueOf(it)))
                 .map(HistoryEntry::reference)
                 .orElse(null);
     }

@@ -8,6 +8,7 @@
             "audit",
             "audit :: record",
             "command",
+            "council",
             "council :: body",
             "council :: item",
             "council :: round",
@@ -17,8 +18,10 @@
             "initiative",
             "initiative :: document",
             "platform",
+            "project",
             "project :: money",
             "project :: register",
+            "workflow",
             "workflow :: correction",
             "workflow :: engine",
             "workflow :: task"

@@ -133,7 +133,7 @@ public class AccountProvisioning {
             return false;
         }
         person.take(role);
-        auditLog.record(ruleEntry("identity.role-taken-by-rule", person, role, rule));
+        auditLog.record(ruleEntry(IdentityAuditEvents.ROLE_TAKEN_BY_RULE, person, role, rule));
         return true;
     }
 
@@ -158,7 +158,7 @@ public class AccountProvisioning {
                     person.username);
             return false;
         }
-        auditLog.record(ruleEntry("identity.role-given-by-rule", person, role, rule));
+        auditLog.record(ruleEntry(IdentityAuditEvents.ROLE_GIVEN_BY_RULE, person, role, rule));
         return true;
     }
 

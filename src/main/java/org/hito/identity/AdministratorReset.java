@@ -25,7 +25,6 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 public final class AdministratorReset {
 
-    public static final String EVENT = "identity.administrator-reset";
     public static final Duration LIFETIME = Duration.ofHours(1);
 
     /** @param path of the page that sets a new password, once */
@@ -55,7 +54,7 @@ public final class AdministratorReset {
             int passkeys = jdbc.sql("DELETE FROM passkey WHERE person = ?")
                     .param(administrator.id())
                     .update();
-            auditLog.record(AuditEntry.of(AuditStream.SYSTEM, EVENT)
+            auditLog.record(AuditEntry.of(AuditStream.SYSTEM, IdentityAuditEvents.ADMINISTRATOR_RESET)
                     .with("person", administrator.id().toString())
                     .with("name", administrator.displayName())
                     .with("serverUser", operator)

@@ -56,7 +56,7 @@ public class CalendarFeedTokens {
                 .param("language", language.getLanguage())
                 .param("now", PeopleQueries.utc(clock.instant()))
                 .update();
-        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "identity.calendar-address-made"));
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, IdentityAuditEvents.CALENDAR_ADDRESS_MADE));
         return secret;
     }
 
@@ -68,7 +68,7 @@ public class CalendarFeedTokens {
         if (gone == 0) {
             throw new NotFound("problem.calendar-address-not-found");
         }
-        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "identity.calendar-address-withdrawn"));
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, IdentityAuditEvents.CALENDAR_ADDRESS_WITHDRAWN));
     }
 
     /** Returns when the current user created their URL, if they have one. */

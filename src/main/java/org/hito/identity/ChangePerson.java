@@ -77,12 +77,12 @@ public class ChangePerson
     public ChangeLog changes(PersonId person) {
         return ChangeLog.of(
                         AuditStream.SYSTEM,
-                        "identity.person-changed",
-                        "identity.person-enabled",
-                        "identity.person-disabled",
-                        "identity.role-given",
-                        "identity.role-taken",
-                        "identity.firm-account-changed")
+                        IdentityAuditEvents.PERSON_CHANGED,
+                        IdentityAuditEvents.PERSON_ENABLED,
+                        IdentityAuditEvents.PERSON_DISABLED,
+                        IdentityAuditEvents.ROLE_GIVEN,
+                        IdentityAuditEvents.ROLE_TAKEN,
+                        IdentityAuditEvents.FIRM_ACCOUNT_CHANGED)
                 .about(person.value());
     }
 

@@ -81,7 +81,7 @@ public class DemoPeople implements ApplicationRunner {
 
     private void add(DemoPerson it) {
         Person person = people.save(person(it));
-        auditLog.record(PeopleRegister.added("identity.person-added", person));
+        auditLog.record(PeopleRegister.added(IdentityAuditEvents.PERSON_ADDED, person));
         person.roles().forEach(role -> auditLog.record(PeopleRegister.given(person, role)));
     }
 

@@ -41,7 +41,7 @@ class EndPersonSessions implements ButtonCommand<PersonId, None> {
     @Override
     public None execute(PersonId id) {
         Person person = accounts.findById(id.value()).orElseThrow(() -> new NotFound("problem.person-not-found"));
-        auditLog.record(PeopleRegister.entry("identity.sessions-ended", person)
+        auditLog.record(PeopleRegister.entry(IdentityAuditEvents.SESSIONS_ENDED, person)
                 .with("sessions", sessions.endAll(person.username)));
         return None.NONE;
     }

@@ -58,8 +58,8 @@ public class FirmAccounts {
                 UUID.randomUUID(), username, displayName, email, null, true, demo.on(), clock.instant(), null);
         person.organisation = firm.id();
         people.save(person);
-        auditLog.record(
-                PeopleRegister.added("identity.firm-account-opened", person).with("firm", firm.name()));
+        auditLog.record(PeopleRegister.added(IdentityAuditEvents.FIRM_ACCOUNT_OPENED, person)
+                .with("firm", firm.name()));
         return person.id;
     }
 
@@ -70,7 +70,7 @@ public class FirmAccounts {
         if (!person.enabled) {
             person.enabled = true;
             people.save(person);
-            auditLog.record(PeopleRegister.entry("identity.person-enabled", person));
+            auditLog.record(PeopleRegister.entry(IdentityAuditEvents.PERSON_ENABLED, person));
         }
         return passwords.link(id);
     }
@@ -85,7 +85,7 @@ public class FirmAccounts {
             tokens.revokeAll(id);
             sessions.endAll(person.username);
             request.forget(id);
-            auditLog.record(PeopleRegister.entry("identity.person-disabled", person));
+            auditLog.record(PeopleRegister.entry(IdentityAuditEvents.PERSON_DISABLED, person));
         }
     }
 

@@ -135,7 +135,7 @@ public class FirstAdministrator implements ApplicationRunner {
             throw StateConflict.harmless("problem.first-administrator-made");
         }
         people.save(person);
-        auditLog.record(PeopleRegister.added("identity.first-administrator-made", person));
+        auditLog.record(PeopleRegister.added(IdentityAuditEvents.FIRST_ADMINISTRATOR_MADE, person));
         auditLog.record(PeopleRegister.given(person, Role.ADMINISTRATOR));
     }
 

@@ -102,7 +102,7 @@ public class PasswordChange {
         }
         Idempotency.prepare(() -> throttle.succeeded(person.username, "own password"));
         rules.check().password("password", fresh, person.username).enforce();
-        set(person, fresh, session, "identity.password-changed");
+        set(person, fresh, session, IdentityAuditEvents.PASSWORD_CHANGED);
     }
 
     void byAdministrator(UUID id, String fresh) {
@@ -111,7 +111,7 @@ public class PasswordChange {
         if (!isActing(id)) {
             person.passwordTrustedFrom = null;
         }
-        set(person, fresh, null, "identity.password-set");
+        set(person, fresh, null, IdentityAuditEvents.PASSWORD_SET);
     }
 
     /** Creates a link to be handed over or sent as an invitation. The caller has checked the permission. */
@@ -119,12 +119,12 @@ public class PasswordChange {
         Person person = person(id);
         // Administrators cannot end their own delay.
         boolean delayed = isActing(id) && person.passwordDelay(clock.instant()).isPresent();
-        return link(person, "identity.password-link-made", delayed);
+        return link(person, IdentityAuditEvents.PASSWORD_LINK_MADE, delayed);
     }
 
     /** A link that anybody can have sent to the person's mailbox. */
     Link mailedLink(UUID id) {
-        return link(person(id), "identity.password-link-asked", true);
+        return link(person(id), IdentityAuditEvents.PASSWORD_LINK_ASKED, true);
     }
 
     private Link link(Person person, String event, boolean delayed) {
@@ -174,7 +174,7 @@ public class PasswordChange {
         person.passwordTrustedFrom = trustedFrom;
         rules.check().password("password", fresh, person.username).enforce();
         currentUser.as(ActingUser.person(id), () -> {
-            set(person, fresh, null, "identity.password-changed", also);
+            set(person, fresh, null, IdentityAuditEvents.PASSWORD_CHANGED, also);
             return person;
         });
     }

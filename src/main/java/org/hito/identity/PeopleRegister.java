@@ -120,7 +120,7 @@ public class PeopleRegister {
         person.organisation = firm;
         input.roles.forEach(person::give);
         people.save(person);
-        auditLog.record(added("identity.person-added", person));
+        auditLog.record(added(IdentityAuditEvents.PERSON_ADDED, person));
         input.roles.forEach(role -> auditLog.record(given(person, role)));
         events.publishEvent(new PersonAdded(person.id));
         return person.id;
@@ -166,7 +166,7 @@ public class PeopleRegister {
             events.publishEvent(new AddressChanged(id));
         }
         if (!Objects.equals(firmBefore, person.organisation)) {
-            auditLog.record(ofFirm(entry("identity.firm-account-changed", person), person));
+            auditLog.record(ofFirm(entry(IdentityAuditEvents.FIRM_ACCOUNT_CHANGED, person), person));
             if (person.organisation == null) {
                 auditLog.record(address(person));
             }
@@ -186,7 +186,7 @@ public class PeopleRegister {
     }
 
     private void changeData(Person person, Change input, PersonRules.Check check) {
-        AuditEntry entry = entry("identity.person-changed", person);
+        AuditEntry entry = entry(IdentityAuditEvents.PERSON_CHANGED, person);
         AuditEntry changed = entry;
         if (input.displayName != null && !input.displayName.strip().equals(person.displayName)) {
             check.displayName(input.displayName);
@@ -226,7 +226,8 @@ public class PeopleRegister {
             }
         }
         if (wasEnabled != person.enabled) {
-            auditLog.record(entry(person.enabled ? "identity.person-enabled" : "identity.person-disabled", person));
+            auditLog.record(entry(
+                    person.enabled ? IdentityAuditEvents.PERSON_ENABLED : IdentityAuditEvents.PERSON_DISABLED, person));
         }
         boolean shutOut = wasEnabled && !person.enabled;
         if (shutOut) {
@@ -263,11 +264,11 @@ public class PeopleRegister {
     }
 
     static AuditEntry given(Person person, Role role) {
-        return entry("identity.role-given", person).with("role", role.name());
+        return entry(IdentityAuditEvents.ROLE_GIVEN, person).with("role", role.name());
     }
 
     static AuditEntry taken(Person person, Role role) {
-        return entry("identity.role-taken", person).with("role", role.name());
+        return entry(IdentityAuditEvents.ROLE_TAKEN, person).with("role", role.name());
     }
 
     /** Builds the entry for a new account, with all the data that identify it in the audit log. */
@@ -278,7 +279,7 @@ public class PeopleRegister {
 
     /** Logs a mail address that no other entry contains. It must not be used for a firm user. */
     static AuditEntry address(Person person) {
-        return entry(PersonRecords.ADDRESS_RECORDED, person).with(PersonRecords.EMAIL, person.email);
+        return entry(IdentityAuditEvents.ADDRESS_RECORDED, person).with(PersonRecords.EMAIL, person.email);
     }
 
     private static AuditEntry ofFirm(AuditEntry entry, Person person) {

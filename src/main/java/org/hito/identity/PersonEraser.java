@@ -82,7 +82,7 @@ public class PersonEraser {
         Person forgotten = people.findById(id).orElseThrow();
         roles.forEach(role -> auditLog.record(PeopleRegister.taken(forgotten, role)));
         if (!closed) {
-            auditLog.record(PeopleRegister.entry("identity.person-disabled", forgotten));
+            auditLog.record(PeopleRegister.entry(IdentityAuditEvents.PERSON_DISABLED, forgotten));
         }
         request.forget(id);
         // Also for an account that was closed already, because earlier releases left its memberships in place.

@@ -37,45 +37,41 @@ import org.springframework.stereotype.Component;
 @Component
 class PersonRecords implements RecordDeclaration, AuditBackfill {
 
-    static final String SERVICE_CREATED = "identity.service-account-created";
-
-    static final String ADDRESS_RECORDED = "identity.address-recorded";
     static final String EMAIL = "email";
 
-    private static final String FIRM_CHANGED = "identity.firm-account-changed";
     private static final String PERSON = "person";
     private static final String NAME = "name";
     private static final String USERNAME = "username";
     private static final String ACCOUNT = "account";
     private static final String ROLE = "role";
     private static final String ALL = "/people";
-    private static final String CHANGED = "identity.person-changed";
-    private static final String DISABLED = "identity.person-disabled";
-    private static final String ERASED = "keeping.data-erased";
-    private static final String HAD = "identity.role-had";
-    private static final Set<String> GIVEN = Set.of("identity.role-given", "identity.role-given-by-rule");
+    private static final Set<String> GIVEN =
+            Set.of(IdentityAuditEvents.ROLE_GIVEN, IdentityAuditEvents.ROLE_GIVEN_BY_RULE);
     private static final Set<String> MOVED = Set.of(
-            "identity.role-given", "identity.role-given-by-rule", "identity.role-taken", "identity.role-taken-by-rule");
+            IdentityAuditEvents.ROLE_GIVEN,
+            IdentityAuditEvents.ROLE_GIVEN_BY_RULE,
+            IdentityAuditEvents.ROLE_TAKEN,
+            IdentityAuditEvents.ROLE_TAKEN_BY_RULE);
 
     /** The events that set a person's name. Others only repeat the name stored at the time. */
     private static final Set<String> NAMED = Set.of(
-            SERVICE_CREATED,
-            "identity.person-added",
-            "identity.first-administrator-made",
-            "identity.person-came",
-            "identity.newcomer-let-in",
-            FIRM_CHANGED,
-            CHANGED,
-            ERASED);
+            IdentityAuditEvents.SERVICE_ACCOUNT_CREATED,
+            IdentityAuditEvents.PERSON_ADDED,
+            IdentityAuditEvents.FIRST_ADMINISTRATOR_MADE,
+            IdentityAuditEvents.PERSON_CAME,
+            IdentityAuditEvents.NEWCOMER_LET_IN,
+            IdentityAuditEvents.FIRM_ACCOUNT_CHANGED,
+            IdentityAuditEvents.PERSON_CHANGED,
+            IdentityAuditEvents.DATA_ERASED);
 
     private static final Set<String> OPENED = Set.of(
-            SERVICE_CREATED,
-            "identity.person-added",
-            "identity.first-administrator-made",
-            "identity.person-came",
-            "identity.newcomer-let-in",
-            "identity.firm-account-opened",
-            ERASED);
+            IdentityAuditEvents.SERVICE_ACCOUNT_CREATED,
+            IdentityAuditEvents.PERSON_ADDED,
+            IdentityAuditEvents.FIRST_ADMINISTRATOR_MADE,
+            IdentityAuditEvents.PERSON_CAME,
+            IdentityAuditEvents.NEWCOMER_LET_IN,
+            IdentityAuditEvents.FIRM_ACCOUNT_OPENED,
+            IdentityAuditEvents.DATA_ERASED);
 
     private static final String IN_ACCOUNT = "SELECT id AS person, enabled::text AS enabled FROM person";
 
@@ -115,20 +111,20 @@ class PersonRecords implements RecordDeclaration, AuditBackfill {
                                         scope -> String.valueOf(people.current().has(Role.ADMINISTRATOR))))
                         .parts("person_role", "person_access")
                         .events(
-                                SERVICE_CREATED,
-                                ADDRESS_RECORDED,
-                                FIRM_CHANGED,
-                                "identity.firm-account-opened",
-                                "identity.first-administrator-made",
-                                "identity.person-added",
-                                "identity.person-changed",
-                                "identity.person-disabled",
-                                "identity.person-enabled",
-                                "identity.role-given-by-rule",
-                                "identity.role-given",
-                                "identity.role-had",
-                                "identity.role-taken-by-rule",
-                                "identity.role-taken")
+                                IdentityAuditEvents.SERVICE_ACCOUNT_CREATED,
+                                IdentityAuditEvents.ADDRESS_RECORDED,
+                                IdentityAuditEvents.FIRM_ACCOUNT_CHANGED,
+                                IdentityAuditEvents.FIRM_ACCOUNT_OPENED,
+                                IdentityAuditEvents.FIRST_ADMINISTRATOR_MADE,
+                                IdentityAuditEvents.PERSON_ADDED,
+                                IdentityAuditEvents.PERSON_CHANGED,
+                                IdentityAuditEvents.PERSON_DISABLED,
+                                IdentityAuditEvents.PERSON_ENABLED,
+                                IdentityAuditEvents.ROLE_GIVEN_BY_RULE,
+                                IdentityAuditEvents.ROLE_GIVEN,
+                                IdentityAuditEvents.ROLE_HAD,
+                                IdentityAuditEvents.ROLE_TAKEN_BY_RULE,
+                                IdentityAuditEvents.ROLE_TAKEN)
                         .referencesOrganisation("organisation")
                         .page("/people/{id}")
                         .page(ALL)
@@ -139,21 +135,21 @@ class PersonRecords implements RecordDeclaration, AuditBackfill {
                         .comparedBy(this::comparisons),
                 RecordType.withoutTable("sign-in")
                         .events(
-                                AdministratorReset.EVENT,
-                                "identity.calendar-address-made",
-                                "identity.calendar-address-withdrawn",
-                                "identity.password-changed",
-                                "identity.password-link-asked",
-                                "identity.password-link-made",
-                                "identity.password-set",
-                                "identity.sessions-ended",
-                                "identity.sign-in-failed",
-                                "identity.sign-in-link-sent",
-                                "identity.sign-in-link-used",
-                                "identity.sign-in-throttled",
-                                "identity.signed-in-by",
-                                "identity.signed-in",
-                                "identity.signed-out"));
+                                IdentityAuditEvents.ADMINISTRATOR_RESET,
+                                IdentityAuditEvents.CALENDAR_ADDRESS_MADE,
+                                IdentityAuditEvents.CALENDAR_ADDRESS_WITHDRAWN,
+                                IdentityAuditEvents.PASSWORD_CHANGED,
+                                IdentityAuditEvents.PASSWORD_LINK_ASKED,
+                                IdentityAuditEvents.PASSWORD_LINK_MADE,
+                                IdentityAuditEvents.PASSWORD_SET,
+                                IdentityAuditEvents.SESSIONS_ENDED,
+                                IdentityAuditEvents.SIGN_IN_FAILED,
+                                IdentityAuditEvents.SIGN_IN_LINK_SENT,
+                                IdentityAuditEvents.SIGN_IN_LINK_USED,
+                                IdentityAuditEvents.SIGN_IN_THROTTLED,
+                                IdentityAuditEvents.SIGNED_IN_BY,
+                                IdentityAuditEvents.SIGNED_IN,
+                                IdentityAuditEvents.SIGNED_OUT));
     }
 
     private List<Comparison> comparisons() {
@@ -181,7 +177,7 @@ class PersonRecords implements RecordDeclaration, AuditBackfill {
     private Comparison listed() {
         return new Comparison(
                 ROLE,
-                Set.of(HAD),
+                Set.of(IdentityAuditEvents.ROLE_HAD),
                 List.of(PERSON, ROLE),
                 List.of(ROLE),
                 Match.COPY,
@@ -229,15 +225,19 @@ class PersonRecords implements RecordDeclaration, AuditBackfill {
                                   nullif(service, false) AS "serviceAccount"
                                 FROM person
                                 """),
-                        (event, username) ->
-                                event.equals(ERASED) ? NOTHING : ErasureTerms.areMarkedIn(username) ? UNTOLD : username)
+                        (event, username) -> event.equals(IdentityAuditEvents.DATA_ERASED)
+                                ? NOTHING
+                                : ErasureTerms.areMarkedIn(username) ? UNTOLD : username)
                 .since(USERNAME);
     }
 
     /** Password links go to this address. A firm user's is not logged, so it is unknown after a change of the firm. */
     private Comparison addresses() {
         Set<String> events = new HashSet<>(OPENED);
-        events.addAll(Set.of(ADDRESS_RECORDED, CHANGED, FIRM_CHANGED));
+        events.addAll(Set.of(
+                IdentityAuditEvents.ADDRESS_RECORDED,
+                IdentityAuditEvents.PERSON_CHANGED,
+                IdentityAuditEvents.FIRM_ACCOUNT_CHANGED));
         return new Comparison(
                         ACCOUNT,
                         events,
@@ -248,7 +248,8 @@ class PersonRecords implements RecordDeclaration, AuditBackfill {
                                 "/people/{id}",
                                 PERSON,
                                 "SELECT id AS person, email FROM person WHERE organisation IS NULL"),
-                        (event, email) -> event.equals(ERASED) || event.equals(FIRM_CHANGED)
+                        (event, email) -> event.equals(IdentityAuditEvents.DATA_ERASED)
+                                        || event.equals(IdentityAuditEvents.FIRM_ACCOUNT_CHANGED)
                                 ? UNTOLD
                                 : Reading.unlessErased(event, email))
                 .since(EMAIL);
@@ -262,7 +263,7 @@ class PersonRecords implements RecordDeclaration, AuditBackfill {
                         WHERE organisation IS NULL AND NOT service AND username <> 'erased-' || left(id::text, 8)
                         ORDER BY username
                         """)
-                .query((row, n) -> AuditEntry.of(AuditStream.SYSTEM, ADDRESS_RECORDED)
+                .query((row, n) -> AuditEntry.of(AuditStream.SYSTEM, IdentityAuditEvents.ADDRESS_RECORDED)
                         .with(PERSON, row.getString("id"))
                         .with(NAME, row.getString("display_name"))
                         .with(EMAIL, row.getString(EMAIL)))
@@ -272,8 +273,8 @@ class PersonRecords implements RecordDeclaration, AuditBackfill {
     /** @param where the query that reports whether each person can sign in */
     private Comparison open(String where) {
         Set<String> events = new HashSet<>(OPENED);
-        events.remove(ERASED);
-        events.addAll(Set.of("identity.person-enabled", DISABLED));
+        events.remove(IdentityAuditEvents.DATA_ERASED);
+        events.addAll(Set.of(IdentityAuditEvents.PERSON_ENABLED, IdentityAuditEvents.PERSON_DISABLED));
         return new Comparison(
                         ACCOUNT,
                         events,
@@ -281,7 +282,7 @@ class PersonRecords implements RecordDeclaration, AuditBackfill {
                         List.of("enabled"),
                         Match.COPY,
                         rows.of("/people/{id}", PERSON, where),
-                        (event, value) -> String.valueOf(!event.equals(DISABLED)))
+                        (event, value) -> String.valueOf(!event.equals(IdentityAuditEvents.PERSON_DISABLED)))
                 .since("enabled");
     }
 
@@ -290,16 +291,18 @@ class PersonRecords implements RecordDeclaration, AuditBackfill {
 
         @Override
         public @Nullable Object of(String event, @Nullable Object name) {
-            return event.equals(ERASED) ? null : ErasureTerms.areMarkedIn(name) ? UNTOLD : name;
+            return event.equals(IdentityAuditEvents.DATA_ERASED)
+                    ? null
+                    : ErasureTerms.areMarkedIn(name) ? UNTOLD : name;
         }
 
         /** A person who took part in decisions keeps their name, whatever else was erased. */
         @Override
         public String called(String field, String event, Map<String, @Nullable Object> data) {
-            if (event.equals(ERASED)) {
+            if (event.equals(IdentityAuditEvents.DATA_ERASED)) {
                 return "0".equals(String.valueOf(data.get("acts"))) ? "acts" : field;
             }
-            return event.equals(CHANGED) ? "displayName" : field;
+            return event.equals(IdentityAuditEvents.PERSON_CHANGED) ? "displayName" : field;
         }
     }
 
@@ -333,7 +336,7 @@ class PersonRecords implements RecordDeclaration, AuditBackfill {
                         SELECT p.id, CASE WHEN p.organisation IS NULL THEN p.display_name ELSE p.username END AS name, u.role
                         FROM person_role_untold u JOIN person p ON p.id = u.person ORDER BY p.username, u.role
                         """)
-                .query((row, n) -> AuditEntry.of(AuditStream.SYSTEM, HAD)
+                .query((row, n) -> AuditEntry.of(AuditStream.SYSTEM, IdentityAuditEvents.ROLE_HAD)
                         .with(PERSON, row.getString("id"))
                         .with(NAME, row.getString(NAME))
                         .with(ROLE, row.getString(ROLE)))

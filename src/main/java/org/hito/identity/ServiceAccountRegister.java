@@ -53,8 +53,8 @@ class ServiceAccountRegister {
         Person account = new Person(
                 UUID.randomUUID(), username, values.name, null, null, true, demo.on(), clock.instant(), null);
         account.service = true;
-        auditLog.record(
-                PeopleRegister.added(PersonRecords.SERVICE_CREATED, account).with("serviceAccount", true));
+        auditLog.record(PeopleRegister.added(IdentityAuditEvents.SERVICE_ACCOUNT_CREATED, account)
+                .with("serviceAccount", true));
         store(account, values, input.enabled());
         return account.id;
     }

@@ -20,12 +20,12 @@ class SignInAuditWriter {
 
     @Transactional
     public Void signedIn(UUID person) {
-        return record("identity.signed-in", person);
+        return record(IdentityAuditEvents.SIGNED_IN, person);
     }
 
     @Transactional
     public boolean signedInBy(UUID person, String provider) {
-        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "identity.signed-in-by")
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, IdentityAuditEvents.SIGNED_IN_BY)
                 .with("person", person.toString())
                 .with("provider", provider));
         return true;
@@ -33,17 +33,17 @@ class SignInAuditWriter {
 
     @Transactional
     public void signedOut(UUID person) {
-        record("identity.signed-out", person);
+        record(IdentityAuditEvents.SIGNED_OUT, person);
     }
 
     @Transactional
     public void failed(@Nullable UUID person, String address) {
-        from("identity.sign-in-failed", person, address);
+        from(IdentityAuditEvents.SIGN_IN_FAILED, person, address);
     }
 
     @Transactional
     public void throttled(@Nullable UUID person, String address) {
-        from("identity.sign-in-throttled", person, address);
+        from(IdentityAuditEvents.SIGN_IN_THROTTLED, person, address);
     }
 
     private void from(String event, @Nullable UUID person, String address) {

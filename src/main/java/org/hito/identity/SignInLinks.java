@@ -120,7 +120,7 @@ public class SignInLinks {
                         PeopleQueries.utc(clock.instant().plus(LIFETIME)),
                         person.id())
                 .update();
-        log("identity.sign-in-link-sent", person);
+        log(IdentityAuditEvents.SIGN_IN_LINK_SENT, person);
         mail.write(
                 person.id(),
                 null,
@@ -158,7 +158,7 @@ public class SignInLinks {
                                 .param(it.id())
                                 .update()
                         > 0);
-        person.ifPresent(it -> log("identity.sign-in-link-used", it));
+        person.ifPresent(it -> log(IdentityAuditEvents.SIGN_IN_LINK_USED, it));
         return person;
     }
 

@@ -19,10 +19,6 @@ import org.springframework.stereotype.Component;
 @Component
 class TokenRecords implements RecordDeclaration {
 
-    static final String MADE = "identity.token-made";
-    static final String ISSUED = "identity.service-token-made";
-    static final String REVOKED = "identity.token-revoked";
-
     private static final String NAME = "token";
     private static final String PAGE = "/tokens";
     private static final List<String> FIELDS =
@@ -37,7 +33,10 @@ class TokenRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of(NAME, "access_token")
-                .events(MADE, ISSUED, REVOKED)
+                .events(
+                        IdentityAuditEvents.TOKEN_MADE,
+                        IdentityAuditEvents.SERVICE_TOKEN_MADE,
+                        IdentityAuditEvents.TOKEN_REVOKED)
                 .shownOn(page -> page.equals(PAGE)
                         ? Optional.of(new DisplayedRecords(Set.of(AuditStream.SYSTEM), Set.of(NAME), it -> true, false))
                         : Optional.empty())
@@ -49,7 +48,10 @@ class TokenRecords implements RecordDeclaration {
     private Comparison comparison() {
         return new Comparison(
                         NAME,
-                        Set.of(MADE, ISSUED, REVOKED),
+                        Set.of(
+                                IdentityAuditEvents.TOKEN_MADE,
+                                IdentityAuditEvents.SERVICE_TOKEN_MADE,
+                                IdentityAuditEvents.TOKEN_REVOKED),
                         List.of(NAME),
                         FIELDS,
                         Comparison.Match.COPY,
@@ -62,7 +64,7 @@ class TokenRecords implements RecordDeclaration {
                           to_json(areas) AS "tokenAreas:json"
                                 FROM access_token
                                 """),
-                        (event, value) -> event.equals(REVOKED)
+                        (event, value) -> event.equals(IdentityAuditEvents.TOKEN_REVOKED)
                                 ? Comparison.NOTHING
                                 : Comparison.Reading.unlessErased(event, value))
                 .since(FIELDS.toArray(String[]::new))

@@ -133,7 +133,10 @@ public class Tokens {
                 .param("areas", areas == null ? null : areas.toArray(String[]::new))
                 .update();
         AuditEntry entry = entry(
-                        issuer.equals(terms.owner()) ? TokenRecords.MADE : TokenRecords.ISSUED, createdToken.id)
+                        issuer.equals(terms.owner())
+                                ? IdentityAuditEvents.TOKEN_MADE
+                                : IdentityAuditEvents.SERVICE_TOKEN_MADE,
+                        createdToken.id)
                 .with("owner", terms.owner().toString())
                 .with("tokenName", terms.name())
                 .with("tokenScope", terms.scope().name())
@@ -219,7 +222,7 @@ public class Tokens {
         if (delete("id = ? AND person = ?", token, person) == 0) {
             throw new NotFound("problem.token-not-found");
         }
-        auditLog.record(entry(TokenRecords.REVOKED, token));
+        auditLog.record(entry(IdentityAuditEvents.TOKEN_REVOKED, token));
     }
 
     /** Revokes all of a person's tokens, after a password change or when the account is disabled. */

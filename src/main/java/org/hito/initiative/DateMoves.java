@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
@@ -53,20 +54,18 @@ public class DateMoves {
     /** JSON pointers into the data of an event. Names in the audit log are permanent. */
     private record Fields(String id, String from, String to) {}
 
-    private static final String AFTER_HOLD = "initiative.given-time-back";
-
     private static final Fields MILESTONE = new Fields("/milestone", "/planned/before", "/planned/after");
 
     private static final Map<String, Fields> EVENTS = Map.of(
-            AFTER_HOLD,
+            SharedAuditEvents.INITIATIVE_GIVEN_TIME_BACK,
             MILESTONE,
-            "initiative.replanned",
+            SharedAuditEvents.INITIATIVE_REPLANNED,
             MILESTONE,
-            "operation.action-moved",
+            SharedAuditEvents.ACTION_MOVED,
             new Fields("/planAction", "/end/before", "/end/after"),
-            "operation.action-corrected",
+            SharedAuditEvents.ACTION_CORRECTED,
             new Fields("/planAction", "/actionEnd/before", "/actionEnd/after"),
-            "actor.contribution-rescheduled",
+            SharedAuditEvents.CONTRIBUTION_RESCHEDULED,
             new Fields("/contribution", "/dueBefore", "/due"));
 
     private record Key(Set<UUID> initiatives) {}
@@ -125,7 +124,7 @@ public class DateMoves {
             LocalDate from = LocalDate.parse(data.at(fields.from()).asString(""));
             LocalDate to = LocalDate.parse(data.at(fields.to()).asString(""));
             LocalDate on = calendar.dayOf(entry.at());
-            DateMove move = entry.event().equals(AFTER_HOLD)
+            DateMove move = entry.event().equals(SharedAuditEvents.INITIATIVE_GIVEN_TIME_BACK)
                     ? new DateMove(
                             from,
                             to,

@@ -62,7 +62,7 @@ public class DirectorHandover {
             team.change(id, director, TeamRole.DIRECTOR, TeamRole.DIRECTOR_AWAY, now);
             team.add(id, person, TeamRole.DIRECTOR, now);
             directorChanges.begin(id, DirectorChangeKind.STAND_IN, person, director, now, until);
-            auditLog.record(entry(id, "initiative.stand-in-named", person, director)
+            auditLog.record(entry(id, InitiativeAuditEvents.STAND_IN_NAMED, person, director)
                     .with("until", until.toString())
                     .with("grounds", grounds));
             return new DirectorChanged(id, director, before, person, DirectorChangeKind.STAND_IN, until);
@@ -80,7 +80,7 @@ public class DirectorHandover {
             team.change(id, director, TeamRole.DIRECTOR, null, now);
             team.add(id, person, TeamRole.DIRECTOR, now);
             directorChanges.begin(id, DirectorChangeKind.SUCCESSOR, person, director, now, null);
-            auditLog.record(entry(id, "initiative.succeeded", person, director)
+            auditLog.record(entry(id, InitiativeAuditEvents.SUCCEEDED, person, director)
                     .with("directedBy", person.toString())
                     .with("grounds", grounds));
             return new DirectorChanged(id, director, before, person, DirectorChangeKind.SUCCESSOR, null);
@@ -99,8 +99,9 @@ public class DirectorHandover {
                 .change(id, initiative -> Optional.ofNullable(initiative.standIn())
                         .map(standIn -> {
                             endStandIn(initiative, now);
-                            auditLog.record(entry(id, "initiative.stand-in-over", standIn, initiative.director())
-                                    .with("grounds", grounds));
+                            auditLog.record(
+                                    entry(id, InitiativeAuditEvents.STAND_IN_OVER, standIn, initiative.director())
+                                            .with("grounds", grounds));
                             UUID director = initiative.director();
                             return new DirectorChanged(id, director, standIn, director, null, null);
                         }))

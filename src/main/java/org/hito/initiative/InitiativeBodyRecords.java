@@ -6,6 +6,7 @@ import java.util.Set;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
@@ -41,7 +42,10 @@ public class InitiativeBodyRecords implements RecordDeclaration {
     private List<Comparison> comparisons() {
         return List.of(new Comparison(
                         "initiative",
-                        Set.of("initiative.registered", "council.body-named", "initiative.confirmation-asked"),
+                        Set.of(
+                                SharedAuditEvents.INITIATIVE_REGISTERED,
+                                SharedAuditEvents.COUNCIL_BODY_NAMED,
+                                SharedAuditEvents.INITIATIVE_CONFIRMATION_ASKED),
                         List.of(),
                         List.of(DECIDES, ADVISES),
                         Match.COPY,

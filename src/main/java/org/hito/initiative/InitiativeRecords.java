@@ -3,6 +3,7 @@ package org.hito.initiative;
 import static org.hito.audit.record.ReadRule.READERS;
 
 import java.util.List;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
@@ -29,7 +30,10 @@ class InitiativeRecords implements RecordDeclaration {
                 .liveTable(InitiativeLiveTables.initiatives(people))
                 .readableBy(READERS)
                 .notSearchable("Finder adds initiatives to the results from InitiativeList")
-                .events("initiative.described", "initiative.registered", "initiative.registration-corrected")
+                .events(
+                        SharedAuditEvents.INITIATIVE_DESCRIBED,
+                        SharedAuditEvents.INITIATIVE_REGISTERED,
+                        SharedAuditEvents.INITIATIVE_REGISTRATION_CORRECTED)
                 .with(initiativeEvents())
                 .ownedBy("id")
                 .page("/initiatives/{id}")
@@ -40,7 +44,7 @@ class InitiativeRecords implements RecordDeclaration {
 
     private static PublishedEvents initiativeEvents() {
         return PublishedEvents.of("initiative", "/initiatives/{initiative}")
-                .on("registered", "initiative.registered")
-                .on("corrected", "initiative.registration-corrected");
+                .on("registered", SharedAuditEvents.INITIATIVE_REGISTERED)
+                .on("corrected", SharedAuditEvents.INITIATIVE_REGISTRATION_CORRECTED);
     }
 }

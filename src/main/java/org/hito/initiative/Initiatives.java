@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.platform.NameNormaliser;
 import org.hito.platform.NotFound;
 import org.hito.platform.ReferenceNumbers;
@@ -177,7 +178,8 @@ public class Initiatives {
         if (data.secretary() != null) {
             team.add(initiative.id(), data.secretary(), TeamRole.SECRETARY, now);
         }
-        AuditEntry registered = AuditEntry.of(AuditStream.initiative(initiative.id()), "initiative.registered")
+        AuditEntry registered = AuditEntry.of(
+                        AuditStream.initiative(initiative.id()), SharedAuditEvents.INITIATIVE_REGISTERED)
                 .with("reference", reference)
                 .with("name", data.name())
                 .with("territory", data.territory())

@@ -16,8 +16,6 @@ import org.springframework.transaction.annotation.Transactional;
 @Transactional(propagation = Propagation.MANDATORY)
 public class TeamMembership {
 
-    public static final String LEFT = "initiative.team-left";
-
     private final Team team;
     private final InitiativeLocks locks;
     private final AuditLog auditLog;
@@ -36,14 +34,14 @@ public class TeamMembership {
         // The audit entry lists the whole team, so changes to one team must not overlap.
         locks.lock(initiative);
         team.add(initiative, person, role, clock.instant());
-        record("initiative.team-joined", new TeamChanged(initiative, person, role, true, null));
+        record(InitiativeAuditEvents.TEAM_JOINED, new TeamChanged(initiative, person, role, true, null));
     }
 
     /** @param successor who takes over the person's open work; null for the director */
     public void leave(UUID initiative, UUID person, TeamRole role, @Nullable UUID successor) {
         locks.lock(initiative);
         team.change(initiative, person, role, null, clock.instant());
-        record(LEFT, new TeamChanged(initiative, person, role, false, successor));
+        record(InitiativeAuditEvents.TEAM_LEFT, new TeamChanged(initiative, person, role, false, successor));
     }
 
     private void record(String event, TeamChanged change) {

@@ -11,6 +11,7 @@ import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.RecordDeclaration;
@@ -27,10 +28,6 @@ import org.springframework.stereotype.Component;
 class TeamRecords implements RecordDeclaration {
 
     private static final String INITIATIVE = "initiative";
-    private static final String REGISTERED = "initiative.registered";
-    private static final String STAND_IN = "initiative.stand-in-named";
-    private static final String SUCCEEDED = "initiative.succeeded";
-    private static final String BACK = "initiative.stand-in-over";
 
     private final AuditedRows rows;
 
@@ -57,11 +54,11 @@ class TeamRecords implements RecordDeclaration {
                         .inInitiative("m.initiative"))
                 .readableBy(READERS)
                 .events(
-                        "initiative.stand-in-named",
-                        "initiative.stand-in-over",
-                        "initiative.succeeded",
-                        "initiative.team-joined",
-                        "initiative.team-left")
+                        InitiativeAuditEvents.STAND_IN_NAMED,
+                        InitiativeAuditEvents.STAND_IN_OVER,
+                        InitiativeAuditEvents.SUCCEEDED,
+                        InitiativeAuditEvents.TEAM_JOINED,
+                        InitiativeAuditEvents.TEAM_LEFT)
                 .comparedBy(this::comparisons));
     }
 
@@ -70,12 +67,12 @@ class TeamRecords implements RecordDeclaration {
                 new Comparison(
                                 INITIATIVE,
                                 Set.of(
-                                        REGISTERED,
-                                        STAND_IN,
-                                        SUCCEEDED,
-                                        BACK,
-                                        "initiative.team-joined",
-                                        "initiative.team-left"),
+                                        SharedAuditEvents.INITIATIVE_REGISTERED,
+                                        InitiativeAuditEvents.STAND_IN_NAMED,
+                                        InitiativeAuditEvents.SUCCEEDED,
+                                        InitiativeAuditEvents.STAND_IN_OVER,
+                                        InitiativeAuditEvents.TEAM_JOINED,
+                                        InitiativeAuditEvents.TEAM_LEFT),
                                 List.of(),
                                 List.of(Team.TOLD, Team.SINCE),
                                 Match.COPY,
@@ -91,7 +88,11 @@ class TeamRecords implements RecordDeclaration {
                         .since(Team.TOLD, Team.SINCE),
                 new Comparison(
                         INITIATIVE,
-                        Set.of(REGISTERED, STAND_IN, SUCCEEDED, BACK),
+                        Set.of(
+                                SharedAuditEvents.INITIATIVE_REGISTERED,
+                                InitiativeAuditEvents.STAND_IN_NAMED,
+                                InitiativeAuditEvents.SUCCEEDED,
+                                InitiativeAuditEvents.STAND_IN_OVER),
                         List.of(),
                         List.of("standIn", "standInUntil"),
                         Match.COPY,
@@ -105,12 +106,14 @@ class TeamRecords implements RecordDeclaration {
 
         @Override
         public @Nullable Object of(String event, @Nullable Object value) {
-            return event.equals(STAND_IN) ? value : NOTHING;
+            return event.equals(InitiativeAuditEvents.STAND_IN_NAMED) ? value : NOTHING;
         }
 
         @Override
         public String called(String field, String event, Map<String, @Nullable Object> data) {
-            return !event.equals(STAND_IN) ? field : field.equals("standIn") ? "person" : "until";
+            return !event.equals(InitiativeAuditEvents.STAND_IN_NAMED)
+                    ? field
+                    : field.equals("standIn") ? "person" : "until";
         }
     }
 

@@ -14,10 +14,10 @@ class MailRecords implements RecordDeclaration {
         return List.of(RecordType.of("mail", "notification_mail")
                 .notCompared("outgoing mail", "It is a queue, and is deleted after its retention period.")
                 .events(
-                        "notification.all-retried",
-                        "notification.retried",
-                        "notification.test-failed",
-                        "notification.test-sent")
+                        NotificationAuditEvents.ALL_RETRIED,
+                        NotificationAuditEvents.RETRIED,
+                        NotificationAuditEvents.TEST_FAILED,
+                        NotificationAuditEvents.TEST_SENT)
                 .address("/mail-queue/{id}")
                 .titledBy("subject"));
     }

@@ -50,8 +50,8 @@ class RetryAllMails implements ButtonCommand<None, RetryAllMails.Retried> {
     public Retried execute(None none) {
         int count = mails.retry(null, clock.instant()) + outbox.retry(clock.instant());
         pause.retry(clock.instant());
-        auditLog.record(
-                AuditEntry.of(AuditStream.SYSTEM, "notification.all-retried").with("count", count));
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, NotificationAuditEvents.ALL_RETRIED)
+                .with("count", count));
         return new Retried(count);
     }
 }

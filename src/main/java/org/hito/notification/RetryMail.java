@@ -70,8 +70,8 @@ class RetryMail implements ButtonCommand<UUID, MailQueueMonitor.QueuedMail>, Sub
         }
         mails.retry(id, clock.instant());
         pause.retry(clock.instant());
-        auditLog.record(
-                AuditEntry.of(AuditStream.SYSTEM, "notification.retried").with("mail", id.toString()));
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, NotificationAuditEvents.RETRIED)
+                .with("mail", id.toString()));
         return queue.line(mails.find(id).orElse(mail));
     }
 }

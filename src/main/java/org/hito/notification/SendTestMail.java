@@ -111,7 +111,8 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
         TestMailResult result = send(administrator, address);
         // The audit log is permanent, so it does not record the address.
         transaction.executeWithoutResult(status -> auditLog.record(AuditEntry.of(
-                AuditStream.SYSTEM, result.sent ? "notification.test-sent" : "notification.test-failed")));
+                AuditStream.SYSTEM,
+                result.sent ? NotificationAuditEvents.TEST_SENT : NotificationAuditEvents.TEST_FAILED)));
         return result;
     }
 

@@ -9,6 +9,7 @@
             "audit",
             "audit :: record",
             "command",
+            "council",
             "council :: advisory",
             "council :: body",
             "council :: condition",

@@ -63,7 +63,7 @@ class RequestDocuments implements FrozenDocuments, FrozenDocumentRenderer, Froze
                         requestDocument.content(),
                         Timestamp.from(requestDocument.at()))
                 .update();
-        auditLog.record(AuditEntry.of(AuditStream.initiative(request.initiative()), RequestRecords.PUT_TO_COUNCIL)
+        auditLog.record(AuditEntry.of(AuditStream.initiative(request.initiative()), RequestAuditEvents.PUT_TO_COUNCIL)
                 .with(RequestRecords.ID, request.id().toString())
                 .with("reference", request.reference())
                 .with("item", requestDocument.item().toString())

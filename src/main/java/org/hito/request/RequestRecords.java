@@ -25,12 +25,6 @@ import org.springframework.stereotype.Component;
 @Component
 class RequestRecords implements RecordDeclaration {
 
-    static final String STARTED = "request.started";
-    static final String REVISED = "request.revised";
-    static final String ENDED = "request.ended";
-    static final String CANCELLED = "request.cancelled";
-    static final String PUT_TO_COUNCIL = "request.put-to-council";
-
     /** The audit field {@code request} already names a request for an opinion. */
     static final String ID = "requestId";
 
@@ -54,12 +48,16 @@ class RequestRecords implements RecordDeclaration {
                     .code("status", "it.status", "status", RequestStatus.values())
                     .text("outcome", "it.outcome")
                     .time("endedAt", "it.ended_at"))
-            .events(STARTED, REVISED, ENDED, CANCELLED)
+            .events(
+                    RequestAuditEvents.STARTED,
+                    RequestAuditEvents.REVISED,
+                    RequestAuditEvents.ENDED,
+                    RequestAuditEvents.CANCELLED)
             .processes(ReadRule.TEAM, RequestModel.VOTE)
             .with(PublishedEvents.of("request", "/requests/{request}", "request=" + ID)
-                    .on("started", STARTED)
-                    .on("ended", ENDED)
-                    .on("cancelled", CANCELLED))
+                    .on("started", RequestAuditEvents.STARTED)
+                    .on("ended", RequestAuditEvents.ENDED)
+                    .on("cancelled", RequestAuditEvents.CANCELLED))
             .identifiedBy(ID, Request::id)
             .audited("reference", "reference", Request::reference)
             .audited("process", "type", Request::type)
@@ -94,7 +92,7 @@ class RequestRecords implements RecordDeclaration {
                 TYPE.linkedBy(ID, 150, requests::visible),
                 RecordType.of("request-paper", "request_paper")
                         .readableBy(ReadRule.UNLESS_RECUSED)
-                        .events(PUT_TO_COUNCIL)
+                        .events(RequestAuditEvents.PUT_TO_COUNCIL)
                         .retainedAs(RetentionClass.DECISIONS)
                         .comparedBy(() -> List.of(papers())));
     }
@@ -102,7 +100,7 @@ class RequestRecords implements RecordDeclaration {
     private Comparison papers() {
         return new Comparison(
                 "request-paper",
-                Set.of(PUT_TO_COUNCIL),
+                Set.of(RequestAuditEvents.PUT_TO_COUNCIL),
                 List.of(ID, "item"),
                 List.of("number", "submittedAt", "sha256"),
                 Comparison.Match.EACH,

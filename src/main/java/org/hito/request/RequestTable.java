@@ -116,12 +116,12 @@ public class RequestTable {
                         request.requester(),
                         Timestamp.from(request.startedAt()))
                 .update();
-        auditLog.record(RequestRecords.TYPE.entry(RequestRecords.STARTED, request));
+        auditLog.record(RequestRecords.TYPE.entry(RequestAuditEvents.STARTED, request));
     }
 
     void changeSubject(UUID id, String subject) {
         change(
-                RequestRecords.REVISED,
+                RequestAuditEvents.REVISED,
                 jdbc.sql("UPDATE request SET subject = :subject WHERE id = :id AND subject <> :subject RETURNING *")
                         .param("id", id)
                         .param("subject", subject));
@@ -130,7 +130,7 @@ public class RequestTable {
     /** False if the request is no longer open. */
     boolean end(UUID id, @Nullable String endEvent, String outcome, Instant at) {
         return change(
-                RequestRecords.ENDED,
+                RequestAuditEvents.ENDED,
                 jdbc.sql(
                                 """
                                 UPDATE request SET status = 'ENDED', end_event = ?, outcome = ?, ended_at = ?
@@ -143,7 +143,7 @@ public class RequestTable {
     /** False if the request was cancelled already. */
     boolean cancel(UUID id, @Nullable String grounds, Instant at) {
         return change(
-                RequestRecords.CANCELLED,
+                RequestAuditEvents.CANCELLED,
                 jdbc.sql(
                                 """
                                 UPDATE request SET status = 'CANCELLED', grounds = ?, ended_at = coalesce(ended_at, ?)

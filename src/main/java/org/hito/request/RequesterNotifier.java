@@ -71,13 +71,13 @@ class RequesterNotifier {
         }
         inAppNotifications.put(
                 List.of(InAppNotifications.key("person", request.requester())),
-                RequestRecords.ENDED,
+                RequestAuditEvents.ENDED,
                 Map.of("reference", request.reference(), "outcome", outcome, "path", request.path()),
                 request.initiative());
         String key = request.id().toString();
 
         events.publishEvent(new ColleaguesAddressed(
-                RequestRecords.ENDED,
+                RequestAuditEvents.ENDED,
                 request.initiative(),
                 Set.of(request.requester()),
                 "",

@@ -10,6 +10,7 @@
             "audit",
             "command",
             "document",
+            "finance",
             "finance :: allocation",
             "finance :: contribution",
             "finance :: ledger",

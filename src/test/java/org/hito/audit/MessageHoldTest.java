@@ -128,6 +128,6 @@ class MessageHoldTest {
                         .param(admin)
                         .query(String.class)
                         .list())
-                .containsOnlyOnce(MessageHold.WENT_LIVE);
+                .containsOnlyOnce("audit.went-live");
     }
 }

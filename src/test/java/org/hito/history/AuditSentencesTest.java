@@ -37,13 +37,14 @@ class AuditSentencesTest {
                 .allSatisfy(event -> assertThat(texts).containsKey("trail." + event));
     }
 
-    /** String literals that look like an event name, in the classes that write audit entries. */
+    /** String literals that look like an event name, in the classes that declare or write audit events. */
     private static Set<String> events() throws IOException {
         Set<String> events = new TreeSet<>();
         try (Stream<Path> files = Files.walk(SOURCES)) {
             files.filter(it -> it.toString().endsWith(".java"))
                     .map(AuditSentencesTest::read)
-                    .filter(source -> source.contains("AuditWriter.of(")
+                    .filter(source -> source.contains("AuditEvents {")
+                            || source.contains("AuditWriter.of(")
                             || source.contains("AuditEntry.of(")
                             || source.contains("import org.hito.audit.AuditEntry"))
                     .forEach(source -> {

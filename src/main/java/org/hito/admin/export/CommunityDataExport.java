@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
+import org.hito.admin.AdminAuditEvents;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
@@ -111,7 +112,7 @@ public class CommunityDataExport {
         if (before != null) {
             delete(before);
         }
-        record("community.export-prepared");
+        record(AdminAuditEvents.COMMUNITY_EXPORT_PREPARED);
         writer.execute(this::write);
     }
 
@@ -168,14 +169,14 @@ public class CommunityDataExport {
     /** The file that was prepared. */
     public Path file() {
         Path file = prepared().map(Prepared::file).orElseThrow(() -> new NotFound("problem.export-not-prepared"));
-        record("community.exported");
+        record(AdminAuditEvents.COMMUNITY_EXPORTED);
         return file;
     }
 
     /** Checks the permission for a streamed export, and logs the export before the first byte is sent. */
     public void begin() {
         people.require(Role.ADMINISTRATOR);
-        record("community.exported");
+        record(AdminAuditEvents.COMMUNITY_EXPORTED);
     }
 
     /** Streams the export. */

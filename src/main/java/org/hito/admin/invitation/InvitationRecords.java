@@ -4,6 +4,7 @@ import java.util.List;
 import org.hito.audit.record.Aspect;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.identity.IdentityAuditEvents;
 import org.springframework.stereotype.Component;
 
 /** Declares the tables and audit log events of user invitations and of uploaded lists of people to invite. */
@@ -18,7 +19,7 @@ class InvitationRecords implements RecordDeclaration {
                                 "invitations and uploaded lists of people",
                                 "They are temporary. The accounts and their roles are compared.")
                         .parts("invitation")
-                        .events("identity.invitation-withdrawn", "identity.person-invited")
+                        .events(IdentityAuditEvents.INVITATION_WITHDRAWN, IdentityAuditEvents.PERSON_INVITED)
                         .address("/invitation-lists/{id}")
                         .with(
                                 new Aspect.Title(

@@ -129,7 +129,7 @@ public class ImportAnnulment implements Annullable<ImportBatch> {
         List<ImportBatches.Count> counts = batches.counts(batch.id());
         int kept = Math.toIntExact(
                 counts.stream().mapToLong(ImportBatches.Count::kept).sum());
-        AuditEntry entry = ImportBatchRecords.entry(ImportBatchRecords.ANNULLED, batch)
+        AuditEntry entry = ImportBatchRecords.entry(AnnulmentAuditEvents.IMPORT_ANNULLED, batch)
                 .with("reversed", items.size() - kept)
                 .with("kept", kept);
         annulments.add(type(), batch.id(), grounds, null, entry);

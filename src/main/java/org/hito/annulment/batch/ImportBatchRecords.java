@@ -16,9 +16,6 @@ import org.springframework.stereotype.Component;
 @Component
 class ImportBatchRecords implements RecordDeclaration {
 
-    static final String CONFIRMED = "import.confirmed";
-    static final String ANNULLED = "import.annulled";
-
     private static final String BATCH = "batch";
     private static final String PAGE = "/confirmed-imports/{id}";
 
@@ -43,19 +40,21 @@ class ImportBatchRecords implements RecordDeclaration {
                 .readableBy(ReadRule.TEAM)
                 .address(PAGE)
                 .titledBy("file_name")
-                .events(CONFIRMED, ANNULLED)
+                .events(AnnulmentAuditEvents.IMPORT_CONFIRMED, AnnulmentAuditEvents.IMPORT_ANNULLED)
                 .notCompared(
                         "the list of the records that an import stored",
                         "It only guides an annulment. The records and their annulments are compared.")
                 .shownOn(PageContent.list("/audit/imports", ImportBatch.TYPE))
                 .comparedBy(() -> List.of(
-                        origin(), Annulments.comparison(rows, ImportBatch.TYPE, ANNULLED, PAGE, BATCH, batches))));
+                        origin(),
+                        Annulments.comparison(
+                                rows, ImportBatch.TYPE, AnnulmentAuditEvents.IMPORT_ANNULLED, PAGE, BATCH, batches))));
     }
 
     private Comparison origin() {
         return new Comparison(
                         ImportBatch.TYPE,
-                        Set.of(CONFIRMED),
+                        Set.of(AnnulmentAuditEvents.IMPORT_CONFIRMED),
                         List.of(BATCH),
                         List.of("importKind", "file", "recordedAt", Comparison.AUTHOR),
                         Comparison.Match.LAST,

@@ -66,7 +66,7 @@ public class ImportBatches {
                 .param(initiative)
                 .params(name, batch.person(), Timestamp.from(batch.at()))
                 .update();
-        auditLog.record(ImportBatchRecords.entry(ImportBatchRecords.CONFIRMED, batch)
+        auditLog.record(ImportBatchRecords.entry(AnnulmentAuditEvents.IMPORT_CONFIRMED, batch)
                 .with("sha256", sha256)
                 .with("recordedAt", batch.at().toString()));
         return batch;

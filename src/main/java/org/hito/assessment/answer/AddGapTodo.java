@@ -4,6 +4,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.LocalDate;
 import java.util.Objects;
 import java.util.UUID;
+import org.hito.assessment.auditevent.AssessmentAuditEvents;
 import org.hito.assessment.questionnaire.Questionnaire;
 import org.hito.audit.AuditLog;
 import org.hito.command.CommandRoute;
@@ -130,7 +131,7 @@ public class AddGapTodo
         Todo todo = forms.submit(AddTodo.class, it.initiative.id(), form);
         Gaps.Gap gap = new Gaps.Gap(UUID.randomUUID(), it.questionnaire.id(), it.item.id(), todo);
         gaps.add(gap);
-        auditLog.record(GapRecords.TYPE.entry(GapRecords.ASSIGNED, gap));
+        auditLog.record(GapRecords.TYPE.entry(AssessmentAuditEvents.GAP_ASSIGNED, gap));
         return todo;
     }
 

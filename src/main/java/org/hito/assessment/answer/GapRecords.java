@@ -2,6 +2,7 @@ package org.hito.assessment.answer;
 
 import java.util.List;
 import org.hito.assessment.answer.Gaps.Gap;
+import org.hito.assessment.auditevent.AssessmentAuditEvents;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
@@ -11,14 +12,12 @@ import org.springframework.stereotype.Component;
 @Component
 class GapRecords implements RecordDeclaration {
 
-    static final String ASSIGNED = "assessment.gap-assigned";
-
     static final RecordType<Gap> TYPE = RecordType.<Gap>simple(
                     "assessment-gap", "assessment_gap", it -> it.todo().initiative())
             .readableBy(ReadRule.TEAM)
             .listedOn("/initiatives/{id}/assessments")
             .notSearchable("The search finds its to-do, which names the item and the questionnaire")
-            .events(ASSIGNED)
+            .events(AssessmentAuditEvents.GAP_ASSIGNED)
             .identifiedBy("assessmentGap", Gap::id)
             .audited("questionnaireId", "scheme", Gap::scheme)
             .audited("questionnaireItem", "item", Gap::item)

@@ -2,6 +2,7 @@ package org.hito.assessment.questionnaire;
 
 import java.util.List;
 import java.util.Set;
+import org.hito.assessment.auditevent.AssessmentAuditEvents;
 import org.hito.audit.Comparison;
 import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.PageContent;
@@ -18,9 +19,6 @@ import org.springframework.stereotype.Component;
  */
 @Component
 class QuestionnaireRecords implements RecordDeclaration {
-
-    static final String LOADED = "assessment.questionnaire-loaded";
-    static final String WITHDRAWN = "assessment.questionnaire-withdrawn";
 
     /** The fields of the audit entry. */
     static final String FIELDS =
@@ -42,7 +40,7 @@ class QuestionnaireRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of(NAME, "assessment_questionnaire")
-                .events(LOADED, WITHDRAWN)
+                .events(AssessmentAuditEvents.QUESTIONNAIRE_LOADED, AssessmentAuditEvents.QUESTIONNAIRE_WITHDRAWN)
                 .page(Questionnaires.PAGE)
                 .shownOn(PageContent.list(Questionnaires.PAGE, NAME))
                 .searchable(Searchable.of(
@@ -59,7 +57,7 @@ class QuestionnaireRecords implements RecordDeclaration {
     private List<Comparison> comparisons() {
         return List.of(new Comparison(
                 NAME,
-                Set.of(LOADED, WITHDRAWN),
+                Set.of(AssessmentAuditEvents.QUESTIONNAIRE_LOADED, AssessmentAuditEvents.QUESTIONNAIRE_WITHDRAWN),
                 List.of("questionnaireId"),
                 List.of(
                         "questionnaireTitle",

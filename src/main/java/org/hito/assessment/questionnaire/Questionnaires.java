@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.hito.assessment.auditevent.AssessmentAuditEvents;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
@@ -113,7 +114,7 @@ public class Questionnaires implements SubjectLoader<QuestionnaireSummary> {
             throw StateConflict.harmless("problem.questionnaires-too-many", MAX_LOADED);
         }
         change(
-                QuestionnaireRecords.LOADED,
+                AssessmentAuditEvents.QUESTIONNAIRE_LOADED,
                 """
                 INSERT INTO assessment_questionnaire (id, scheme, title, title_en, content, withdrawn) VALUES (?, ?, ?, ?, ?, false)
                 ON CONFLICT (scheme) DO UPDATE
@@ -129,7 +130,7 @@ public class Questionnaires implements SubjectLoader<QuestionnaireSummary> {
 
     void withdraw(String scheme) {
         change(
-                QuestionnaireRecords.WITHDRAWN,
+                AssessmentAuditEvents.QUESTIONNAIRE_WITHDRAWN,
                 "UPDATE assessment_questionnaire SET withdrawn = true WHERE scheme = ?",
                 scheme);
     }

@@ -17,7 +17,7 @@ class FindingAuditWriter {
     }
 
     void written(Finding it) {
-        auditLog.record(of(it, "finding.written")
+        auditLog.record(of(it, AssuranceAuditEvents.FINDING_WRITTEN)
                 .with("words", it.words())
                 .with("entry", it.entry())
                 .with("person", it.owner().toString())
@@ -28,9 +28,9 @@ class FindingAuditWriter {
     void stepAdded(Finding it, Finding.Step step) {
         String event =
                 switch (step.act()) {
-                    case ANSWERED -> "finding.answered";
-                    case RETURNED -> "finding.returned";
-                    case CLOSED -> "finding.closed";
+                    case ANSWERED -> AssuranceAuditEvents.FINDING_ANSWERED;
+                    case RETURNED -> AssuranceAuditEvents.FINDING_RETURNED;
+                    case CLOSED -> AssuranceAuditEvents.FINDING_CLOSED;
                 };
         auditLog.record(of(it, event)
                 .with("words", step.words())
@@ -39,7 +39,7 @@ class FindingAuditWriter {
 
     /** @param it the finding with its new owner and due date */
     void reassigned(Finding it, Instant at) {
-        auditLog.record(of(it, "finding.handed-on")
+        auditLog.record(of(it, AssuranceAuditEvents.FINDING_HANDED_ON)
                 .with("person", it.owner().toString())
                 .with("due", it.due().toString())
                 .with("givenAt", at.toString()));
@@ -47,7 +47,7 @@ class FindingAuditWriter {
 
     /** Another auditor took over the review, because the author can no longer do it. */
     void reviewTaken(Finding it) {
-        auditLog.record(of(it, "finding.review-taken"));
+        auditLog.record(of(it, AssuranceAuditEvents.FINDING_REVIEW_TAKEN));
     }
 
     private static AuditEntry of(Finding it, String event) {

@@ -28,7 +28,6 @@ import org.springframework.stereotype.Component;
 class FindingRecords implements RecordDeclaration {
 
     private static final String FINDING = "finding";
-    private static final String WRITTEN = "finding.written";
     private static final String TEXT = "text";
     private static final String WORDS = "words";
 
@@ -49,12 +48,12 @@ class FindingRecords implements RecordDeclaration {
                 .liveTable(FindingLiveTable.of())
                 .parts("finding_step", "finding_handover")
                 .events(
-                        "finding.answered",
-                        "finding.closed",
-                        "finding.handed-on",
-                        "finding.returned",
-                        "finding.review-taken",
-                        "finding.written")
+                        AssuranceAuditEvents.FINDING_ANSWERED,
+                        AssuranceAuditEvents.FINDING_CLOSED,
+                        AssuranceAuditEvents.FINDING_HANDED_ON,
+                        AssuranceAuditEvents.FINDING_RETURNED,
+                        AssuranceAuditEvents.FINDING_REVIEW_TAKEN,
+                        AssuranceAuditEvents.FINDING_WRITTEN)
                 .processes(AUDITORS, "audit-finding")
                 .page("/findings/{id}")
                 .titledBy("title")
@@ -67,7 +66,7 @@ class FindingRecords implements RecordDeclaration {
         return List.of(
                 new Comparison(
                                 FINDING,
-                                Set.of(WRITTEN),
+                                Set.of(AssuranceAuditEvents.FINDING_WRITTEN),
                                 List.of(FINDING),
                                 List.of("number", TEXT, WORDS, "entry", "person", "due", AUTHOR, "setAt"),
                                 Match.LAST,
@@ -80,7 +79,10 @@ class FindingRecords implements RecordDeclaration {
                         .since(TEXT, WORDS, "setAt"),
                 new Comparison(
                                 FINDING,
-                                Set.of("finding.answered", "finding.returned", "finding.closed"),
+                                Set.of(
+                                        AssuranceAuditEvents.FINDING_ANSWERED,
+                                        AssuranceAuditEvents.FINDING_RETURNED,
+                                        AssuranceAuditEvents.FINDING_CLOSED),
                                 List.of(FINDING),
                                 List.of(STATUS, WORDS, AUTHOR, "givenAt"),
                                 Match.EACH,
@@ -92,7 +94,7 @@ class FindingRecords implements RecordDeclaration {
                         .since(WORDS, "givenAt"),
                 new Comparison(
                         FINDING,
-                        Set.of("finding.handed-on"),
+                        Set.of(AssuranceAuditEvents.FINDING_HANDED_ON),
                         List.of(FINDING),
                         List.of("person", "due", AUTHOR, "givenAt"),
                         Match.EACH,
@@ -102,7 +104,11 @@ class FindingRecords implements RecordDeclaration {
                                 """)),
                 new Comparison(
                         FINDING,
-                        Set.of(WRITTEN, "finding.answered", "finding.returned", "finding.closed"),
+                        Set.of(
+                                AssuranceAuditEvents.FINDING_WRITTEN,
+                                AssuranceAuditEvents.FINDING_ANSWERED,
+                                AssuranceAuditEvents.FINDING_RETURNED,
+                                AssuranceAuditEvents.FINDING_CLOSED),
                         List.of(FINDING),
                         List.of(STATUS),
                         Match.LAST,

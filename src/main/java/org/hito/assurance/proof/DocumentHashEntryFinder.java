@@ -13,9 +13,13 @@ import java.util.TreeSet;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.HistoryEntry;
+import org.hito.audit.SharedAuditEvents;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.creation.dossier.Submission;
+import org.hito.document.DocumentAuditEvents;
 import org.hito.history.AuditNames;
 import org.hito.platform.Ids;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +29,6 @@ import org.jspecify.annotations.Nullable;
 final class DocumentHashEntryFinder {
 
     private static final String SHA256 = "sha256";
-    private static final String SEALED = "model.sealed";
-    private static final String ANSWERED = "task.submitted";
 
     private final ProofScope proofScope;
     private final Set<String> items = new HashSet<>();
@@ -74,16 +76,17 @@ final class DocumentHashEntryFinder {
         if (disclosed) {
             Ids.find(value(entry, "project")).ifPresent(it -> attached(entry, it));
         }
-        if (disclosed || entry.event().equals(ANSWERED)) {
+        if (disclosed || entry.event().equals(WorkflowAuditEvents.TASK_SUBMITTED)) {
             used(stream, entry);
         }
         return switch (entry.event()) {
-            case "document.uploaded" -> file(stream, entry);
-            case "initiative.milestone-submitted" ->
+            case DocumentAuditEvents.UPLOADED -> file(stream, entry);
+            case SharedAuditEvents.INITIATIVE_MILESTONE_SUBMITTED ->
                 items.contains(value(entry, "item")) && seal(dossiers, value(entry, "item"), stream, entry);
-            case "council.item-submitted" -> disclosed && given(stream, entry);
-            case "model.deployed" -> disclosed && seal(deployments, value(entry, SHA256), stream, entry);
-            case SEALED -> disclosed && models(stream, entry);
+            case CouncilAuditEvents.ITEM_SUBMITTED -> disclosed && given(stream, entry);
+            case WorkflowAuditEvents.MODEL_DEPLOYED ->
+                disclosed && seal(deployments, value(entry, SHA256), stream, entry);
+            case WorkflowAuditEvents.MODEL_SEALED -> disclosed && models(stream, entry);
             default -> false;
         };
     }
@@ -95,7 +98,7 @@ final class DocumentHashEntryFinder {
     }
 
     private static Map<?, ?> sealed(HistoryEntry entry) {
-        return entry.event().equals(SEALED)
+        return entry.event().equals(WorkflowAuditEvents.MODEL_SEALED)
                         && entry.data() != null
                         && entry.data().get("models") instanceof Map<?, ?> versions
                 ? versions

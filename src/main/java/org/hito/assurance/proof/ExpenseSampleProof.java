@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import org.hito.assurance.search.ExpenseSample;
 import org.hito.assurance.search.SampleCriteria;
 import org.hito.audit.HistoryEntry;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
@@ -78,7 +79,8 @@ class ExpenseSampleProof {
             return expense.id().toString().equals(data.get(EXPENSE));
         }
         boolean shared = expense.contribution() == null;
-        return entry.event().equals(shared ? "project.money-spent" : "actor.contribution-spent")
+        return entry.event()
+                        .equals(shared ? SharedAuditEvents.PROJECT_MONEY_SPENT : SharedAuditEvents.CONTRIBUTION_SPENT)
                 && payer(expense).equals(data.get(shared ? "project" : "contribution"))
                 && expense.day().toString().equals(data.get(shared ? "spentOn" : "day"));
     }

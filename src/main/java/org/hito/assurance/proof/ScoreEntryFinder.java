@@ -6,9 +6,11 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.HistoryQuery;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.item.Item;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
+import org.hito.project.ProjectAuditEvents;
 import org.springframework.stereotype.Component;
 
 /**
@@ -32,8 +34,12 @@ class ScoreEntryFinder {
             return Optional.empty();
         }
         AuditStream stream = AuditStream.initiative(initiative);
-        HistoryQuery scores = new HistoryQuery(stream, null, "project.gate-assessed", null, null, true);
-        return history.find(stream, "council.item-submitted", "item", item.id().toString())
+        HistoryQuery scores = new HistoryQuery(stream, null, ProjectAuditEvents.GATE_ASSESSED, null, null, true);
+        return history.find(
+                        stream,
+                        CouncilAuditEvents.ITEM_SUBMITTED,
+                        "item",
+                        item.id().toString())
                 .flatMap(submission -> PageOf.all(after -> history.page(scores, after, PageLimit.MAX))
                         .filter(it -> it.seq() < submission.seq() && isOf(it, project))
                         .findFirst());

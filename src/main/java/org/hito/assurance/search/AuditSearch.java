@@ -13,14 +13,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.audit.HistorySearch;
 import org.hito.audit.HistorySearch.Term;
+import org.hito.audit.LogAuditEvents;
+import org.hito.audit.SharedAuditEvents;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.history.AuditLogBrowser;
 import org.hito.history.InitiativeHistory;
 import org.hito.history.InitiativeHistory.DescribedEntry;
+import org.hito.identity.IdentityAuditEvents;
+import org.hito.initiative.InitiativeAuditEvents;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.web.SearchableMessageSource;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -29,70 +35,70 @@ import org.springframework.stereotype.Component;
 public class AuditSearch {
 
     /** Left out by default, because an auditor's own reads and checks would come before everything else. */
-    private static final Set<String> READING = Set.of("audit.read", "audit.verified");
+    private static final Set<String> READING = Set.of(LogAuditEvents.READ, LogAuditEvents.VERIFIED);
 
-    private static final Set<String> ACCESS = Set.of("audit.read", "audit.verified", "audit.exported");
+    private static final Set<String> ACCESS =
+            Set.of(LogAuditEvents.READ, LogAuditEvents.VERIFIED, LogAuditEvents.EXPORTED);
 
-    private static final Set<String> NO_CHANGE =
-            Stream.concat(ACCESS.stream(), Stream.of("access.refused")).collect(Collectors.toUnmodifiableSet());
-
-    private static final String ERASED = "audit.value-erased";
+    private static final Set<String> NO_CHANGE = Stream.concat(
+                    ACCESS.stream(), Stream.of(LogAuditEvents.ACCESS_REFUSED))
+            .collect(Collectors.toUnmodifiableSet());
 
     /** An erasure has one entry of its own, and one for each erased value. */
-    private static final Set<String> KEEPING = Set.of("keeping", ERASED);
+    private static final Set<String> KEEPING = Set.of("keeping", LogAuditEvents.VALUE_ERASED);
 
     /** Maintenance events of the audit log itself, as opposed to reads. */
     private static final Set<String> UPKEEP = Set.of(
             "upkeep",
-            "audit.baseline-recorded",
-            "audit.copy-joined",
-            "audit.difference-found",
-            "audit.difference-resolved",
-            "audit.earlier-facts-told",
-            "audit.earlier-steps-recorded",
-            "audit.messages-held",
-            "audit.restored",
-            "audit.restored-elsewhere",
-            "audit.search-mended",
-            "audit.steps-recorded",
-            "audit.stopped-suddenly",
-            "audit.went-live");
+            LogAuditEvents.BASELINE_RECORDED,
+            LogAuditEvents.COPY_JOINED,
+            LogAuditEvents.DIFFERENCE_FOUND,
+            LogAuditEvents.DIFFERENCE_RESOLVED,
+            LogAuditEvents.EARLIER_FACTS_TOLD,
+            WorkflowAuditEvents.AUDIT_EARLIER_STEPS_RECORDED,
+            LogAuditEvents.MESSAGES_HELD,
+            LogAuditEvents.RESTORED,
+            LogAuditEvents.RESTORED_ELSEWHERE,
+            LogAuditEvents.SEARCH_MENDED,
+            LogAuditEvents.STEPS_RECORDED,
+            LogAuditEvents.STOPPED_SUDDENLY,
+            LogAuditEvents.WENT_LIVE);
 
     /** Events that grant or remove a role in the community, a body or an initiative. They occur in all three kinds of stream. */
     private static final Set<String> ROLES = Set.of(
-            "identity.role-given",
-            "identity.role-given-by-rule",
-            "identity.role-taken",
-            "identity.role-taken-by-rule",
-            "council.seat-given",
-            "council.seat-taken",
-            "council.substitute-given",
-            "council.substitute-taken",
-            "council.chair-elected",
-            "initiative.team-joined",
-            "initiative.team-left",
-            "initiative.stand-in-named",
-            "initiative.stand-in-over",
-            "initiative.succeeded",
-            "operation.director-appointed");
+            IdentityAuditEvents.ROLE_GIVEN,
+            IdentityAuditEvents.ROLE_GIVEN_BY_RULE,
+            IdentityAuditEvents.ROLE_TAKEN,
+            IdentityAuditEvents.ROLE_TAKEN_BY_RULE,
+            CouncilAuditEvents.SEAT_GIVEN,
+            CouncilAuditEvents.SEAT_TAKEN,
+            CouncilAuditEvents.SUBSTITUTE_GIVEN,
+            CouncilAuditEvents.SUBSTITUTE_TAKEN,
+            CouncilAuditEvents.CHAIR_ELECTED,
+            InitiativeAuditEvents.TEAM_JOINED,
+            InitiativeAuditEvents.TEAM_LEFT,
+            InitiativeAuditEvents.STAND_IN_NAMED,
+            InitiativeAuditEvents.STAND_IN_OVER,
+            InitiativeAuditEvents.SUCCEEDED,
+            SharedAuditEvents.DIRECTOR_APPOINTED);
 
     /** The role events, plus those that add, rename, invite or admit a person. Excludes sign-ins, tokens and passwords. */
     private static final Set<String> PEOPLE = Stream.concat(
                     ROLES.stream(),
                     Stream.of(
-                            "identity.first-administrator-made",
-                            "identity.firm-account-changed",
-                            "identity.firm-account-opened",
-                            "identity.invitation-withdrawn",
-                            "identity.newcomer-let-in",
-                            "identity.person-added",
-                            "identity.person-came",
-                            "identity.person-changed",
-                            "identity.person-disabled",
-                            "identity.person-enabled",
-                            "identity.person-invited",
-                            "identity.service-account-created",
-                            "keeping.data-erased"))
+                            IdentityAuditEvents.FIRST_ADMINISTRATOR_MADE,
+                            IdentityAuditEvents.FIRM_ACCOUNT_CHANGED,
+                            IdentityAuditEvents.FIRM_ACCOUNT_OPENED,
+                            IdentityAuditEvents.INVITATION_WITHDRAWN,
+                            IdentityAuditEvents.NEWCOMER_LET_IN,
+                            IdentityAuditEvents.PERSON_ADDED,
+                            IdentityAuditEvents.PERSON_CAME,
+                            IdentityAuditEvents.PERSON_CHANGED,
+                            IdentityAuditEvents.PERSON_DISABLED,
+                            IdentityAuditEvents.PERSON_ENABLED,
+                            IdentityAuditEvents.PERSON_INVITED,
+                            IdentityAuditEvents.SERVICE_ACCOUNT_CREATED,
+                            IdentityAuditEvents.DATA_ERASED))
             .collect(Collectors.toUnmodifiableSet());
 
     /** How many pages of entries are rendered and searched as text if no entry's data contain all search terms. */
@@ -158,7 +164,7 @@ public class AuditSearch {
 
     /** The category of an event, apart from the categories about people. */
     public static String kind(String event) {
-        if (event.equals(ERASED)) {
+        if (event.equals(LogAuditEvents.VALUE_ERASED)) {
             return "keeping";
         }
         return UPKEEP.contains(event) ? "upkeep" : event.replaceFirst("\\..*", "");

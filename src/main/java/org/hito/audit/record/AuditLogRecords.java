@@ -3,8 +3,7 @@ package org.hito.audit.record;
 import static org.hito.audit.record.ReadRule.READERS;
 
 import java.util.List;
-import org.hito.audit.MessageHold;
-import org.hito.audit.RecordAlarms;
+import org.hito.audit.LogAuditEvents;
 import org.springframework.stereotype.Component;
 
 /** Declares the events that the audit log writes about itself. */
@@ -15,20 +14,20 @@ class AuditLogRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.withoutTable("audit-log")
                 .events(
-                        "access.refused",
-                        RecordedBaselines.EVENT,
-                        "audit.copy-joined",
-                        RecordAlarms.FOUND,
-                        RecordAlarms.RESOLVED,
-                        "audit.exported",
-                        MessageHold.HELD,
-                        MessageHold.WENT_LIVE,
-                        "audit.read",
-                        "audit.restored-elsewhere",
-                        "audit.restored",
-                        "audit.steps-recorded",
-                        "audit.stopped-suddenly",
-                        "audit.verified")
-                .events(READERS, "audit.value-erased"));
+                        LogAuditEvents.ACCESS_REFUSED,
+                        LogAuditEvents.BASELINE_RECORDED,
+                        LogAuditEvents.COPY_JOINED,
+                        LogAuditEvents.DIFFERENCE_FOUND,
+                        LogAuditEvents.DIFFERENCE_RESOLVED,
+                        LogAuditEvents.EXPORTED,
+                        LogAuditEvents.MESSAGES_HELD,
+                        LogAuditEvents.WENT_LIVE,
+                        LogAuditEvents.READ,
+                        LogAuditEvents.RESTORED_ELSEWHERE,
+                        LogAuditEvents.RESTORED,
+                        LogAuditEvents.STEPS_RECORDED,
+                        LogAuditEvents.STOPPED_SUDDENLY,
+                        LogAuditEvents.VERIFIED)
+                .events(READERS, LogAuditEvents.VALUE_ERASED));
     }
 }

@@ -5,6 +5,7 @@ import java.util.Set;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.audit.LogAuditEvents;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -53,7 +54,7 @@ class BaselineWriter implements SmartLifecycle {
     private void write() {
         // several instances may start at once
         jdbc.sql("SELECT pg_advisory_xact_lock(hashtext(?))")
-                .param(RecordedBaselines.EVENT)
+                .param(LogAuditEvents.BASELINE_RECORDED)
                 .query(row -> {});
         Set<String> done = recorded.names();
         List<Baseline> missing = types.all(Baseline.class).stream()
@@ -61,7 +62,7 @@ class BaselineWriter implements SmartLifecycle {
                 .toList();
         if (!missing.isEmpty()) {
             missing.forEach(it -> it.entries().get().forEach(auditLog::record));
-            auditLog.record(AuditEntry.of(AuditStream.SYSTEM, RecordedBaselines.EVENT)
+            auditLog.record(AuditEntry.of(AuditStream.SYSTEM, LogAuditEvents.BASELINE_RECORDED)
                     .with(
                             "baselines",
                             missing.stream().map(Baseline::name).sorted().toList()));

@@ -10,6 +10,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Row;
+import org.hito.audit.LogAuditEvents;
 import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -25,7 +26,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Component
 class EarlierFactsWriter implements RecordDeclaration, SmartLifecycle {
 
-    private static final String TOLD = "audit.earlier-facts-told";
     private static final String SINCE = "since";
 
     private final ObjectProvider<AuditBackfill> auditBackfill;
@@ -48,7 +48,7 @@ class EarlierFactsWriter implements RecordDeclaration, SmartLifecycle {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.withoutTable("earlier-days")
-                .events("audit.earlier-facts-told")
+                .events(LogAuditEvents.EARLIER_FACTS_TOLD)
                 .comparedBy(this::comparisons));
     }
 
@@ -69,18 +69,19 @@ class EarlierFactsWriter implements RecordDeclaration, SmartLifecycle {
     /** If several instances start at once, only one writes the entries. */
     private void write() {
         jdbc.sql("SELECT pg_advisory_xact_lock(hashtext(?))")
-                .param(TOLD)
+                .param(LogAuditEvents.EARLIER_FACTS_TOLD)
                 .query((row, n) -> n)
                 .list();
         if (!alreadyWritten()) {
             auditBackfill.stream().flatMap(it -> it.entries().stream()).forEach(auditLog::record);
-            auditLog.record(AuditEntry.of(AuditStream.SYSTEM, TOLD).with(SINCE, since()));
+            auditLog.record(AuditEntry.of(AuditStream.SYSTEM, LogAuditEvents.EARLIER_FACTS_TOLD)
+                    .with(SINCE, since()));
         }
     }
 
     private boolean alreadyWritten() {
         return jdbc.sql("SELECT EXISTS (SELECT 1 FROM audit_entry WHERE stream = 'system' AND event = ?)")
-                .param(TOLD)
+                .param(LogAuditEvents.EARLIER_FACTS_TOLD)
                 .query(Boolean.class)
                 .single();
     }
@@ -98,7 +99,7 @@ class EarlierFactsWriter implements RecordDeclaration, SmartLifecycle {
                 ? List.of()
                 : List.of(new Comparison(
                         "earlier-days",
-                        Set.of(TOLD),
+                        Set.of(LogAuditEvents.EARLIER_FACTS_TOLD),
                         List.of(),
                         List.of(SINCE),
                         Match.LAST,

@@ -1,6 +1,7 @@
 package org.hito.audit.record;
 
 import java.util.Set;
+import org.hito.audit.LogAuditEvents;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -10,8 +11,6 @@ import org.springframework.stereotype.Component;
  */
 @Component
 public class RecordedBaselines {
-
-    static final String EVENT = "audit.baseline-recorded";
 
     private final JdbcClient jdbc;
 
@@ -27,7 +26,7 @@ public class RecordedBaselines {
                         FROM audit_entry e JOIN audit_value v USING (stream, seq) CROSS JOIN LATERAL audit_readable(v.data) d
                         WHERE e.stream = 'system' AND e.event = ? AND jsonb_typeof(d -> 'baselines') = 'array'
                         """)
-                .param(EVENT)
+                .param(LogAuditEvents.BASELINE_RECORDED)
                 .query(String.class)
                 .set();
     }

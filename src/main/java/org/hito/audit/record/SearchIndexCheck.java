@@ -15,6 +15,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
 import org.hito.audit.EntryCheck;
 import org.hito.audit.History.EntryRef;
+import org.hito.audit.LogAuditEvents;
 import org.hito.audit.RecordCheck;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -31,7 +32,6 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 public class SearchIndexCheck implements RecordDeclaration {
 
-    private static final String MENDED = "audit.search-mended";
     private static final String ENTRIES = "entries";
 
     private static final int AT_A_TIME = 1_000;
@@ -83,7 +83,7 @@ public class SearchIndexCheck implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.withoutTable("audit-search")
-                .events("audit.search-mended")
+                .events(LogAuditEvents.SEARCH_MENDED)
                 .checkedBy(this::others));
     }
 
@@ -183,7 +183,7 @@ public class SearchIndexCheck implements RecordDeclaration {
 
     /** Logs the entries that were hidden from searches. Call it in the transaction that repairs them. */
     public void logHidden(List<EntryRef> hidden) {
-        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, MENDED)
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, LogAuditEvents.SEARCH_MENDED)
                 .with("count", hidden.size())
                 .with(
                         ENTRIES,
@@ -201,7 +201,7 @@ public class SearchIndexCheck implements RecordDeclaration {
                         SELECT e.at, v.data FROM audit_entry e JOIN audit_value v USING (stream, seq)
                         WHERE e.stream = ? AND e.event = ? ORDER BY e.seq DESC
                         """)
-                .params(AuditStream.SYSTEM.name(), MENDED)
+                .params(AuditStream.SYSTEM.name(), LogAuditEvents.SEARCH_MENDED)
                 .query((row, n) -> resolvedAlarms(row.getTimestamp(1).toInstant(), row.getString(2)))
                 .list()
                 .stream()

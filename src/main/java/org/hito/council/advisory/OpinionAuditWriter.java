@@ -9,6 +9,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.item.SubmittedDocuments;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -29,7 +30,7 @@ class OpinionAuditWriter {
     void asked(OpinionRequest request) {
         Map<String, String> evidence = new LinkedHashMap<>();
         request.papers().forEach(itemDocument -> evidence.put(itemDocument.name(), itemDocument.sha256()));
-        auditLog.record(of(request, "council.opinions-asked")
+        auditLog.record(of(request, CouncilAuditEvents.OPINIONS_ASKED)
                 .with("body", request.body().toString())
                 .with("text", request.text())
                 .with("advisers", ids(request.advisers()))
@@ -53,7 +54,7 @@ class OpinionAuditWriter {
     }
 
     void given(OpinionRequest request, Adviser adviser, Adviser.Answer answer) {
-        auditLog.record(of(request, "council.opinion-given")
+        auditLog.record(of(request, CouncilAuditEvents.OPINION_GIVEN)
                 .with("seat", adviser.seat().toString())
                 .with("institution", adviser.institution())
                 .with("post", adviser.post() == null ? null : adviser.post().name())
@@ -64,19 +65,22 @@ class OpinionAuditWriter {
 
     void closed(OpinionRequest request, OpinionRequest.End end) {
         List<Adviser> missing = request.missing();
-        auditLog.record(
-                of(request, missing.isEmpty() ? "council.consultation-closed" : "council.consultation-closed-without")
-                        .with("consultationEnd", end.how().name())
-                        .with("given", request.given())
-                        .with("count", request.advisers().size())
-                        .with("missing", ids(missing))
-                        .with("names", names(missing))
-                        .with("grounds", end.grounds())
-                        .with("closedAt", end.at().toString()));
+        auditLog.record(of(
+                        request,
+                        missing.isEmpty()
+                                ? CouncilAuditEvents.CONSULTATION_CLOSED
+                                : CouncilAuditEvents.CONSULTATION_CLOSED_WITHOUT)
+                .with("consultationEnd", end.how().name())
+                .with("given", request.given())
+                .with("count", request.advisers().size())
+                .with("missing", ids(missing))
+                .with("names", names(missing))
+                .with("grounds", end.grounds())
+                .with("closedAt", end.at().toString()));
     }
 
     void deadlineMoved(OpinionRequest request, Instant deadline) {
-        auditLog.record(of(request, "council.consultation-deadline-moved")
+        auditLog.record(of(request, CouncilAuditEvents.CONSULTATION_DEADLINE_MOVED)
                 .changed("deadline", request.deadline().toString(), deadline.toString()));
     }
 

@@ -18,6 +18,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.SearchScope;
 import org.hito.audit.record.Searchable;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.item.ItemVisibilitySql;
 import org.hito.council.item.SubmittedDocuments;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,6 @@ class OpinionRecords implements RecordDeclaration {
     private static final String CONSULTATION = "consultation";
     private static final String REQUEST = "request";
     private static final String GROUNDS = "grounds";
-    private static final String ASKED = "council.opinions-asked";
     private static final String ASKED_AT = "askedAt";
     private static final String DEADLINE = "deadline";
     private static final String INSTITUTIONS = "institutions";
@@ -55,11 +55,11 @@ class OpinionRecords implements RecordDeclaration {
                 .parts("council_opinion")
                 .readableBy(READERS)
                 .events(
-                        "council.consultation-closed-without",
-                        "council.consultation-closed",
-                        "council.consultation-deadline-moved",
-                        "council.opinion-given",
-                        "council.opinions-asked")
+                        CouncilAuditEvents.CONSULTATION_CLOSED_WITHOUT,
+                        CouncilAuditEvents.CONSULTATION_CLOSED,
+                        CouncilAuditEvents.CONSULTATION_DEADLINE_MOVED,
+                        CouncilAuditEvents.OPINION_GIVEN,
+                        CouncilAuditEvents.OPINIONS_ASKED)
                 .processes(READERS, "advisory-opinion")
                 .retainedAs(DECISIONS)
                 .ownedBy("initiative")
@@ -77,7 +77,7 @@ class OpinionRecords implements RecordDeclaration {
         return List.of(
                 new Comparison(
                                 OPINION,
-                                Set.of("council.opinion-given"),
+                                Set.of(CouncilAuditEvents.OPINION_GIVEN),
                                 List.of(REQUEST, "seat"),
                                 List.of(OPINION, GROUNDS, "institution", "post", "givenAt", AUTHOR),
                                 Match.LAST,
@@ -91,7 +91,7 @@ class OpinionRecords implements RecordDeclaration {
                         .since("givenAt", "post"),
                 new Comparison(
                         CONSULTATION,
-                        Set.of(ASKED),
+                        Set.of(CouncilAuditEvents.OPINIONS_ASKED),
                         List.of(REQUEST),
                         List.of("body", "project", "title", "text", "advisers"),
                         Match.LAST,
@@ -103,7 +103,7 @@ class OpinionRecords implements RecordDeclaration {
                         (event, value) -> sorted(value)),
                 new Comparison(
                                 CONSULTATION,
-                                Set.of(ASKED),
+                                Set.of(CouncilAuditEvents.OPINIONS_ASKED),
                                 List.of(REQUEST),
                                 List.of(ASKED_AT, PAPERS, EVIDENCE),
                                 Match.COPY,
@@ -117,7 +117,7 @@ class OpinionRecords implements RecordDeclaration {
                         .since(ASKED_AT, PAPERS),
                 new Comparison(
                                 CONSULTATION,
-                                Set.of(ASKED),
+                                Set.of(CouncilAuditEvents.OPINIONS_ASKED),
                                 List.of(REQUEST),
                                 List.of(INSTITUTIONS, POSTS),
                                 Match.COPY,
@@ -131,7 +131,9 @@ class OpinionRecords implements RecordDeclaration {
                         .since(INSTITUTIONS, POSTS),
                 new Comparison(
                                 CONSULTATION,
-                                Set.of(ASKED, "council.consultation-deadline-moved"),
+                                Set.of(
+                                        CouncilAuditEvents.OPINIONS_ASKED,
+                                        CouncilAuditEvents.CONSULTATION_DEADLINE_MOVED),
                                 List.of(REQUEST),
                                 List.of(DEADLINE),
                                 Match.COPY,
@@ -139,7 +141,9 @@ class OpinionRecords implements RecordDeclaration {
                         .since(DEADLINE),
                 new Comparison(
                                 CONSULTATION,
-                                Set.of("council.consultation-closed", "council.consultation-closed-without"),
+                                Set.of(
+                                        CouncilAuditEvents.CONSULTATION_CLOSED,
+                                        CouncilAuditEvents.CONSULTATION_CLOSED_WITHOUT),
                                 List.of(REQUEST),
                                 List.of("consultationEnd", GROUNDS, "closedAt"),
                                 Match.LAST,
@@ -151,7 +155,7 @@ class OpinionRecords implements RecordDeclaration {
                         .since("closedAt"),
                 new Comparison(
                         CONSULTATION,
-                        Set.of("council.consultation-closed", "council.consultation-closed-without"),
+                        Set.of(CouncilAuditEvents.CONSULTATION_CLOSED, CouncilAuditEvents.CONSULTATION_CLOSED_WITHOUT),
                         List.of(REQUEST),
                         List.of(AUTHOR),
                         Match.COPY,

@@ -8,6 +8,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.RuleFields;
 import org.jspecify.annotations.Nullable;
@@ -17,13 +18,7 @@ import org.springframework.stereotype.Component;
 @Component
 class BodyAuditWriter {
 
-    static final String RENAMED = "council.body-renamed";
-    static final String RETIRED = "council.body-retired";
-    static final String REINSTATED = "council.body-reinstated";
-    static final String SEAT_RENAMED = "council.seat-renamed";
-    static final String TERM_CHANGED = "council.seat-term-changed";
     static final String TERM_ENDS = "termEnds";
-    static final String SEAT_RETIRED = "council.seat-retired";
     static final String RETIRED_ON = "retiredOn";
     static final String FORMER_NAMES = "formerNames";
 
@@ -34,7 +29,7 @@ class BodyAuditWriter {
     }
 
     void added(Body body, LocalDate from) {
-        auditLog.record(of(body.id(), "council.body-added")
+        auditLog.record(of(body.id(), CouncilAuditEvents.BODY_ADDED)
                 .with("name", body.name())
                 .with("kind", body.kind().name())
                 .with(
@@ -46,7 +41,7 @@ class BodyAuditWriter {
     }
 
     void renamed(Body before, String name, List<Map<String, String>> formerNames) {
-        auditLog.record(of(before.id(), RENAMED)
+        auditLog.record(of(before.id(), CouncilAuditEvents.BODY_RENAMED)
                 .with("name", name)
                 .with("kind", before.kind().name())
                 .with("formerName", before.name())
@@ -54,18 +49,18 @@ class BodyAuditWriter {
     }
 
     void retired(Body body, LocalDate day, String grounds) {
-        auditLog.record(of(body.id(), RETIRED)
+        auditLog.record(of(body.id(), CouncilAuditEvents.BODY_RETIRED)
                 .with("name", body.name())
                 .with(RETIRED_ON, day.toString())
                 .with("grounds", grounds));
     }
 
     void reinstated(Body body) {
-        auditLog.record(of(body.id(), REINSTATED).with("name", body.name()));
+        auditLog.record(of(body.id(), CouncilAuditEvents.BODY_REINSTATED).with("name", body.name()));
     }
 
     void renamed(Seat before, String institution, Sector sector) {
-        auditLog.record(of(before.body(), SEAT_RENAMED)
+        auditLog.record(of(before.body(), CouncilAuditEvents.SEAT_RENAMED)
                 .with("seat", before.id().toString())
                 .with("institution", institution)
                 .with("sector", sector.name())
@@ -73,12 +68,13 @@ class BodyAuditWriter {
     }
 
     void retired(Seat seat, LocalDate day, String grounds) {
-        auditLog.record(
-                seat(seat, SEAT_RETIRED).with(RETIRED_ON, day.toString()).with("grounds", grounds));
+        auditLog.record(seat(seat, CouncilAuditEvents.SEAT_RETIRED)
+                .with(RETIRED_ON, day.toString())
+                .with("grounds", grounds));
     }
 
     void ruleChanged(Body body, CouncilRule before, RuleVersion next) {
-        auditLog.record(of(body.id(), "council.rule-changed")
+        auditLog.record(of(body.id(), CouncilAuditEvents.RULE_CHANGED)
                 .with("name", body.name())
                 .with("version", next.version())
                 .with("from", next.from().toString())
@@ -86,14 +82,14 @@ class BodyAuditWriter {
     }
 
     void added(Seat seat) {
-        auditLog.record(seat(seat, "council.seat-added")
+        auditLog.record(seat(seat, CouncilAuditEvents.SEAT_ADDED)
                 .with("position", seat.position().name())
                 .with("sector", seat.sector().name())
                 .with("firm", seat.firm() == null ? null : seat.firm().toString()));
     }
 
     void given(Seat seat, UUID holder, LocalDate since, @Nullable FirmPost post, @Nullable LocalDate termEnds) {
-        auditLog.record(seat(seat, "council.seat-given")
+        auditLog.record(seat(seat, CouncilAuditEvents.SEAT_GIVEN)
                 .with("holder", holder.toString())
                 .with("since", since.toString())
                 .with("tenure", holder.toString())
@@ -102,7 +98,7 @@ class BodyAuditWriter {
     }
 
     void termChanged(Seat seat, @Nullable LocalDate termEnds) {
-        auditLog.record(seat(seat, TERM_CHANGED)
+        auditLog.record(seat(seat, CouncilAuditEvents.SEAT_TERM_CHANGED)
                 .with("holder", String.valueOf(seat.holder()))
                 .with("since", String.valueOf(seat.since()))
                 .with(TERM_ENDS, Objects.toString(termEnds, null)));
@@ -110,7 +106,7 @@ class BodyAuditWriter {
 
     /** A tenure that ends before it began is cancelled entirely. */
     void taken(Seat seat, BodyTable.Tenure tenure, LocalDate until) {
-        auditLog.record(seat(seat, "council.seat-taken")
+        auditLog.record(seat(seat, CouncilAuditEvents.SEAT_TAKEN)
                 .with("holder", tenure.holder().toString())
                 .with("since", tenure.since().toString())
                 .with("until", until.toString())
@@ -120,19 +116,19 @@ class BodyAuditWriter {
     }
 
     void chairGiven(Seat seat, LocalDate from, UUID round) {
-        auditLog.record(seat(seat, "council.chair-elected")
+        auditLog.record(seat(seat, CouncilAuditEvents.CHAIR_ELECTED)
                 .with("since", from.toString())
                 .with("round", round.toString()));
     }
 
     void chairEnded(Seat seat, LocalDate since, LocalDate until) {
-        auditLog.record(seat(seat, "council.chair-ended")
+        auditLog.record(seat(seat, CouncilAuditEvents.CHAIR_ENDED)
                 .with("since", since.toString())
                 .with("until", until.toString()));
     }
 
     void substituteGiven(Seat seat, Seat.Substitute substitute) {
-        auditLog.record(seat(seat, "council.substitute-given")
+        auditLog.record(seat(seat, CouncilAuditEvents.SUBSTITUTE_GIVEN)
                 .with("substitute", substitute.person().toString())
                 .with("since", substitute.since().toString())
                 .with("until", text(substitute.until()))
@@ -143,7 +139,7 @@ class BodyAuditWriter {
     /** A substitution that ends before it began is cancelled entirely. */
     void substituteTaken(Seat seat, BodyTable.Tenure substitute, LocalDate until) {
         boolean never = substitute.since().isAfter(until);
-        auditLog.record(seat(seat, "council.substitute-taken")
+        auditLog.record(seat(seat, CouncilAuditEvents.SUBSTITUTE_TAKEN)
                 .with("substitute", substitute.holder().toString())
                 .with("since", substitute.since().toString())
                 .with("until", until.toString())

@@ -16,6 +16,7 @@ import org.hito.command.InlineEdit;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Target;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.rule.CouncilRule;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
@@ -109,7 +110,7 @@ public class ChangeRule implements InputCommand<Body, ChangeRule.NewRule, RuleVe
 
     @Override
     public ChangeLog changes(Body body) {
-        return ChangeLog.of(AuditStream.body(body.id()), "council.rule-changed");
+        return ChangeLog.of(AuditStream.body(body.id()), CouncilAuditEvents.RULE_CHANGED);
     }
 
     /** Returns the newest version. No version is added if the newest one has the same rule and begins no later. */

@@ -16,6 +16,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Target;
 import org.hito.command.Versioned;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.platform.BadInput;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
@@ -99,7 +100,10 @@ public class GiveSeat
 
     @Override
     public ChangeLog changes(SeatContext context) {
-        return ChangeLog.of(AuditStream.body(context.body().id()), "council.seat-given", "council.seat-taken")
+        return ChangeLog.of(
+                        AuditStream.body(context.body().id()),
+                        CouncilAuditEvents.SEAT_GIVEN,
+                        CouncilAuditEvents.SEAT_TAKEN)
                 .about(context.seat().id());
     }
 

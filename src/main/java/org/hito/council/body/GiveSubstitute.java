@@ -16,6 +16,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Target;
 import org.hito.command.Versioned;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.platform.BadInput;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
@@ -94,7 +95,9 @@ public class GiveSubstitute
     @Override
     public ChangeLog changes(SeatContext context) {
         return ChangeLog.of(
-                        AuditStream.body(context.body().id()), "council.substitute-given", "council.substitute-taken")
+                        AuditStream.body(context.body().id()),
+                        CouncilAuditEvents.SUBSTITUTE_GIVEN,
+                        CouncilAuditEvents.SUBSTITUTE_TAKEN)
                 .about(context.seat().id());
     }
 

@@ -4,6 +4,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeBodyRecords;
 import org.hito.initiative.Initiatives;
@@ -68,7 +69,7 @@ class InitiativeCouncilAssigner {
             }
             return initiative;
         });
-        AuditEntry named = AuditEntry.of(AuditStream.initiative(id), "council.body-named")
+        AuditEntry named = AuditEntry.of(AuditStream.initiative(id), SharedAuditEvents.COUNCIL_BODY_NAMED)
                 .with("body", body.id().toString())
                 .with("name", body.name())
                 .with("bodyKind", body.kind().name());

@@ -14,6 +14,7 @@ import org.hito.command.InlineEdit;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Target;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
@@ -66,7 +67,7 @@ class RenameBody implements InputCommand<Body, RenameBody.BodyName, Body>, Inlin
 
     @Override
     public ChangeLog changes(Body body) {
-        return ChangeLog.of(AuditStream.body(body.id()), BodyAuditWriter.RENAMED);
+        return ChangeLog.of(AuditStream.body(body.id()), CouncilAuditEvents.BODY_RENAMED);
     }
 
     @Override

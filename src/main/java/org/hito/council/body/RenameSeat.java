@@ -12,6 +12,7 @@ import org.hito.command.InlineEdit;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Target;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +65,7 @@ class RenameSeat implements InputCommand<SeatContext, RenameSeat.SeatName, Body>
 
     @Override
     public ChangeLog changes(SeatContext context) {
-        return ChangeLog.of(AuditStream.body(context.body().id()), BodyAuditWriter.SEAT_RENAMED)
+        return ChangeLog.of(AuditStream.body(context.body().id()), CouncilAuditEvents.SEAT_RENAMED)
                 .about(context.seat().id());
     }
 

@@ -13,6 +13,7 @@ import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.DisplayedRecords;
 import org.hito.audit.record.PageContent;
@@ -20,6 +21,7 @@ import org.hito.audit.record.PagePath;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.council.CouncilAuditEvents;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -30,8 +32,6 @@ class SeatRecords implements RecordDeclaration {
     private static final String SEAT = "seat";
     private static final String INSTITUTION = "institution";
     private static final String RULE = "rule";
-    private static final String GIVEN = "council.seat-given";
-    private static final String TAKEN = "council.seat-taken";
     private static final String UNTIL = "until";
     private static final String ADVISED = "advisedInitiative";
 
@@ -58,22 +58,22 @@ class SeatRecords implements RecordDeclaration {
                 .parts("council_chair", "council_rule", "council_seat", "council_substitute", "council_tenure")
                 .readableBy(READERS)
                 .events(
-                        "council.body-added",
-                        "council.body-named",
-                        "council.chair-elected",
-                        "council.chair-ended",
-                        "council.rule-changed",
-                        "council.seat-added",
-                        "council.seat-given",
-                        "council.seat-taken",
-                        "council.substitute-given",
-                        "council.substitute-taken",
-                        BodyAuditWriter.RENAMED,
-                        BodyAuditWriter.RETIRED,
-                        BodyAuditWriter.REINSTATED,
-                        BodyAuditWriter.SEAT_RENAMED,
-                        BodyAuditWriter.TERM_CHANGED,
-                        BodyAuditWriter.SEAT_RETIRED)
+                        CouncilAuditEvents.BODY_ADDED,
+                        SharedAuditEvents.COUNCIL_BODY_NAMED,
+                        CouncilAuditEvents.CHAIR_ELECTED,
+                        CouncilAuditEvents.CHAIR_ENDED,
+                        CouncilAuditEvents.RULE_CHANGED,
+                        CouncilAuditEvents.SEAT_ADDED,
+                        CouncilAuditEvents.SEAT_GIVEN,
+                        CouncilAuditEvents.SEAT_TAKEN,
+                        CouncilAuditEvents.SUBSTITUTE_GIVEN,
+                        CouncilAuditEvents.SUBSTITUTE_TAKEN,
+                        CouncilAuditEvents.BODY_RENAMED,
+                        CouncilAuditEvents.BODY_RETIRED,
+                        CouncilAuditEvents.BODY_REINSTATED,
+                        CouncilAuditEvents.SEAT_RENAMED,
+                        CouncilAuditEvents.SEAT_TERM_CHANGED,
+                        CouncilAuditEvents.SEAT_RETIRED)
                 .retainedAs(DECISIONS)
                 .page("/bodies/{id}")
                 .linkedBy("body", 180, bodies::get)
@@ -121,14 +121,14 @@ class SeatRecords implements RecordDeclaration {
                 // Other entries only repeat what the table held at their time.
                 new Comparison(
                         SEAT,
-                        Set.of("council.seat-added", BodyAuditWriter.SEAT_RENAMED),
+                        Set.of(CouncilAuditEvents.SEAT_ADDED, CouncilAuditEvents.SEAT_RENAMED),
                         List.of(SEAT),
                         List.of(INSTITUTION, "sector"),
                         Match.LAST,
                         ofBody("SELECT id AS seat, body, institution, sector FROM council_seat")),
                 new Comparison(
                                 SEAT,
-                                Set.of("council.seat-added"),
+                                Set.of(CouncilAuditEvents.SEAT_ADDED),
                                 List.of(SEAT),
                                 List.of("position", "firm"),
                                 Match.COPY,
@@ -136,22 +136,25 @@ class SeatRecords implements RecordDeclaration {
                         .since("firm"),
                 laterValue(
                         SEAT,
-                        Set.of("council.seat-added", BodyAuditWriter.SEAT_RETIRED),
+                        Set.of(CouncilAuditEvents.SEAT_ADDED, CouncilAuditEvents.SEAT_RETIRED),
                         BodyAuditWriter.RETIRED_ON,
                         "SELECT id AS seat, body, retired_on AS \"retiredOn\" FROM council_seat"),
                 laterValue(
                         "body",
-                        Set.of("council.body-added", BodyAuditWriter.RETIRED, BodyAuditWriter.REINSTATED),
+                        Set.of(
+                                CouncilAuditEvents.BODY_ADDED,
+                                CouncilAuditEvents.BODY_RETIRED,
+                                CouncilAuditEvents.BODY_REINSTATED),
                         BodyAuditWriter.RETIRED_ON,
                         "SELECT id AS body, retired_on AS \"retiredOn\" FROM council_body"),
                 laterValue(
                         "body",
-                        Set.of("council.body-added", BodyAuditWriter.RENAMED),
+                        Set.of(CouncilAuditEvents.BODY_ADDED, CouncilAuditEvents.BODY_RENAMED),
                         BodyAuditWriter.FORMER_NAMES,
                         "SELECT id AS body, former_names AS \"formerNames:json\" FROM council_body"),
                 new Comparison(
                                 SEAT,
-                                Set.of(GIVEN),
+                                Set.of(CouncilAuditEvents.SEAT_GIVEN),
                                 List.of(SEAT, "since"),
                                 List.of("post"),
                                 Match.COPY,
@@ -160,7 +163,7 @@ class SeatRecords implements RecordDeclaration {
                         .since("post"),
                 new Comparison(
                                 SEAT,
-                                Set.of(GIVEN, BodyAuditWriter.TERM_CHANGED),
+                                Set.of(CouncilAuditEvents.SEAT_GIVEN, CouncilAuditEvents.SEAT_TERM_CHANGED),
                                 List.of(SEAT, "since"),
                                 List.of(BodyAuditWriter.TERM_ENDS),
                                 Match.COPY,
@@ -170,7 +173,7 @@ class SeatRecords implements RecordDeclaration {
                 // the effective date of each version, as it was created
                 new Comparison(
                                 RULE,
-                                Set.of("council.body-added", "council.rule-changed"),
+                                Set.of(CouncilAuditEvents.BODY_ADDED, CouncilAuditEvents.RULE_CHANGED),
                                 List.of("body", "version"),
                                 List.of("from"),
                                 Match.COPY,
@@ -179,7 +182,7 @@ class SeatRecords implements RecordDeclaration {
                 // a tenure that ended before it began is cancelled entirely
                 new Comparison(
                                 SEAT,
-                                Set.of(GIVEN, TAKEN),
+                                Set.of(CouncilAuditEvents.SEAT_GIVEN, CouncilAuditEvents.SEAT_TAKEN),
                                 List.of(SEAT, "since"),
                                 List.of("tenure"),
                                 Match.LAST,
@@ -191,7 +194,7 @@ class SeatRecords implements RecordDeclaration {
                         .since("tenure"),
                 new Comparison(
                         SEAT,
-                        Set.of("council.substitute-given"),
+                        Set.of(CouncilAuditEvents.SUBSTITUTE_GIVEN),
                         List.of(SEAT, "since"),
                         List.of("substitute"),
                         Match.COPY,
@@ -202,7 +205,7 @@ class SeatRecords implements RecordDeclaration {
                                 """)),
                 new Comparison(
                                 SEAT,
-                                Set.of("council.substitute-given", "council.substitute-taken"),
+                                Set.of(CouncilAuditEvents.SUBSTITUTE_GIVEN, CouncilAuditEvents.SUBSTITUTE_TAKEN),
                                 List.of(SEAT, "since"),
                                 List.of("standIn", "standInUntil"),
                                 Match.LAST,
@@ -215,7 +218,7 @@ class SeatRecords implements RecordDeclaration {
                 // the last day of each tenure: deleting it would seat a former member again
                 new Comparison(
                                 SEAT,
-                                Set.of(GIVEN, TAKEN),
+                                Set.of(CouncilAuditEvents.SEAT_GIVEN, CouncilAuditEvents.SEAT_TAKEN),
                                 List.of(SEAT, "since"),
                                 List.of(UNTIL),
                                 Match.COPY,
@@ -223,20 +226,21 @@ class SeatRecords implements RecordDeclaration {
                                         """
                                         SELECT t.seat, t.since, t.until, s.body FROM council_tenure t JOIN council_seat s ON s.id = t.seat
                                         """),
-                                (event, until) -> event.equals(GIVEN) || until == null ? UNTOLD : until)
+                                (event, until) ->
+                                        event.equals(CouncilAuditEvents.SEAT_GIVEN) || until == null ? UNTOLD : until)
                         .since(UNTIL),
-                tenures(GIVEN, "since"),
-                tenures(TAKEN, UNTIL),
+                tenures(CouncilAuditEvents.SEAT_GIVEN, "since"),
+                tenures(CouncilAuditEvents.SEAT_TAKEN, UNTIL),
                 new Comparison(
                         SEAT,
-                        Set.of("council.chair-elected"),
+                        Set.of(CouncilAuditEvents.CHAIR_ELECTED),
                         List.of("body", "since"),
                         List.of(SEAT, "round"),
                         Match.LAST,
                         ofBody("SELECT body, seat, since, round FROM council_chair WHERE round IS NOT NULL")),
                 new Comparison(
                                 SEAT,
-                                Set.of("council.chair-elected", "council.chair-ended"),
+                                Set.of(CouncilAuditEvents.CHAIR_ELECTED, CouncilAuditEvents.CHAIR_ENDED),
                                 List.of("body", "since"),
                                 List.of(UNTIL),
                                 Match.COPY,
@@ -245,7 +249,7 @@ class SeatRecords implements RecordDeclaration {
                         .since(UNTIL),
                 new Comparison(
                                 "body",
-                                Set.of("council.body-added", BodyAuditWriter.RENAMED),
+                                Set.of(CouncilAuditEvents.BODY_ADDED, CouncilAuditEvents.BODY_RENAMED),
                                 List.of("body"),
                                 List.of("name", "kind"),
                                 Match.LAST,
@@ -253,7 +257,7 @@ class SeatRecords implements RecordDeclaration {
                         .since("name", "kind"),
                 new Comparison(
                                 "body",
-                                Set.of("council.body-added"),
+                                Set.of(CouncilAuditEvents.BODY_ADDED),
                                 List.of("body"),
                                 List.of(ADVISED),
                                 Match.COPY,
@@ -262,7 +266,7 @@ class SeatRecords implements RecordDeclaration {
                         .since(ADVISED),
                 new Comparison(
                                 RULE,
-                                Set.of("council.body-added", "council.rule-changed"),
+                                Set.of(CouncilAuditEvents.BODY_ADDED, CouncilAuditEvents.RULE_CHANGED),
                                 List.of("body"),
                                 List.of(RULE, "version", "from"),
                                 Match.LAST,

@@ -7,6 +7,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.council.CouncilAuditEvents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -27,7 +28,7 @@ class ConditionAuditWriter {
     }
 
     void shown(TrackedCondition condition, TrackedCondition.Evidence evidence) {
-        auditLog.record(of(condition, "council.condition-shown")
+        auditLog.record(of(condition, CouncilAuditEvents.CONDITION_SHOWN)
                 .with("shown", evidence.text())
                 .with("documents", evidence.documents())
                 .with("shownAt", evidence.at().toString())
@@ -36,42 +37,49 @@ class ConditionAuditWriter {
 
     void met(TrackedCondition condition, Instant at) {
         auditLog.record(settled(
-                condition, condition.lapsed() == null ? "council.condition-met" : "council.condition-met-late", at));
+                condition,
+                condition.lapsed() == null ? CouncilAuditEvents.CONDITION_MET : CouncilAuditEvents.CONDITION_MET_LATE,
+                at));
     }
 
     void sentBack(TrackedCondition condition, String grounds, LocalDate due) {
         Instant lapsed = condition.lapsed();
-        auditLog.record(dated(condition, "council.condition-sent-back", due)
+        auditLog.record(dated(condition, CouncilAuditEvents.CONDITION_SENT_BACK, due)
                 .with("grounds", grounds)
                 .with(SETTLED, lapsed == null ? null : lapsed.toString()));
     }
 
     void extended(TrackedCondition condition, String grounds, LocalDate due) {
-        auditLog.record(dated(condition, "council.condition-extended", due)
+        auditLog.record(dated(condition, CouncilAuditEvents.CONDITION_EXTENDED, due)
                 .with("until", due.toString())
                 .with("extensions", condition.extensions() + 1)
                 .with("grounds", grounds));
     }
 
     void waived(TrackedCondition condition, String grounds, Instant at) {
-        auditLog.record(settled(condition, "council.condition-waived", at).with("grounds", grounds));
+        auditLog.record(
+                settled(condition, CouncilAuditEvents.CONDITION_WAIVED, at).with("grounds", grounds));
     }
 
     void motionRequested(TrackedCondition condition, UUID item, @Nullable LocalDate until, String grounds) {
-        auditLog.record(of(condition, until == null ? "council.condition-waiver-asked" : "council.condition-time-asked")
+        auditLog.record(of(
+                        condition,
+                        until == null
+                                ? CouncilAuditEvents.CONDITION_WAIVER_ASKED
+                                : CouncilAuditEvents.CONDITION_TIME_ASKED)
                 .with("item", item.toString())
                 .with("until", until == null ? null : until.toString())
                 .with("grounds", grounds));
     }
 
     void waivedByBody(TrackedCondition condition, UUID round, String grounds, Instant at) {
-        auditLog.record(settled(condition, "council.condition-waived-by-body", at)
+        auditLog.record(settled(condition, CouncilAuditEvents.CONDITION_WAIVED_BY_BODY, at)
                 .with("grounds", grounds)
                 .with("decision", round.toString()));
     }
 
     void extendedByBody(TrackedCondition condition, UUID round, String grounds, LocalDate due) {
-        auditLog.record(dated(condition, "council.condition-extended-by-body", due)
+        auditLog.record(dated(condition, CouncilAuditEvents.CONDITION_EXTENDED_BY_BODY, due)
                 .with("grounds", grounds)
                 .with("until", due.toString())
                 .with("decision", round.toString())
@@ -79,36 +87,37 @@ class ConditionAuditWriter {
     }
 
     void lapsed(TrackedCondition condition, Instant at) {
-        auditLog.record(settled(condition, "council.condition-lapsed", at)
+        auditLog.record(settled(condition, CouncilAuditEvents.CONDITION_LAPSED, at)
                 .with("due", condition.due().toString()));
     }
 
     void reminded(TrackedCondition condition) {
-        auditLog.record(of(condition, "council.condition-reminded")
+        auditLog.record(of(condition, CouncilAuditEvents.CONDITION_REMINDED)
                 .with("due", condition.due().toString()));
     }
 
     void overtaken(TrackedCondition condition, Instant at) {
-        auditLog.record(settled(condition, "council.condition-overtaken", at));
+        auditLog.record(settled(condition, CouncilAuditEvents.CONDITION_OVERTAKEN, at));
     }
 
     void reinstated(TrackedCondition condition) {
-        auditLog.record(of(condition, "council.condition-reinstated")
+        auditLog.record(of(condition, CouncilAuditEvents.CONDITION_REINSTATED)
                 .with(SETTLED, Objects.toString(condition.lapsed(), null)));
     }
 
     void dropped(TrackedCondition condition, Instant at) {
-        auditLog.record(settled(condition, "council.condition-dropped", at));
+        auditLog.record(settled(condition, CouncilAuditEvents.CONDITION_DROPPED, at));
     }
 
     /** Records that the due date moved by the time the initiative was on hold. */
     void moved(TrackedCondition condition, LocalDate due) {
-        auditLog.record(dated(condition, "council.condition-moved", due).with("until", due.toString()));
+        auditLog.record(
+                dated(condition, CouncilAuditEvents.CONDITION_MOVED, due).with("until", due.toString()));
     }
 
     /** Records that the condition has a new owner. */
     void reassigned(TrackedCondition condition, UUID owner) {
-        auditLog.record(of(condition, "council.condition-handed-on").with("owner", owner.toString()));
+        auditLog.record(of(condition, CouncilAuditEvents.CONDITION_HANDED_ON).with("owner", owner.toString()));
     }
 
     private static AuditEntry settled(TrackedCondition condition, String event, Instant at) {

@@ -23,6 +23,7 @@ import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.council.CouncilAuditEvents;
 import org.springframework.stereotype.Component;
 
 /**
@@ -33,73 +34,73 @@ import org.springframework.stereotype.Component;
 class ConditionRecords implements RecordDeclaration {
 
     private static final String CONDITION = "condition";
-    private static final String SET = "council.condition-set";
-    private static final String LAPSED = "council.condition-lapsed";
     private static final List<String> SHOWN = List.of("shown", "documents", "shownAt");
     private static final List<String> NAMED = List.of("round", "text");
 
     /** The status that each event gives a condition. An open condition may also have lapsed; see {@link #TIME}. */
     private static final Map<String, ConditionStatus> MOVED = Map.of(
-            SET,
+            CouncilAuditEvents.CONDITION_SET,
             ConditionStatus.OPEN,
-            "council.condition-reinstated",
+            CouncilAuditEvents.CONDITION_REINSTATED,
             ConditionStatus.OPEN,
-            "council.condition-sent-back",
+            CouncilAuditEvents.CONDITION_SENT_BACK,
             ConditionStatus.OPEN,
-            "council.condition-shown",
+            CouncilAuditEvents.CONDITION_SHOWN,
             ConditionStatus.SHOWN,
-            "council.condition-met",
+            CouncilAuditEvents.CONDITION_MET,
             ConditionStatus.MET,
-            "council.condition-met-late",
+            CouncilAuditEvents.CONDITION_MET_LATE,
             ConditionStatus.MET,
-            "council.condition-waived",
+            CouncilAuditEvents.CONDITION_WAIVED,
             ConditionStatus.WAIVED,
-            "council.condition-waived-by-body",
+            CouncilAuditEvents.CONDITION_WAIVED_BY_BODY,
             ConditionStatus.WAIVED,
-            "council.condition-dropped",
+            CouncilAuditEvents.CONDITION_DROPPED,
             ConditionStatus.DROPPED,
-            "council.condition-overtaken",
+            CouncilAuditEvents.CONDITION_OVERTAKEN,
             ConditionStatus.DROPPED);
 
     /** A lapsed condition stays lapsed until the body extends it, even if it is met late. */
     private static final Map<String, ConditionStatus> TIME = Map.of(
-            SET,
+            CouncilAuditEvents.CONDITION_SET,
             ConditionStatus.OPEN,
-            LAPSED,
+            CouncilAuditEvents.CONDITION_LAPSED,
             ConditionStatus.LAPSED,
-            "council.condition-extended-by-body",
+            CouncilAuditEvents.CONDITION_EXTENDED_BY_BODY,
             ConditionStatus.OPEN);
 
     /** The events that end a condition or reopen it. */
     private static final Set<String> ENDED =
             Stream.concat(MOVED.keySet().stream(), TIME.keySet().stream()).collect(Collectors.toUnmodifiableSet());
 
-    private static final Set<String> BY_PERSON =
-            Set.of("council.condition-met", "council.condition-met-late", "council.condition-waived");
+    private static final Set<String> BY_PERSON = Set.of(
+            CouncilAuditEvents.CONDITION_MET,
+            CouncilAuditEvents.CONDITION_MET_LATE,
+            CouncilAuditEvents.CONDITION_WAIVED);
 
     /** The events that record who settled a condition, or that nobody did. */
     private static final Set<String> SETTLED = Stream.concat(
                     BY_PERSON.stream(),
                     Stream.of(
-                            "council.condition-waived-by-body",
-                            "council.condition-dropped",
-                            "council.condition-overtaken",
-                            LAPSED))
+                            CouncilAuditEvents.CONDITION_WAIVED_BY_BODY,
+                            CouncilAuditEvents.CONDITION_DROPPED,
+                            CouncilAuditEvents.CONDITION_OVERTAKEN,
+                            CouncilAuditEvents.CONDITION_LAPSED))
             .collect(Collectors.toUnmodifiableSet());
 
     private static final Set<String> REASONED = Set.of(
-            "council.condition-sent-back",
-            "council.condition-extended",
-            "council.condition-extended-by-body",
-            "council.condition-waived",
-            "council.condition-waived-by-body");
+            CouncilAuditEvents.CONDITION_SENT_BACK,
+            CouncilAuditEvents.CONDITION_EXTENDED,
+            CouncilAuditEvents.CONDITION_EXTENDED_BY_BODY,
+            CouncilAuditEvents.CONDITION_WAIVED,
+            CouncilAuditEvents.CONDITION_WAIVED_BY_BODY);
 
     private static final Set<String> DATED = Set.of(
-            SET,
-            "council.condition-sent-back",
-            "council.condition-extended",
-            "council.condition-extended-by-body",
-            "council.condition-moved");
+            CouncilAuditEvents.CONDITION_SET,
+            CouncilAuditEvents.CONDITION_SENT_BACK,
+            CouncilAuditEvents.CONDITION_EXTENDED,
+            CouncilAuditEvents.CONDITION_EXTENDED_BY_BODY,
+            CouncilAuditEvents.CONDITION_MOVED);
 
     private final AuditedRows rows;
     private final ConditionList conditions;
@@ -121,24 +122,24 @@ class ConditionRecords implements RecordDeclaration {
                 .parts("council_condition_motion")
                 .readableBy(UNLESS_RECUSED)
                 .events(
-                        "council.condition-dropped",
-                        "council.condition-extended-by-body",
-                        "council.condition-extended",
-                        "council.condition-handed-on",
-                        "council.condition-lapsed",
-                        "council.condition-met-late",
-                        "council.condition-met",
-                        "council.condition-moved",
-                        "council.condition-overtaken",
-                        "council.condition-reinstated",
-                        "council.condition-reminded",
-                        "council.condition-sent-back",
-                        "council.condition-set",
-                        "council.condition-shown",
-                        "council.condition-time-asked",
-                        "council.condition-waived-by-body",
-                        "council.condition-waived",
-                        "council.condition-waiver-asked")
+                        CouncilAuditEvents.CONDITION_DROPPED,
+                        CouncilAuditEvents.CONDITION_EXTENDED_BY_BODY,
+                        CouncilAuditEvents.CONDITION_EXTENDED,
+                        CouncilAuditEvents.CONDITION_HANDED_ON,
+                        CouncilAuditEvents.CONDITION_LAPSED,
+                        CouncilAuditEvents.CONDITION_MET_LATE,
+                        CouncilAuditEvents.CONDITION_MET,
+                        CouncilAuditEvents.CONDITION_MOVED,
+                        CouncilAuditEvents.CONDITION_OVERTAKEN,
+                        CouncilAuditEvents.CONDITION_REINSTATED,
+                        CouncilAuditEvents.CONDITION_REMINDED,
+                        CouncilAuditEvents.CONDITION_SENT_BACK,
+                        CouncilAuditEvents.CONDITION_SET,
+                        CouncilAuditEvents.CONDITION_SHOWN,
+                        CouncilAuditEvents.CONDITION_TIME_ASKED,
+                        CouncilAuditEvents.CONDITION_WAIVED_BY_BODY,
+                        CouncilAuditEvents.CONDITION_WAIVED,
+                        CouncilAuditEvents.CONDITION_WAIVER_ASKED)
                 .with(conditionEvents())
                 .processes(TEAM, "condition-follow-up")
                 .retainedAs(DECISIONS)
@@ -187,10 +188,10 @@ class ConditionRecords implements RecordDeclaration {
 
     private PublishedEvents conditionEvents() {
         return PublishedEvents.of("condition", "/conditions/{condition}", "condition")
-                .on("set", "council.condition-set")
-                .on("met", "council.condition-met", "council.condition-met-late")
-                .on("waived", "council.condition-waived", "council.condition-waived-by-body")
-                .on("lapsed", "council.condition-lapsed")
+                .on("set", CouncilAuditEvents.CONDITION_SET)
+                .on("met", CouncilAuditEvents.CONDITION_MET, CouncilAuditEvents.CONDITION_MET_LATE)
+                .on("waived", CouncilAuditEvents.CONDITION_WAIVED, CouncilAuditEvents.CONDITION_WAIVED_BY_BODY)
+                .on("lapsed", CouncilAuditEvents.CONDITION_LAPSED)
                 .visibleIf("council_condition", conditions::searchCondition);
     }
 
@@ -218,7 +219,7 @@ class ConditionRecords implements RecordDeclaration {
                 // the condition belongs to the matter of the round that set it, which the audit entry names
                 new Comparison(
                                 CONDITION,
-                                Set.of(SET),
+                                Set.of(CouncilAuditEvents.CONDITION_SET),
                                 NAMED,
                                 List.of("decision"),
                                 Match.COPY,
@@ -230,7 +231,7 @@ class ConditionRecords implements RecordDeclaration {
                 new Comparison(CONDITION, DATED, NAMED, List.of("due"), Match.LAST, conditions("c.due")),
                 new Comparison(
                                 CONDITION,
-                                Set.of("council.condition-shown"),
+                                Set.of(CouncilAuditEvents.CONDITION_SHOWN),
                                 List.of(CONDITION),
                                 SHOWN,
                                 Match.COPY,
@@ -243,7 +244,7 @@ class ConditionRecords implements RecordDeclaration {
                         .alwaysEntered(),
                 new Comparison(
                                 CONDITION,
-                                Set.of("council.condition-shown"),
+                                Set.of(CouncilAuditEvents.CONDITION_SHOWN),
                                 List.of(CONDITION),
                                 List.of(AUTHOR),
                                 Match.COPY,
@@ -262,7 +263,7 @@ class ConditionRecords implements RecordDeclaration {
                         .alwaysEntered(),
                 new Comparison(
                                 CONDITION,
-                                Set.of(SET),
+                                Set.of(CouncilAuditEvents.CONDITION_SET),
                                 NAMED,
                                 List.of("setAt"),
                                 Match.LAST,
@@ -270,7 +271,7 @@ class ConditionRecords implements RecordDeclaration {
                         .since("setAt"),
                 new Comparison(
                                 CONDITION,
-                                Set.of(SET, "council.condition-handed-on"),
+                                Set.of(CouncilAuditEvents.CONDITION_SET, CouncilAuditEvents.CONDITION_HANDED_ON),
                                 NAMED,
                                 List.of("owner"),
                                 Match.COPY,
@@ -288,13 +289,15 @@ class ConditionRecords implements RecordDeclaration {
                         .alwaysEntered(),
                 new Comparison(
                                 CONDITION,
-                                Set.of(SET, "council.condition-extended"),
+                                Set.of(CouncilAuditEvents.CONDITION_SET, CouncilAuditEvents.CONDITION_EXTENDED),
                                 NAMED,
                                 List.of("extensions"),
                                 Match.COPY,
                                 conditions("c.extensions"),
                                 // earlier versions did not count extensions
-                                (event, times) -> times != null ? times : event.equals(SET) ? "0" : UNTOLD)
+                                (event, times) -> times != null
+                                        ? times
+                                        : event.equals(CouncilAuditEvents.CONDITION_SET) ? "0" : UNTOLD)
                         .since("extensions"),
                 settled(ENDED, "c.settled_at", " WHERE c.status <> 'OPEN'"),
                 // an open condition has no settlement time, whatever earlier entries say
@@ -308,7 +311,7 @@ class ConditionRecords implements RecordDeclaration {
                                 "c.settled_at AS \"" + ConditionAuditWriter.SETTLED + "\"", " WHERE c.status = 'OPEN'"),
                         (event, end) -> null),
                 // a lapsed condition retains its lapse time, even after late evidence
-                settled(Set.of(LAPSED), "c.lapsed_at", " WHERE c.lapsed_at IS NOT NULL"));
+                settled(Set.of(CouncilAuditEvents.CONDITION_LAPSED), "c.lapsed_at", " WHERE c.lapsed_at IS NOT NULL"));
     }
 
     private Comparison settled(Set<String> events, String column, String which) {

@@ -28,6 +28,7 @@ import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.item.ItemVisibilitySql;
 import org.hito.council.item.SubmittedDocuments;
 import org.hito.council.round.Ballot.Way;
@@ -48,35 +49,34 @@ class CouncilRecords implements RecordDeclaration {
 
     /** How a ballot was cast, by audit event. */
     private static final Map<String, Way> WAYS = Map.ofEntries(
-            Map.entry("council.ballot-cast", Way.OWN),
-            Map.entry("council.ballot-changed", Way.OWN),
-            Map.entry("council.ballot-cast-for", Way.OWN),
-            Map.entry("council.ballot-changed-for", Way.OWN),
-            Map.entry("council.choice-cast", Way.OWN),
-            Map.entry("council.choice-changed", Way.OWN),
-            Map.entry("council.ballot-by-hand", Way.HAND),
-            Map.entry("council.choice-by-hand", Way.HAND),
-            Map.entry("council.ballot-by-phone", Way.PHONE),
-            Map.entry("council.ballot-by-silence", Way.SILENCE));
+            Map.entry(CouncilAuditEvents.BALLOT_CAST, Way.OWN),
+            Map.entry(CouncilAuditEvents.BALLOT_CHANGED, Way.OWN),
+            Map.entry(CouncilAuditEvents.BALLOT_CAST_FOR, Way.OWN),
+            Map.entry(CouncilAuditEvents.BALLOT_CHANGED_FOR, Way.OWN),
+            Map.entry(CouncilAuditEvents.CHOICE_CAST, Way.OWN),
+            Map.entry(CouncilAuditEvents.CHOICE_CHANGED, Way.OWN),
+            Map.entry(CouncilAuditEvents.BALLOT_BY_HAND, Way.HAND),
+            Map.entry(CouncilAuditEvents.CHOICE_BY_HAND, Way.HAND),
+            Map.entry(CouncilAuditEvents.BALLOT_BY_PHONE, Way.PHONE),
+            Map.entry(CouncilAuditEvents.BALLOT_BY_SILENCE, Way.SILENCE));
 
-    private static final String OPENED = "council.round-opened";
-    private static final Set<String> CLOSED = Set.of("council.round-closed");
+    private static final Set<String> CLOSED = Set.of(CouncilAuditEvents.ROUND_CLOSED);
 
     /** The status of a round after each audit event. */
     private static final Map<String, RoundStatus> ENDED = Map.of(
-            OPENED,
+            CouncilAuditEvents.ROUND_OPENED,
             RoundStatus.OPEN,
-            "council.round-closed",
+            CouncilAuditEvents.ROUND_CLOSED,
             RoundStatus.CLOSED,
-            "council.round-lapsed",
+            CouncilAuditEvents.ROUND_LAPSED,
             RoundStatus.LAPSED,
-            "council.round-without-quorum",
+            CouncilAuditEvents.ROUND_WITHOUT_QUORUM,
             RoundStatus.HELD,
-            "council.round-adjourned",
+            CouncilAuditEvents.ROUND_ADJOURNED,
             RoundStatus.HELD,
-            "council.round-withdrawn",
+            CouncilAuditEvents.ROUND_WITHDRAWN,
             RoundStatus.WITHDRAWN,
-            "council.question-taken-back",
+            CouncilAuditEvents.QUESTION_TAKEN_BACK,
             RoundStatus.WITHDRAWN);
 
     private static final List<String> COUNTS = List.of("seats", "cast", "quorumNeeded");
@@ -86,8 +86,6 @@ class CouncilRecords implements RecordDeclaration {
     private static final String RESOLUTION = "resolution";
     private static final String ROUND = "round";
     private static final String PAPERS = "papers";
-    private static final String SUBMITTED = "council.item-submitted";
-    private static final String SECRET_ASKED = "council.secret-vote-asked";
     private static final String SECRECY = "secret";
     private static final List<String> ASKED = List.of(
             "body",
@@ -107,9 +105,6 @@ class CouncilRecords implements RecordDeclaration {
     private static final List<String> SAID = List.of("vote", "grounds", "conditions");
     private static final List<String> MARKED = List.of("marked");
     private static final List<String> GIVEN = List.of("castBy", "castAt", "changedAt");
-    private static final String ADJOURNED = "council.round-adjourned";
-    private static final String CONSENT_ASKED = "council.consent-asked";
-    private static final String CONSENT_REFUSED = "council.consent-refused";
     private static final String DEADLINE = "deadline";
     private static final String UNTIL = "until";
 
@@ -169,10 +164,10 @@ class CouncilRecords implements RecordDeclaration {
                         .parts("council_review")
                         .readableBy(READERS)
                         .events(
-                                "council.item-submitted",
-                                "council.review-done",
-                                "council.review-due",
-                                "council.review-planned")
+                                CouncilAuditEvents.ITEM_SUBMITTED,
+                                CouncilAuditEvents.REVIEW_DONE,
+                                CouncilAuditEvents.REVIEW_DUE,
+                                CouncilAuditEvents.REVIEW_PLANNED)
                         .retainedAs(DECISIONS)
                         .address("/items/{id}")
                         .titledBy("title"),
@@ -185,20 +180,20 @@ class CouncilRecords implements RecordDeclaration {
                         .parts("council_phoned_vote", "council_sealed_vote")
                         .readableBy(ReadRule.BALLOT)
                         .events(
-                                "council.ballot-by-hand",
-                                "council.ballot-by-phone",
-                                "council.ballot-by-silence",
-                                "council.ballot-cast-for",
-                                "council.ballot-cast",
-                                "council.ballot-changed-for",
-                                "council.ballot-changed",
-                                "council.ballots-kept",
-                                "council.choice-by-hand",
-                                "council.choice-cast",
-                                "council.choice-changed",
-                                "council.secret-ballot-cast",
-                                "council.vote-phoned-objected",
-                                "council.vote-phoned")
+                                CouncilAuditEvents.BALLOT_BY_HAND,
+                                CouncilAuditEvents.BALLOT_BY_PHONE,
+                                CouncilAuditEvents.BALLOT_BY_SILENCE,
+                                CouncilAuditEvents.BALLOT_CAST_FOR,
+                                CouncilAuditEvents.BALLOT_CAST,
+                                CouncilAuditEvents.BALLOT_CHANGED_FOR,
+                                CouncilAuditEvents.BALLOT_CHANGED,
+                                CouncilAuditEvents.BALLOTS_KEPT,
+                                CouncilAuditEvents.CHOICE_BY_HAND,
+                                CouncilAuditEvents.CHOICE_CAST,
+                                CouncilAuditEvents.CHOICE_CHANGED,
+                                CouncilAuditEvents.SECRET_BALLOT_CAST,
+                                CouncilAuditEvents.VOTE_PHONED_OBJECTED,
+                                CouncilAuditEvents.VOTE_PHONED)
                         .retainedAs(DECISIONS),
                 RecordType.of("round", "council_round")
                         .liveTable(DecisionLiveTable.of(visibility))
@@ -206,26 +201,26 @@ class CouncilRecords implements RecordDeclaration {
                         .parts("council_vote_asked")
                         .readableBy(READERS)
                         .events(
-                                "council.candidate-withdrawn",
-                                "council.consent-asked",
-                                "council.consent-refused",
-                                "council.deadline-moved",
-                                "council.deadline-set",
-                                "council.decision-reopened",
-                                "council.open-vote-asked",
-                                "council.question-taken-back",
-                                "council.round-adjourned",
-                                "council.round-called-again",
-                                "council.round-closed",
-                                "council.round-lapsed",
-                                "council.round-opened",
-                                "council.round-resumed",
-                                "council.round-withdrawn",
-                                "council.round-without-quorum",
-                                "council.secret-vote-asked",
-                                "council.secret-votes-unreadable")
+                                CouncilAuditEvents.CANDIDATE_WITHDRAWN,
+                                CouncilAuditEvents.CONSENT_ASKED,
+                                CouncilAuditEvents.CONSENT_REFUSED,
+                                CouncilAuditEvents.DEADLINE_MOVED,
+                                CouncilAuditEvents.DEADLINE_SET,
+                                CouncilAuditEvents.DECISION_REOPENED,
+                                CouncilAuditEvents.OPEN_VOTE_ASKED,
+                                CouncilAuditEvents.QUESTION_TAKEN_BACK,
+                                CouncilAuditEvents.ROUND_ADJOURNED,
+                                CouncilAuditEvents.ROUND_CALLED_AGAIN,
+                                CouncilAuditEvents.ROUND_CLOSED,
+                                CouncilAuditEvents.ROUND_LAPSED,
+                                CouncilAuditEvents.ROUND_OPENED,
+                                CouncilAuditEvents.ROUND_RESUMED,
+                                CouncilAuditEvents.ROUND_WITHDRAWN,
+                                CouncilAuditEvents.ROUND_WITHOUT_QUORUM,
+                                CouncilAuditEvents.SECRET_VOTE_ASKED,
+                                CouncilAuditEvents.SECRET_VOTES_UNREADABLE)
                         .with(voteEvents())
-                        .events(AUDITORS, "council.decisions-exported")
+                        .events(AUDITORS, CouncilAuditEvents.DECISIONS_EXPORTED)
                         .processes(READERS, "council-approval")
                         .retainedAs(DECISIONS)
                         .ownedBy("(SELECT initiative FROM council_item WHERE id = it.item)")
@@ -250,15 +245,15 @@ class CouncilRecords implements RecordDeclaration {
 
     private PublishedEvents voteEvents() {
         return PublishedEvents.of("vote", "/rounds/{round}", "round")
-                .on("opened", "council.round-opened")
-                .on("closed", "council.round-closed")
+                .on("opened", CouncilAuditEvents.ROUND_OPENED)
+                .on("closed", CouncilAuditEvents.ROUND_CLOSED)
                 .on(
                         "undecided",
-                        "council.round-lapsed",
-                        "council.round-without-quorum",
-                        "council.round-adjourned",
-                        "council.round-withdrawn",
-                        "council.question-taken-back")
+                        CouncilAuditEvents.ROUND_LAPSED,
+                        CouncilAuditEvents.ROUND_WITHOUT_QUORUM,
+                        CouncilAuditEvents.ROUND_ADJOURNED,
+                        CouncilAuditEvents.ROUND_WITHDRAWN,
+                        CouncilAuditEvents.QUESTION_TAKEN_BACK)
                 .visibleIf("council_round", scope -> {
                     scope.bind(visibility::bind);
                     return "(SELECT %s FROM council_item i WHERE i.id = it.item)"
@@ -288,7 +283,10 @@ class CouncilRecords implements RecordDeclaration {
                 ballots(CouncilAuditWriter.CHOSEN, MARKED, COPY, carriedOver("i.choice IS NOT NULL")),
                 new Comparison(
                         "withdrawn-ballot",
-                        Set.of("council.recusal-declared", "council.recusal-of-director", "council.recusal-upheld"),
+                        Set.of(
+                                CouncilAuditEvents.RECUSAL_DECLARED,
+                                CouncilAuditEvents.RECUSAL_OF_DIRECTOR,
+                                CouncilAuditEvents.RECUSAL_UPHELD),
                         SEAT_OF_ROUND,
                         List.of("withdrawn"),
                         LAST,
@@ -296,7 +294,7 @@ class CouncilRecords implements RecordDeclaration {
                 // for a secret vote, the tables store who cast a ballot
                 new Comparison(
                                 BALLOT,
-                                Set.of(CouncilAuditWriter.SECRET),
+                                Set.of(CouncilAuditEvents.SECRET_BALLOT_CAST),
                                 SEAT_OF_ROUND,
                                 List.of("person", "castAt"),
                                 LAST,
@@ -342,7 +340,7 @@ class CouncilRecords implements RecordDeclaration {
                         .since(COUNTED),
                 new Comparison(
                                 RESOLUTION,
-                                Set.of("council.round-resumed"),
+                                Set.of(CouncilAuditEvents.ROUND_RESUMED),
                                 List.of(ROUND),
                                 List.of(RESUMED),
                                 COPY,
@@ -369,7 +367,9 @@ class CouncilRecords implements RecordDeclaration {
                                         SELECT r.id AS round, r.closed_at AS "closedAt", r.ended_by AS "endedBy", i.initiative, i.body
                                         """
                                                 + OF_ROUND),
-                                (event, end) -> end != null ? end : event.equals(OPENED) ? NOTHING : UNTOLD)
+                                (event, end) -> end != null
+                                        ? end
+                                        : event.equals(CouncilAuditEvents.ROUND_OPENED) ? NOTHING : UNTOLD)
                         .since("closedAt", "endedBy"),
                 // the reason of a round adjourned to a session names the session's time, which may change
                 new Comparison(
@@ -382,7 +382,7 @@ class CouncilRecords implements RecordDeclaration {
                                 + "WHERE r.put_off_to IS NULL OR r.status <> 'HELD' OR NOT " + MOVED)),
                 new Comparison(
                         "question",
-                        Set.of(OPENED),
+                        Set.of(CouncilAuditEvents.ROUND_OPENED),
                         List.of(ROUND),
                         List.of("title", "textHash", "rule"),
                         LAST,
@@ -394,7 +394,7 @@ class CouncilRecords implements RecordDeclaration {
                                         + OF_ROUND)),
                 new Comparison(
                         "question",
-                        Set.of(OPENED),
+                        Set.of(CouncilAuditEvents.ROUND_OPENED),
                         List.of(ROUND),
                         List.of("number", "openedAt", "inSession", "secondCall", "ruleVersion"),
                         LAST,
@@ -406,7 +406,7 @@ class CouncilRecords implements RecordDeclaration {
                                         + OF_ROUND)),
                 new Comparison(
                         "question",
-                        Set.of(OPENED),
+                        Set.of(CouncilAuditEvents.ROUND_OPENED),
                         List.of(ROUND),
                         List.of(SECRECY),
                         COPY,
@@ -414,7 +414,7 @@ class CouncilRecords implements RecordDeclaration {
                         (event, secret) -> secret == null ? false : secret),
                 new Comparison(
                         "question",
-                        Set.of("council.candidate-withdrawn"),
+                        Set.of(CouncilAuditEvents.CANDIDATE_WITHDRAWN),
                         List.of(ROUND),
                         List.of("withdrawnOptions"),
                         COPY,
@@ -424,7 +424,7 @@ class CouncilRecords implements RecordDeclaration {
                 // the text of each round must equal the text of its matter
                 new Comparison(
                         "question",
-                        Set.of(OPENED),
+                        Set.of(CouncilAuditEvents.ROUND_OPENED),
                         List.of(ROUND),
                         List.of("textHash"),
                         COPY,
@@ -435,7 +435,10 @@ class CouncilRecords implements RecordDeclaration {
                                         + OF_ROUND + "WHERE i.text <> r.text")),
                 new Comparison(
                         "question",
-                        Set.of(OPENED, "council.deadline-set", "council.deadline-moved"),
+                        Set.of(
+                                CouncilAuditEvents.ROUND_OPENED,
+                                CouncilAuditEvents.DEADLINE_SET,
+                                CouncilAuditEvents.DEADLINE_MOVED),
                         List.of(ROUND),
                         List.of(DEADLINE),
                         COPY,
@@ -444,11 +447,11 @@ class CouncilRecords implements RecordDeclaration {
                 new Comparison(
                                 "question",
                                 Set.of(
-                                        OPENED,
-                                        "council.deadline-set",
-                                        "council.deadline-moved",
-                                        CONSENT_ASKED,
-                                        CONSENT_REFUSED),
+                                        CouncilAuditEvents.ROUND_OPENED,
+                                        CouncilAuditEvents.DEADLINE_SET,
+                                        CouncilAuditEvents.DEADLINE_MOVED,
+                                        CouncilAuditEvents.CONSENT_ASKED,
+                                        CouncilAuditEvents.CONSENT_REFUSED),
                                 List.of(ROUND),
                                 List.of(DEADLINE),
                                 COPY,
@@ -458,13 +461,13 @@ class CouncilRecords implements RecordDeclaration {
                         .since(DEADLINE),
                 new Comparison(
                                 "question",
-                                Set.of(CONSENT_ASKED, CONSENT_REFUSED),
+                                Set.of(CouncilAuditEvents.CONSENT_ASKED, CouncilAuditEvents.CONSENT_REFUSED),
                                 List.of(ROUND),
                                 List.of(UNTIL),
                                 COPY,
                                 ofRound("SELECT r.id AS round, r.consent_until AS until, i.initiative, i.body"
                                         + OF_ROUND),
-                                (event, until) -> event.equals(CONSENT_REFUSED) ? NOTHING : until)
+                                (event, until) -> event.equals(CouncilAuditEvents.CONSENT_REFUSED) ? NOTHING : until)
                         .since(UNTIL)
                         .alwaysEntered(),
                 items(
@@ -489,15 +492,19 @@ class CouncilRecords implements RecordDeclaration {
                                 CouncilRecords::normaliseDocuments)),
                 new Comparison(
                         "question",
-                        Set.of(SUBMITTED, SECRET_ASKED, "council.open-vote-asked"),
+                        Set.of(
+                                CouncilAuditEvents.ITEM_SUBMITTED,
+                                CouncilAuditEvents.SECRET_VOTE_ASKED,
+                                CouncilAuditEvents.OPEN_VOTE_ASKED),
                         List.of("item"),
                         List.of(SECRECY),
                         COPY,
                         ofRound("SELECT r.id AS round, i.id AS item, i.secret, i.initiative, i.body" + OF_ROUND),
-                        (event, secret) -> secret == null ? event.equals(SECRET_ASKED) : secret),
+                        (event, secret) ->
+                                secret == null ? event.equals(CouncilAuditEvents.SECRET_VOTE_ASKED) : secret),
                 new Comparison(
                                 RESOLUTION,
-                                Set.of(ADJOURNED),
+                                Set.of(CouncilAuditEvents.ROUND_ADJOURNED),
                                 List.of(ROUND),
                                 List.of(UNTIL),
                                 COPY,
@@ -510,7 +517,7 @@ class CouncilRecords implements RecordDeclaration {
                         .alwaysEntered(),
                 new Comparison(
                                 RESOLUTION,
-                                Set.of(ADJOURNED),
+                                Set.of(CouncilAuditEvents.ROUND_ADJOURNED),
                                 List.of(ROUND),
                                 List.of("session"),
                                 COPY,
@@ -531,7 +538,7 @@ class CouncilRecords implements RecordDeclaration {
     private static Comparison items(List<String> fields, Rows itemRows) {
         return new Comparison(
                         "question",
-                        Set.of(SUBMITTED),
+                        Set.of(CouncilAuditEvents.ITEM_SUBMITTED),
                         List.of("item"),
                         Stream.concat(fields.stream(), ASKED.stream()).toList(),
                         COPY,
@@ -581,7 +588,7 @@ class CouncilRecords implements RecordDeclaration {
 
         @Override
         public String called(String field, String event, Map<String, @Nullable Object> data) {
-            return event.equals(CONSENT_ASKED) ? UNTIL : field;
+            return event.equals(CouncilAuditEvents.CONSENT_ASKED) ? UNTIL : field;
         }
     }
 

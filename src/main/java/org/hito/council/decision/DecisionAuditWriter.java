@@ -6,6 +6,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.council.CouncilAuditEvents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -21,7 +22,7 @@ class DecisionAuditWriter {
 
     void reviewed(Decision decision, @Nullable LocalDate due, String grounds) {
         Decision.Review before = decision.review();
-        auditLog.record(of(decision, due == null ? "council.review-done" : "council.review-planned")
+        auditLog.record(of(decision, due == null ? CouncilAuditEvents.REVIEW_DONE : CouncilAuditEvents.REVIEW_PLANNED)
                 .with("round", decision.id().toString())
                 .with("title", decision.title())
                 .with("due", text(due))
@@ -31,14 +32,15 @@ class DecisionAuditWriter {
 
     void due(ReviewDue review) {
         UUID initiative = review.initiative();
-        auditLog.record(AuditEntry.of(AuditStream.initiativeOrBody(initiative, review.body()), "council.review-due")
-                .with("round", review.round().toString())
-                .with("title", review.title())
-                .with("due", review.due().toString()));
+        auditLog.record(
+                AuditEntry.of(AuditStream.initiativeOrBody(initiative, review.body()), CouncilAuditEvents.REVIEW_DUE)
+                        .with("round", review.round().toString())
+                        .with("title", review.title())
+                        .with("due", review.due().toString()));
     }
 
     void exported(String format, Map<String, String> filter) {
-        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "council.decisions-exported")
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, CouncilAuditEvents.DECISIONS_EXPORTED)
                 .with("format", format)
                 .with("filter", filter));
     }

@@ -12,6 +12,7 @@ import org.hito.audit.ErasureTerms;
 import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.round.CouncilAuditWriter;
 import org.hito.platform.AsOfTime;
 import org.springframework.stereotype.Component;
@@ -24,7 +25,7 @@ import org.springframework.stereotype.Component;
 class VoterRecords implements RecordDeclaration {
 
     private static final Set<String> CAST = Stream.of(
-                    CouncilAuditWriter.CAST, CouncilAuditWriter.CHOSEN, Set.of(CouncilAuditWriter.SECRET))
+                    CouncilAuditWriter.CAST, CouncilAuditWriter.CHOSEN, Set.of(CouncilAuditEvents.SECRET_BALLOT_CAST))
             .flatMap(Set::stream)
             .collect(Collectors.toUnmodifiableSet());
 

@@ -5,6 +5,7 @@ import java.util.Objects;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.council.CouncilAuditEvents;
 import org.springframework.stereotype.Component;
 
 /** Writes the audit entries of action items (tasks assigned in a session's minutes) to their council's audit stream. */
@@ -20,16 +21,16 @@ class ActionItemAuditWriter {
     }
 
     void agreed(ActionItem task) {
-        auditLog.record(
-                of(task, "council.task-agreed").with("agreedAt", task.agreedAt().toString()));
+        auditLog.record(of(task, CouncilAuditEvents.TASK_AGREED)
+                .with("agreedAt", task.agreedAt().toString()));
     }
 
     void dropped(ActionItem task, Instant at) {
-        auditLog.record(of(task, "council.task-dropped").with(SETTLED, at.toString()));
+        auditLog.record(of(task, CouncilAuditEvents.TASK_DROPPED).with(SETTLED, at.toString()));
     }
 
     void reported(ActionItem task, AgreedStatus status, String report, Instant at) {
-        auditLog.record(of(task, "council.task-reported")
+        auditLog.record(of(task, CouncilAuditEvents.TASK_REPORTED)
                 .with("agreedStatus", status.name())
                 .with("told", report)
                 .with(SETTLED, at.toString()));

@@ -12,6 +12,7 @@ import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.council.CouncilAuditEvents;
 import org.springframework.stereotype.Component;
 
 /**
@@ -23,8 +24,6 @@ class ActionItemRecords implements RecordDeclaration {
 
     private static final String KIND = "agreed-task";
     private static final String TASK = "task";
-    private static final String DROPPED = "council.task-dropped";
-    private static final String REPORTED = "council.task-reported";
 
     private final AuditedRows rows;
 
@@ -36,7 +35,10 @@ class ActionItemRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("agreed-task", "council_agreed_task")
                 .readableBy(READERS)
-                .events("council.task-agreed", "council.task-dropped", "council.task-reported")
+                .events(
+                        CouncilAuditEvents.TASK_AGREED,
+                        CouncilAuditEvents.TASK_DROPPED,
+                        CouncilAuditEvents.TASK_REPORTED)
                 .processes(READERS, "agreed-task")
                 .retainedAs(DECISIONS)
                 .shownOn(PageContent.list("/minutes", "agreed-task"))
@@ -47,7 +49,7 @@ class ActionItemRecords implements RecordDeclaration {
         return List.of(
                 new Comparison(
                                 KIND,
-                                Set.of("council.task-agreed"),
+                                Set.of(CouncilAuditEvents.TASK_AGREED),
                                 List.of(TASK),
                                 List.of("text", "due", "agreedAt", "person", "name"),
                                 Match.LAST,
@@ -55,7 +57,7 @@ class ActionItemRecords implements RecordDeclaration {
                         .since("agreedAt"),
                 new Comparison(
                                 KIND,
-                                Set.of(REPORTED, DROPPED),
+                                Set.of(CouncilAuditEvents.TASK_REPORTED, CouncilAuditEvents.TASK_DROPPED),
                                 List.of(TASK),
                                 List.of(ActionItemAuditWriter.SETTLED),
                                 Match.COPY,
@@ -64,13 +66,20 @@ class ActionItemRecords implements RecordDeclaration {
                         .alwaysEntered(),
                 new Comparison(
                         KIND,
-                        Set.of(REPORTED, DROPPED),
+                        Set.of(CouncilAuditEvents.TASK_REPORTED, CouncilAuditEvents.TASK_DROPPED),
                         List.of(TASK),
                         List.of("agreedStatus"),
                         Match.COPY,
                         tasks("nullif(status, 'OPEN') AS \"agreedStatus\""),
-                        (event, status) -> event.equals(DROPPED) ? AgreedStatus.DROPPED.name() : status),
-                new Comparison(KIND, Set.of(REPORTED), List.of(TASK), List.of("told"), Match.COPY, tasks("told")));
+                        (event, status) ->
+                                event.equals(CouncilAuditEvents.TASK_DROPPED) ? AgreedStatus.DROPPED.name() : status),
+                new Comparison(
+                        KIND,
+                        Set.of(CouncilAuditEvents.TASK_REPORTED),
+                        List.of(TASK),
+                        List.of("told"),
+                        Match.COPY,
+                        tasks("told")));
     }
 
     private Rows tasks(String values) {

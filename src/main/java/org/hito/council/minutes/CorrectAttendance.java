@@ -12,6 +12,7 @@ import org.hito.command.InlineEdit;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Target;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.session.AttendanceChoice;
 import org.hito.council.session.AttendanceCorrections;
 import org.hito.council.session.Attendees;
@@ -65,7 +66,7 @@ public class CorrectAttendance
 
     @Override
     public ChangeLog changes(MinutesContext context) {
-        return ChangeLog.of(AuditStream.body(context.minutes().body()), "council.attendance-corrected")
+        return ChangeLog.of(AuditStream.body(context.minutes().body()), CouncilAuditEvents.ATTENDANCE_CORRECTED)
                 .about(Objects.requireNonNull(context.minutes().session()));
     }
 

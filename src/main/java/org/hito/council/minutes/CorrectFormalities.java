@@ -11,6 +11,7 @@ import org.hito.command.InlineEdit;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Target;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.session.Formalities;
 import org.hito.council.session.SessionFormalities;
 import org.hito.council.session.SessionType;
@@ -54,7 +55,8 @@ class CorrectFormalities
 
     @Override
     public ChangeLog changes(MinutesContext context) {
-        return ChangeLog.of(AuditStream.body(context.minutes().body()), SessionFormalities.CORRECTED)
+        return ChangeLog.of(
+                        AuditStream.body(context.minutes().body()), CouncilAuditEvents.SESSION_FORMALITIES_CORRECTED)
                 .about(Objects.requireNonNull(context.minutes().session()));
     }
 

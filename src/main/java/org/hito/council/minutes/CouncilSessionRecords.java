@@ -22,8 +22,8 @@ import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.session.SessionAccess;
-import org.hito.council.session.SessionFormalities;
 import org.hito.council.session.SessionStatus;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -43,19 +43,12 @@ class CouncilSessionRecords implements RecordDeclaration {
     private static final String GROUNDS = "grounds";
     private static final String HAND_OF = "handOf";
     private static final List<String> POINT = List.of("round", "present", "needed");
-    private static final String CONVENED = "council.session-convened";
-    private static final String OPENED = "council.session-opened";
-    private static final String SEATS_CHANGED = "council.session-seats-changed";
-    private static final String CORRECTED = "council.attendance-corrected";
-    private static final String RELOCATED = "council.session-relocated";
-    private static final String CLOSED = "council.session-closed";
-    private static final String CANCELLED = "council.session-cancelled";
 
     private static final Map<String, SessionStatus> STANDS = Map.of(
-            CONVENED, SessionStatus.CONVENED,
-            OPENED, SessionStatus.OPEN,
-            CLOSED, SessionStatus.CLOSED,
-            CANCELLED, SessionStatus.CANCELLED);
+            CouncilAuditEvents.SESSION_CONVENED, SessionStatus.CONVENED,
+            CouncilAuditEvents.SESSION_OPENED, SessionStatus.OPEN,
+            CouncilAuditEvents.SESSION_CLOSED, SessionStatus.CLOSED,
+            CouncilAuditEvents.SESSION_CANCELLED, SessionStatus.CANCELLED);
 
     private final AuditedRows rows;
     private final SessionAccess access;
@@ -95,44 +88,44 @@ class CouncilSessionRecords implements RecordDeclaration {
                         "council_usual_agenda")
                 .readableBy(READERS)
                 .events(
-                        SEATS_CHANGED,
-                        CORRECTED,
-                        RELOCATED,
-                        SessionFormalities.AGENDA_APPROVED,
-                        SessionFormalities.CORRECTED,
-                        "council.agenda-arranged",
-                        "council.apologies-sent",
-                        "council.apologies-taken-back",
-                        "council.guest-invited",
-                        "council.guest-removed",
-                        "council.hand-objected",
-                        "council.item-proposed",
-                        "council.named-agenda-kept",
-                        "council.named-agenda-removed",
-                        "council.paper-added",
-                        "council.paper-removed",
-                        "council.point-added",
-                        "council.point-ended",
-                        "council.point-heard",
-                        "council.point-left-out",
-                        "council.point-opened",
-                        "council.point-taken-up",
-                        "council.point-without-quorum",
-                        "council.proposal-withdrawn",
-                        "council.session-cancelled",
-                        "council.session-closed",
-                        "council.session-convened",
-                        "council.session-joined",
-                        "council.session-chair-named",
-                        "council.session-secretary-named",
-                        "council.session-office-ended",
-                        "council.session-left",
-                        "council.session-moved",
-                        "council.session-opened",
-                        "council.session-remarked",
-                        "council.session-remarked-for",
-                        "council.session-represented",
-                        "council.usual-agenda-kept")
+                        CouncilAuditEvents.SESSION_SEATS_CHANGED,
+                        CouncilAuditEvents.ATTENDANCE_CORRECTED,
+                        CouncilAuditEvents.SESSION_RELOCATED,
+                        CouncilAuditEvents.AGENDA_APPROVED,
+                        CouncilAuditEvents.SESSION_FORMALITIES_CORRECTED,
+                        CouncilAuditEvents.AGENDA_ARRANGED,
+                        CouncilAuditEvents.APOLOGIES_SENT,
+                        CouncilAuditEvents.APOLOGIES_TAKEN_BACK,
+                        CouncilAuditEvents.GUEST_INVITED,
+                        CouncilAuditEvents.GUEST_REMOVED,
+                        CouncilAuditEvents.HAND_OBJECTED,
+                        CouncilAuditEvents.ITEM_PROPOSED,
+                        CouncilAuditEvents.NAMED_AGENDA_KEPT,
+                        CouncilAuditEvents.NAMED_AGENDA_REMOVED,
+                        CouncilAuditEvents.PAPER_ADDED,
+                        CouncilAuditEvents.PAPER_REMOVED,
+                        CouncilAuditEvents.POINT_ADDED,
+                        CouncilAuditEvents.POINT_ENDED,
+                        CouncilAuditEvents.POINT_HEARD,
+                        CouncilAuditEvents.POINT_LEFT_OUT,
+                        CouncilAuditEvents.POINT_OPENED,
+                        CouncilAuditEvents.POINT_TAKEN_UP,
+                        CouncilAuditEvents.POINT_WITHOUT_QUORUM,
+                        CouncilAuditEvents.PROPOSAL_WITHDRAWN,
+                        CouncilAuditEvents.SESSION_CANCELLED,
+                        CouncilAuditEvents.SESSION_CLOSED,
+                        CouncilAuditEvents.SESSION_CONVENED,
+                        CouncilAuditEvents.SESSION_JOINED,
+                        CouncilAuditEvents.SESSION_CHAIR_NAMED,
+                        CouncilAuditEvents.SESSION_SECRETARY_NAMED,
+                        CouncilAuditEvents.SESSION_OFFICE_ENDED,
+                        CouncilAuditEvents.SESSION_LEFT,
+                        CouncilAuditEvents.SESSION_MOVED,
+                        CouncilAuditEvents.SESSION_OPENED,
+                        CouncilAuditEvents.SESSION_REMARKED,
+                        CouncilAuditEvents.SESSION_REMARKED_FOR,
+                        CouncilAuditEvents.SESSION_REPRESENTED,
+                        CouncilAuditEvents.USUAL_AGENDA_KEPT)
                 .with(sessionEvents())
                 .liveTable(SessionLiveTables.sessions(access))
                 .liveTable(SessionLiveTables.attendance(access))
@@ -153,39 +146,49 @@ class CouncilSessionRecords implements RecordDeclaration {
 
     private PublishedEvents sessionEvents() {
         return PublishedEvents.of("session", "/sessions/{session}", "session")
-                .on("convened", "council.session-convened")
-                .on("moved", "council.session-moved", RELOCATED)
-                .on("cancelled", "council.session-cancelled")
-                .on("closed", "council.session-closed")
+                .on("convened", CouncilAuditEvents.SESSION_CONVENED)
+                .on("moved", CouncilAuditEvents.SESSION_MOVED, CouncilAuditEvents.SESSION_RELOCATED)
+                .on("cancelled", CouncilAuditEvents.SESSION_CANCELLED)
+                .on("closed", CouncilAuditEvents.SESSION_CLOSED)
                 .visibleIf("council_session", access::searchCondition);
     }
 
     private List<Comparison> comparisons() {
         return List.of(
-                kind(Set.of(CONVENED, RELOCATED), List.of("mode", "place"), Match.LAST, "mode, place"),
                 kind(
-                                Set.of(CONVENED),
+                        Set.of(CouncilAuditEvents.SESSION_CONVENED, CouncilAuditEvents.SESSION_RELOCATED),
+                        List.of("mode", "place"),
+                        Match.LAST,
+                        "mode, place"),
+                kind(
+                                Set.of(CouncilAuditEvents.SESSION_CONVENED),
                                 List.of("secretary", "secondCall"),
                                 Match.COPY,
                                 "secretary, second_call AS \"secondCall\"")
                         .since("secretary", "secondCall"),
-                kind(Set.of(CONVENED), List.of("convenedAt"), Match.COPY, "convened_at AS \"convenedAt\"")
+                kind(
+                                Set.of(CouncilAuditEvents.SESSION_CONVENED),
+                                List.of("convenedAt"),
+                                Match.COPY,
+                                "convened_at AS \"convenedAt\"")
                         .since("convenedAt"),
                 kind(
-                                Set.of(CONVENED, SessionFormalities.CORRECTED),
+                                Set.of(
+                                        CouncilAuditEvents.SESSION_CONVENED,
+                                        CouncilAuditEvents.SESSION_FORMALITIES_CORRECTED),
                                 List.of("sessionType"),
                                 Match.COPY,
                                 "type AS \"sessionType\"")
                         .since("sessionType"),
                 kind(
-                        Set.of(SessionFormalities.AGENDA_APPROVED, SessionFormalities.CORRECTED),
+                        Set.of(CouncilAuditEvents.AGENDA_APPROVED, CouncilAuditEvents.SESSION_FORMALITIES_CORRECTED),
                         List.of("agendaApproved"),
                         Match.COPY,
                         "agenda_approved AS \"agendaApproved\""),
                 // attendance with times, once the session has closed
                 new Comparison(
                                 SESSION,
-                                Set.of(CLOSED, CORRECTED),
+                                Set.of(CouncilAuditEvents.SESSION_CLOSED, CouncilAuditEvents.ATTENDANCE_CORRECTED),
                                 List.of(SESSION),
                                 List.of(ROLL),
                                 Match.COPY,
@@ -204,7 +207,7 @@ class CouncilSessionRecords implements RecordDeclaration {
                 // the matter and status of each agenda item, once the session has closed
                 new Comparison(
                                 SESSION,
-                                Set.of(CLOSED),
+                                Set.of(CouncilAuditEvents.SESSION_CLOSED),
                                 List.of(SESSION),
                                 List.of(AGENDA),
                                 Match.COPY,
@@ -219,7 +222,11 @@ class CouncilSessionRecords implements RecordDeclaration {
                                         """),
                                 (event, agenda) -> agenda instanceof List<?> points ? byNumber(points) : agenda)
                         .since(AGENDA),
-                kind(Set.of(CONVENED, "council.session-moved"), List.of("planned"), Match.LAST, "planned"),
+                kind(
+                        Set.of(CouncilAuditEvents.SESSION_CONVENED, CouncilAuditEvents.SESSION_MOVED),
+                        List.of("planned"),
+                        Match.LAST,
+                        "planned"),
                 new Comparison(
                         SESSION,
                         STANDS.keySet(),
@@ -230,7 +237,7 @@ class CouncilSessionRecords implements RecordDeclaration {
                         (event, value) -> String.valueOf(STANDS.get(event))),
                 new Comparison(
                                 SESSION,
-                                Set.of(OPENED, SEATS_CHANGED),
+                                Set.of(CouncilAuditEvents.SESSION_OPENED, CouncilAuditEvents.SESSION_SEATS_CHANGED),
                                 List.of(SESSION),
                                 List.of("holders"),
                                 Match.COPY,
@@ -242,7 +249,7 @@ class CouncilSessionRecords implements RecordDeclaration {
                         .since("holders"),
                 new Comparison(
                                 SESSION,
-                                Set.of(OPENED, SEATS_CHANGED),
+                                Set.of(CouncilAuditEvents.SESSION_OPENED, CouncilAuditEvents.SESSION_SEATS_CHANGED),
                                 List.of(SESSION),
                                 List.of("seatPositions"),
                                 Match.COPY,
@@ -256,21 +263,26 @@ class CouncilSessionRecords implements RecordDeclaration {
                         .since("seatPositions"),
                 new Comparison(
                                 SESSION,
-                                Set.of(CLOSED, CANCELLED),
+                                Set.of(CouncilAuditEvents.SESSION_CLOSED, CouncilAuditEvents.SESSION_CANCELLED),
                                 List.of(SESSION),
                                 List.of(GROUNDS),
                                 Match.COPY,
                                 sessions(GROUNDS),
                                 // a session that took place has no cancellation reason
-                                (event, grounds) ->
-                                        event.equals(CLOSED) ? NOTHING : Reading.unlessErased(event, grounds))
+                                (event, grounds) -> event.equals(CouncilAuditEvents.SESSION_CLOSED)
+                                        ? NOTHING
+                                        : Reading.unlessErased(event, grounds))
                         .since(GROUNDS)
                         .alwaysEntered(),
-                kind(Set.of(CLOSED, CANCELLED), List.of(AUTHOR), Match.COPY, "ended_by AS actor"),
+                kind(
+                        Set.of(CouncilAuditEvents.SESSION_CLOSED, CouncilAuditEvents.SESSION_CANCELLED),
+                        List.of(AUTHOR),
+                        Match.COPY,
+                        "ended_by AS actor"),
                 // an agenda item left over when the session ended has no reason of its own
                 new Comparison(
                                 SESSION,
-                                Set.of("council.point-left-out"),
+                                Set.of(CouncilAuditEvents.POINT_LEFT_OUT),
                                 List.of(SESSION, NUMBER),
                                 List.of(GROUNDS),
                                 Match.COPY,
@@ -287,9 +299,9 @@ class CouncilSessionRecords implements RecordDeclaration {
                 new Comparison(
                                 SESSION,
                                 Set.of(
-                                        "council.point-opened",
-                                        "council.point-without-quorum",
-                                        "council.point-taken-up"),
+                                        CouncilAuditEvents.POINT_OPENED,
+                                        CouncilAuditEvents.POINT_WITHOUT_QUORUM,
+                                        CouncilAuditEvents.POINT_TAKEN_UP),
                                 List.of(SESSION, NUMBER),
                                 POINT,
                                 Match.COPY,
@@ -306,7 +318,7 @@ class CouncilSessionRecords implements RecordDeclaration {
                 // if the seat that voted has no row in the show of hands, the hand was recorded for another seat
                 new Comparison(
                                 SESSION,
-                                Set.of("council.ballot-by-hand", "council.choice-by-hand"),
+                                Set.of(CouncilAuditEvents.BALLOT_BY_HAND, CouncilAuditEvents.CHOICE_BY_HAND),
                                 List.of("round", "seat"),
                                 List.of(HAND_OF),
                                 Match.COPY,
@@ -325,7 +337,7 @@ class CouncilSessionRecords implements RecordDeclaration {
                 // a member who showed no hand, or voted earlier, has no such entry
                 new Comparison(
                                 SESSION,
-                                Set.of("council.ballot-by-hand"),
+                                Set.of(CouncilAuditEvents.BALLOT_BY_HAND),
                                 List.of("round", "seat"),
                                 List.of("vote"),
                                 Match.COPY,
@@ -340,15 +352,18 @@ class CouncilSessionRecords implements RecordDeclaration {
                         .since("vote"),
                 kind(
                                 Set.of(
-                                        "council.session-chair-named",
-                                        "council.session-secretary-named",
-                                        "council.session-office-ended"),
+                                        CouncilAuditEvents.SESSION_CHAIR_NAMED,
+                                        CouncilAuditEvents.SESSION_SECRETARY_NAMED,
+                                        CouncilAuditEvents.SESSION_OFFICE_ENDED),
                                 List.of("officers"),
                                 Match.COPY,
                                 "officers AS \"officers:json\"")
                         .since("officers"),
-                moment(Set.of(OPENED), "startedAt", "started"),
-                moment(Set.of(CLOSED, CANCELLED), "endedAt", "ended"));
+                moment(Set.of(CouncilAuditEvents.SESSION_OPENED), "startedAt", "started"),
+                moment(
+                        Set.of(CouncilAuditEvents.SESSION_CLOSED, CouncilAuditEvents.SESSION_CANCELLED),
+                        "endedAt",
+                        "ended"));
     }
 
     /** Reads the seat, position and substitute of each expected attendee; these do not change. */

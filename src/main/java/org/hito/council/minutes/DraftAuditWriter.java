@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.council.CouncilAuditEvents;
 import org.springframework.stereotype.Component;
 
 /** Writes the audit entries for sharing and commenting on draft minutes. */
@@ -17,12 +18,13 @@ class DraftAuditWriter {
     }
 
     void shared(Minutes minutes, LocalDate until) {
-        auditLog.record(of(minutes, "council.minutes-shared").with("until", until.toString()));
+        auditLog.record(of(minutes, CouncilAuditEvents.MINUTES_SHARED).with("until", until.toString()));
     }
 
     void commented(Minutes minutes, int point, String text) {
-        auditLog.record(
-                of(minutes, "council.minutes-commented").with("point", point).with("text", text));
+        auditLog.record(of(minutes, CouncilAuditEvents.MINUTES_COMMENTED)
+                .with("point", point)
+                .with("text", text));
     }
 
     private static AuditEntry of(Minutes minutes, String event) {

@@ -16,6 +16,7 @@ import org.hito.command.FormVersion;
 import org.hito.command.Redirect;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.body.Bodies;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
@@ -143,7 +144,7 @@ public class EditMinutesPoint
 
     @Override
     public ChangeLog changes(MinutesContext context) {
-        return ChangeLog.of(AuditStream.body(context.minutes().body()), "council.minutes-worded")
+        return ChangeLog.of(AuditStream.body(context.minutes().body()), CouncilAuditEvents.MINUTES_WORDED)
                 .about(context.minutes().id(), context.pointNumber());
     }
 

@@ -14,6 +14,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.HistoryQuery;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.session.Session;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -27,7 +28,8 @@ import org.springframework.stereotype.Component;
 @Component
 class FilledSeatHistory {
 
-    private static final Set<String> EVENTS = Set.of("council.session-opened", "council.session-seats-changed");
+    private static final Set<String> EVENTS =
+            Set.of(CouncilAuditEvents.SESSION_OPENED, CouncilAuditEvents.SESSION_SEATS_CHANGED);
 
     private final History history;
 

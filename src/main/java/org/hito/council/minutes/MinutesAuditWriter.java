@@ -5,6 +5,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.platform.CurrentUser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -12,15 +13,6 @@ import org.springframework.stereotype.Component;
 /** Writes the audit entries about minutes, such as their approval and signing, to the audit log of their council. */
 @Component
 class MinutesAuditWriter {
-
-    static final String DRAFTED = "council.minutes-drafted";
-    static final String APPROVED = "council.minutes-approved";
-
-    /** Approved by a vote of the body. */
-    static final String CARRIED = "council.minutes-carried";
-
-    static final String CLOSED = "council.minutes-closed";
-    static final String SIGNERS_CHANGED = "council.minutes-signers-changed";
 
     private final AuditLog auditLog;
     private final CurrentUser currentUser;
@@ -33,7 +25,7 @@ class MinutesAuditWriter {
     /** Minutes are generated, so the entry's author is the process. */
     void drafted(Minutes minutes, String digestOfCopy) {
         currentUser.asProcess(() -> {
-            auditLog.record(of(minutes, DRAFTED)
+            auditLog.record(of(minutes, CouncilAuditEvents.MINUTES_DRAFTED)
                     .with("session", text(minutes.session()))
                     .with("digest", minutes.digest())
                     .with("digestOfCopy", digestOfCopy)
@@ -47,18 +39,18 @@ class MinutesAuditWriter {
 
     /** Records that a user requested the minutes of a written vote. */
     void writtenVoteDrafted(Minutes minutes, String title) {
-        auditLog.record(of(minutes, "council.vote-told")
+        auditLog.record(of(minutes, CouncilAuditEvents.VOTE_TOLD)
                 .with("round", text(minutes.round()))
                 .with("title", title));
     }
 
     /** Records additional minutes, written by the current user, and links them to the minutes that they correct. */
     void corrected(Minutes minutes, Minutes.Link corrects, String correctionText, String digestOfCopy) {
-        auditLog.record(of(minutes, "council.minutes-corrected")
+        auditLog.record(of(minutes, CouncilAuditEvents.MINUTES_CORRECTED)
                 .with("corrects", corrects.id().toString())
                 .with("corrected", corrects.number())
                 .with("text", correctionText));
-        auditLog.record(of(minutes, DRAFTED)
+        auditLog.record(of(minutes, CouncilAuditEvents.MINUTES_DRAFTED)
                 .with("corrects", corrects.id().toString())
                 .with("digest", minutes.digest())
                 .with("digestOfCopy", digestOfCopy)
@@ -83,19 +75,24 @@ class MinutesAuditWriter {
     }
 
     void signersChanged(Minutes minutes, UUID chair, UUID secretary) {
-        auditLog.record(
-                of(minutes, SIGNERS_CHANGED).with("chair", chair.toString()).with("secretary", secretary.toString()));
+        auditLog.record(of(minutes, CouncilAuditEvents.MINUTES_SIGNERS_CHANGED)
+                .with("chair", chair.toString())
+                .with("secretary", secretary.toString()));
     }
 
     void approved(Minutes minutes, Minutes.Approval approval) {
-        auditLog.record(of(minutes, approval.round() == null ? APPROVED : CARRIED)
+        auditLog.record(of(
+                        minutes,
+                        approval.round() == null
+                                ? CouncilAuditEvents.MINUTES_APPROVED
+                                : CouncilAuditEvents.MINUTES_CARRIED)
                 .with("digest", minutes.digest())
                 .with("approvedAt", approval.at().toString())
                 .with("approvedBy", approval.by().toString()));
     }
 
     void signed(Minutes minutes, Minutes.Signature signature) {
-        auditLog.record(of(minutes, "council.minutes-signed")
+        auditLog.record(of(minutes, CouncilAuditEvents.MINUTES_SIGNED)
                 .with("signsAs", signature.as().name())
                 .with("statement", signature.statement())
                 .with("identityCheck", signature.identity().method().name())
@@ -109,14 +106,14 @@ class MinutesAuditWriter {
      * @param spanish SHA-256 of the Spanish PDF, in hex
      */
     void closed(Minutes minutes, String checkpoint, String spanish, String english) {
-        auditLog.record(of(minutes, CLOSED)
+        auditLog.record(of(minutes, CouncilAuditEvents.MINUTES_CLOSED)
                 .with("checkpoint", checkpoint)
                 .with("paper", spanish)
                 .with("paperOfCopy", english));
     }
 
     void wrongPassword(Minutes minutes) {
-        auditLog.record(of(minutes, "council.minutes-signature-refused"));
+        auditLog.record(of(minutes, CouncilAuditEvents.MINUTES_SIGNATURE_REFUSED));
     }
 
     private static AuditEntry of(Minutes minutes, String event) {

@@ -5,6 +5,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.Checkpoints;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
+import org.hito.council.CouncilAuditEvents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -32,7 +33,7 @@ class MinutesProofs {
                 .findFirst()
                 .or(() -> history.find(
                         stream,
-                        MinutesAuditWriter.DRAFTED,
+                        CouncilAuditEvents.MINUTES_DRAFTED,
                         "minutes",
                         minutes.id().toString()))
                 .map(HistoryEntry::hash)

@@ -19,6 +19,7 @@ import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.platform.CanonicalJson;
 import org.hito.platform.Sha256;
 import org.jspecify.annotations.Nullable;
@@ -35,10 +36,10 @@ class MinutesRecords implements RecordDeclaration {
     private static final String MINUTES = "minutes";
 
     private static final Map<String, MinutesStatus> STANDS = Map.of(
-            MinutesAuditWriter.DRAFTED, MinutesStatus.DRAFT,
-            MinutesAuditWriter.APPROVED, MinutesStatus.APPROVED,
-            MinutesAuditWriter.CARRIED, MinutesStatus.APPROVED,
-            MinutesAuditWriter.CLOSED, MinutesStatus.SIGNED);
+            CouncilAuditEvents.MINUTES_DRAFTED, MinutesStatus.DRAFT,
+            CouncilAuditEvents.MINUTES_APPROVED, MinutesStatus.APPROVED,
+            CouncilAuditEvents.MINUTES_CARRIED, MinutesStatus.APPROVED,
+            CouncilAuditEvents.MINUTES_CLOSED, MinutesStatus.SIGNED);
 
     private final AuditedRows rows;
     private final JsonMapper json;
@@ -75,20 +76,20 @@ class MinutesRecords implements RecordDeclaration {
                         "council_draft_wording")
                 .readableBy(READERS)
                 .events(
-                        "council.minutes-approved",
-                        "council.minutes-carried",
-                        "council.minutes-closed",
-                        "council.minutes-commented",
-                        "council.minutes-corrected",
-                        "council.minutes-drafted",
-                        "council.minutes-rearranged",
-                        "council.minutes-redrafted",
-                        "council.minutes-shared",
-                        "council.minutes-signature-refused",
-                        "council.minutes-signed",
-                        MinutesAuditWriter.SIGNERS_CHANGED,
-                        "council.minutes-worded",
-                        "council.vote-told")
+                        CouncilAuditEvents.MINUTES_APPROVED,
+                        CouncilAuditEvents.MINUTES_CARRIED,
+                        CouncilAuditEvents.MINUTES_CLOSED,
+                        CouncilAuditEvents.MINUTES_COMMENTED,
+                        CouncilAuditEvents.MINUTES_CORRECTED,
+                        CouncilAuditEvents.MINUTES_DRAFTED,
+                        CouncilAuditEvents.MINUTES_REARRANGED,
+                        CouncilAuditEvents.MINUTES_REDRAFTED,
+                        CouncilAuditEvents.MINUTES_SHARED,
+                        CouncilAuditEvents.MINUTES_SIGNATURE_REFUSED,
+                        CouncilAuditEvents.MINUTES_SIGNED,
+                        CouncilAuditEvents.MINUTES_SIGNERS_CHANGED,
+                        CouncilAuditEvents.MINUTES_WORDED,
+                        CouncilAuditEvents.VOTE_TOLD)
                 .with(minutesEvents())
                 .retainedAs(DECISIONS)
                 .page("/minutes/{id}")
@@ -102,8 +103,8 @@ class MinutesRecords implements RecordDeclaration {
 
     private PublishedEvents minutesEvents() {
         return PublishedEvents.of("minutes", "/minutes/{minutes}", "minutes")
-                .on("approved", MinutesAuditWriter.APPROVED, MinutesAuditWriter.CARRIED)
-                .on("signed", "council.minutes-closed")
+                .on("approved", CouncilAuditEvents.MINUTES_APPROVED, CouncilAuditEvents.MINUTES_CARRIED)
+                .on("signed", CouncilAuditEvents.MINUTES_CLOSED)
                 .visibleIf("council_minutes", minutesList::searchCondition);
     }
 
@@ -112,10 +113,10 @@ class MinutesRecords implements RecordDeclaration {
                 new Comparison(
                         MINUTES,
                         Set.of(
-                                "council.minutes-drafted",
-                                "council.minutes-worded",
-                                "council.minutes-rearranged",
-                                "council.minutes-redrafted"),
+                                CouncilAuditEvents.MINUTES_DRAFTED,
+                                CouncilAuditEvents.MINUTES_WORDED,
+                                CouncilAuditEvents.MINUTES_REARRANGED,
+                                CouncilAuditEvents.MINUTES_REDRAFTED),
                         List.of(MINUTES),
                         List.of("number", "digest", "digestOfCopy"),
                         LAST,
@@ -140,7 +141,7 @@ class MinutesRecords implements RecordDeclaration {
                 // minutes are drafted only once, however their text changes later
                 new Comparison(
                                 MINUTES,
-                                Set.of(MinutesAuditWriter.DRAFTED),
+                                Set.of(CouncilAuditEvents.MINUTES_DRAFTED),
                                 List.of(MINUTES),
                                 List.of("tookPlaceAt", "draftedAt"),
                                 LAST,
@@ -151,7 +152,7 @@ class MinutesRecords implements RecordDeclaration {
                         .since("tookPlaceAt", "draftedAt"),
                 new Comparison(
                                 MINUTES,
-                                Set.of(MinutesAuditWriter.DRAFTED, MinutesAuditWriter.SIGNERS_CHANGED),
+                                Set.of(CouncilAuditEvents.MINUTES_DRAFTED, CouncilAuditEvents.MINUTES_SIGNERS_CHANGED),
                                 List.of(MINUTES),
                                 List.of("chair", "secretary"),
                                 LAST,
@@ -172,7 +173,7 @@ class MinutesRecords implements RecordDeclaration {
                         (event, value) -> String.valueOf(STANDS.get(event))),
                 new Comparison(
                                 MINUTES,
-                                Set.of(MinutesAuditWriter.APPROVED, MinutesAuditWriter.CARRIED),
+                                Set.of(CouncilAuditEvents.MINUTES_APPROVED, CouncilAuditEvents.MINUTES_CARRIED),
                                 List.of(MINUTES),
                                 List.of("approvedAt", "approvedBy"),
                                 COPY,
@@ -181,7 +182,7 @@ class MinutesRecords implements RecordDeclaration {
                         .since("approvedAt", "approvedBy"),
                 new Comparison(
                                 MINUTES,
-                                Set.of("council.minutes-signed"),
+                                Set.of(CouncilAuditEvents.MINUTES_SIGNED),
                                 List.of(MINUTES),
                                 List.of("signsAs", "statement", AUTHOR, "signedAt"),
                                 EACH,
@@ -193,7 +194,7 @@ class MinutesRecords implements RecordDeclaration {
                         .since("signedAt"),
                 new Comparison(
                         MINUTES,
-                        Set.of("council.minutes-signed"),
+                        Set.of(CouncilAuditEvents.MINUTES_SIGNED),
                         List.of(MINUTES, "signsAs"),
                         List.of("identityCheck", "provider"),
                         COPY,
@@ -204,7 +205,7 @@ class MinutesRecords implements RecordDeclaration {
                                 """)),
                 new Comparison(
                                 MINUTES,
-                                Set.of(MinutesAuditWriter.CLOSED),
+                                Set.of(CouncilAuditEvents.MINUTES_CLOSED),
                                 List.of(MINUTES),
                                 List.of("checkpoint"),
                                 COPY,
@@ -212,7 +213,7 @@ class MinutesRecords implements RecordDeclaration {
                         .since("checkpoint"),
                 new Comparison(
                         MINUTES,
-                        Set.of(MinutesAuditWriter.CLOSED),
+                        Set.of(CouncilAuditEvents.MINUTES_CLOSED),
                         List.of(MINUTES),
                         List.copyOf(SignedMinutesVerifier.FIELDS.values()),
                         LAST,

@@ -1,6 +1,7 @@
 package org.hito.council.minutes;
 
 import java.util.Map;
+import org.hito.council.CouncilAuditEvents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -41,9 +42,9 @@ class RewordMinutes {
 
     /** The kind of change to the text of a draft. */
     public enum Change {
-        WORDED("council.minutes-worded"),
-        REDRAFTED("council.minutes-redrafted"),
-        REARRANGED("council.minutes-rearranged");
+        WORDED(CouncilAuditEvents.MINUTES_WORDED),
+        REDRAFTED(CouncilAuditEvents.MINUTES_REDRAFTED),
+        REARRANGED(CouncilAuditEvents.MINUTES_REARRANGED);
 
         private final String event;
 

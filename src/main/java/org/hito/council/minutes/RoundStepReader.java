@@ -7,6 +7,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.HistoryQuery;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.item.Item;
 import org.hito.council.minutes.MinutesSources.Step;
 import org.hito.council.round.Round;
@@ -25,18 +26,18 @@ class RoundStepReader {
 
     /** The name of each audit event in the minutes. Events that end a round are covered by its decision. */
     private static final Map<String, String> STEPS = Map.ofEntries(
-            Map.entry("council.round-opened", "opened"),
-            Map.entry("council.attendance-noted", "attendance"),
-            Map.entry("council.ballot-cast", "ballot"),
-            Map.entry("council.ballot-cast-for", "ballot"),
-            Map.entry("council.secret-ballot-cast", "ballot"),
-            Map.entry("council.ballot-changed", "changed"),
-            Map.entry("council.ballot-changed-for", "changed"),
-            Map.entry("council.recusal-declared", "recusal"),
-            Map.entry("council.recusal-of-director", "recusal"),
-            Map.entry("council.recusal-upheld", "recusal"),
-            Map.entry("council.consent-asked", "consent"),
-            Map.entry("council.consent-refused", MinutesSources.OBJECTION));
+            Map.entry(CouncilAuditEvents.ROUND_OPENED, "opened"),
+            Map.entry(CouncilAuditEvents.ATTENDANCE_NOTED, "attendance"),
+            Map.entry(CouncilAuditEvents.BALLOT_CAST, "ballot"),
+            Map.entry(CouncilAuditEvents.BALLOT_CAST_FOR, "ballot"),
+            Map.entry(CouncilAuditEvents.SECRET_BALLOT_CAST, "ballot"),
+            Map.entry(CouncilAuditEvents.BALLOT_CHANGED, "changed"),
+            Map.entry(CouncilAuditEvents.BALLOT_CHANGED_FOR, "changed"),
+            Map.entry(CouncilAuditEvents.RECUSAL_DECLARED, "recusal"),
+            Map.entry(CouncilAuditEvents.RECUSAL_OF_DIRECTOR, "recusal"),
+            Map.entry(CouncilAuditEvents.RECUSAL_UPHELD, "recusal"),
+            Map.entry(CouncilAuditEvents.CONSENT_ASKED, "consent"),
+            Map.entry(CouncilAuditEvents.CONSENT_REFUSED, MinutesSources.OBJECTION));
 
     private final History history;
 

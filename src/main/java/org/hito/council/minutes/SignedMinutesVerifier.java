@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.hito.audit.AuditStream;
 import org.hito.audit.History;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.platform.Sha256;
 import org.springframework.stereotype.Component;
 
@@ -25,7 +26,7 @@ class SignedMinutesVerifier {
     boolean intact(Minutes minutes, String language, byte[] pdfBytes) {
         return history.find(
                         AuditStream.body(minutes.body()),
-                        MinutesAuditWriter.CLOSED,
+                        CouncilAuditEvents.MINUTES_CLOSED,
                         MINUTES,
                         minutes.id().toString())
                 .flatMap(it -> Optional.ofNullable(it.data()))

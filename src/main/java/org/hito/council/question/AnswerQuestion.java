@@ -11,6 +11,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.round.RoundAccess;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CurrentUser;
@@ -95,7 +96,7 @@ class AnswerQuestion
         String answer = input.validate(check);
         Instant now = clock.instant();
         table.answer(context.question().id(), currentUser.person(), now, answer);
-        auditLog.record(AskDirector.entry(context.item(), "council.question-answered", context.question())
+        auditLog.record(AskDirector.entry(context.item(), CouncilAuditEvents.QUESTION_ANSWERED, context.question())
                 .with("text", answer)
                 .with(AskDirector.AT, now.toString()));
         return context;

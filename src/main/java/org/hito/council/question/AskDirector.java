@@ -10,6 +10,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.item.Item;
 import org.hito.council.round.RoundContext;
 import org.hito.council.round.RoundPermissions;
@@ -61,7 +62,7 @@ class AskDirector
         MemberQuestion question =
                 new MemberQuestion(UUID.randomUUID(), item.id(), reader.person(), reader.now(), text, null, null, null);
         table.add(question);
-        auditLog.record(entry(item, "council.question-asked", question)
+        auditLog.record(entry(item, CouncilAuditEvents.QUESTION_ASKED, question)
                 .with("text", text)
                 .with(AT, question.askedAt().toString()));
         return None.NONE;

@@ -10,6 +10,7 @@ import org.hito.audit.Comparison.Match;
 import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.council.CouncilAuditEvents;
 import org.springframework.stereotype.Component;
 
 /**
@@ -29,7 +30,7 @@ class QuestionRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("member-question", "council_question")
                 .readableBy(UNLESS_RECUSED)
-                .events("council.question-answered", "council.question-asked")
+                .events(CouncilAuditEvents.QUESTION_ANSWERED, CouncilAuditEvents.QUESTION_ASKED)
                 .retainedAs(DECISIONS)
                 .address("/questions/{id}")
                 .titledBy("(SELECT title FROM council_item WHERE id = it.item)")
@@ -38,8 +39,8 @@ class QuestionRecords implements RecordDeclaration {
 
     private List<Comparison> comparisons() {
         return List.of(
-                told("council.question-asked", "text", "asked_at"),
-                told("council.question-answered", "answer", "answered_at"));
+                told(CouncilAuditEvents.QUESTION_ASKED, "text", "asked_at"),
+                told(CouncilAuditEvents.QUESTION_ANSWERED, "answer", "answered_at"));
     }
 
     private Comparison told(String event, String column, String moment) {

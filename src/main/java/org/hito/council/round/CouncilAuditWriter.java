@@ -11,6 +11,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.item.Item;
 import org.hito.council.item.LapseConsequence;
 import org.hito.council.item.SubmittedDocuments;
@@ -37,20 +38,17 @@ public class CouncilAuditWriter {
 
     /** The events of open ballots on a yes-or-no matter. */
     public static final Set<String> CAST = Set.of(
-            "council.ballot-cast",
-            "council.ballot-changed",
-            "council.ballot-cast-for",
-            "council.ballot-changed-for",
-            "council.ballot-by-hand",
-            "council.ballot-by-silence",
-            "council.ballot-by-phone");
+            CouncilAuditEvents.BALLOT_CAST,
+            CouncilAuditEvents.BALLOT_CHANGED,
+            CouncilAuditEvents.BALLOT_CAST_FOR,
+            CouncilAuditEvents.BALLOT_CHANGED_FOR,
+            CouncilAuditEvents.BALLOT_BY_HAND,
+            CouncilAuditEvents.BALLOT_BY_SILENCE,
+            CouncilAuditEvents.BALLOT_BY_PHONE);
 
     /** The events of open ballots on a choice. */
-    public static final Set<String> CHOSEN =
-            Set.of("council.choice-cast", "council.choice-changed", "council.choice-by-hand");
-
-    /** The event of a secret ballot, which records who voted but not how. */
-    public static final String SECRET = "council.secret-ballot-cast";
+    public static final Set<String> CHOSEN = Set.of(
+            CouncilAuditEvents.CHOICE_CAST, CouncilAuditEvents.CHOICE_CHANGED, CouncilAuditEvents.CHOICE_BY_HAND);
 
     private final AuditLog auditLog;
     private final People people;
@@ -66,7 +64,7 @@ public class CouncilAuditWriter {
     void submitted(Item item, boolean onlyInSession) {
         Map<String, String> evidence = new LinkedHashMap<>();
         item.papers().forEach(itemDocument -> evidence.put(itemDocument.name(), itemDocument.sha256()));
-        AuditEntry entry = of(item, "council.item-submitted")
+        AuditEntry entry = of(item, CouncilAuditEvents.ITEM_SUBMITTED)
                 .with("item", item.id().toString())
                 .with("body", item.body().toString())
                 .with("title", item.title())
@@ -86,13 +84,13 @@ public class CouncilAuditWriter {
     }
 
     void madeSecret(Item item, boolean secret) {
-        auditLog.record(of(item, secret ? "council.secret-vote-asked" : "council.open-vote-asked")
+        auditLog.record(of(item, secret ? CouncilAuditEvents.SECRET_VOTE_ASKED : CouncilAuditEvents.OPEN_VOTE_ASKED)
                 .with("item", item.id().toString())
                 .with("title", item.title()));
     }
 
     void opened(Round round) {
-        AuditEntry entry = of(round, "council.round-opened")
+        AuditEntry entry = of(round, CouncilAuditEvents.ROUND_OPENED)
                 .with(
                         "roll",
                         round.roll().stream().map(CouncilAuditWriter::seat).toList())
@@ -115,7 +113,7 @@ public class CouncilAuditWriter {
 
     /** Records that the seat has voted, but not how. */
     void castInSecret(Round round, RollSeat seat, Instant at) {
-        auditLog.record(seat(round, seat, SECRET)
+        auditLog.record(seat(round, seat, CouncilAuditEvents.SECRET_BALLOT_CAST)
                 .with("person", text(seat.voter()))
                 .with("voter", name(seat.voter()))
                 .with("castAt", at.toString())
@@ -124,7 +122,7 @@ public class CouncilAuditWriter {
 
     /** Records that the key of a secret vote is lost or that its encrypted ballots were altered. */
     void unreadable(Round round) {
-        auditLog.record(of(round, "council.secret-votes-unreadable"));
+        auditLog.record(of(round, CouncilAuditEvents.SECRET_VOTES_UNREADABLE));
     }
 
     void cast(Round round, Round.Cast cast, Ballot ballot) {
@@ -136,7 +134,7 @@ public class CouncilAuditWriter {
                     choice,
                     seat,
                     ballot,
-                    cast.before() == null ? "council.choice-cast" : "council.choice-changed");
+                    cast.before() == null ? CouncilAuditEvents.CHOICE_CAST : CouncilAuditEvents.CHOICE_CHANGED);
             return;
         }
         AuditEntry entry = of(round, event(cast))
@@ -177,27 +175,27 @@ public class CouncilAuditWriter {
 
     private static String event(Round.Cast cast) {
         if (cast.seat().votedBySubstitute()) {
-            return cast.before() == null ? "council.ballot-cast-for" : "council.ballot-changed-for";
+            return cast.before() == null ? CouncilAuditEvents.BALLOT_CAST_FOR : CouncilAuditEvents.BALLOT_CHANGED_FOR;
         }
-        return cast.before() == null ? "council.ballot-cast" : "council.ballot-changed";
+        return cast.before() == null ? CouncilAuditEvents.BALLOT_CAST : CouncilAuditEvents.BALLOT_CHANGED;
     }
 
     public void recused(Round round, RollSeat seat, RollSeat.Recusal recusal) {
         boolean directs = recusal.kind() == RecusalKind.OWN_ITEM;
         AuditEntry entry = directs
-                ? withHolder(round, seat, "council.recusal-of-director")
-                : seat(round, seat, "council.recusal-declared");
+                ? withHolder(round, seat, CouncilAuditEvents.RECUSAL_OF_DIRECTOR)
+                : seat(round, seat, CouncilAuditEvents.RECUSAL_DECLARED);
         auditLog.record(withdrawn(round, seat, entry).with("grounds", recusal.grounds()));
     }
 
     void rollChanged(Round round, RollSeat seat) {
-        auditLog.record(withHolder(round, seat, "council.roll-changed")
+        auditLog.record(withHolder(round, seat, CouncilAuditEvents.ROLL_CHANGED)
                 .with("substitute", text(seat.substitute()))
                 .with("vacated", seat.vacated()));
     }
 
     void candidatesWithdrawn(Round round, List<Integer> options) {
-        auditLog.record(of(round, "council.candidate-withdrawn")
+        auditLog.record(of(round, CouncilAuditEvents.CANDIDATE_WITHDRAWN)
                 .with(
                         "withdrawnCandidates",
                         Objects.requireNonNull(round.item().choice()).named(options))
@@ -205,7 +203,7 @@ public class CouncilAuditWriter {
     }
 
     void attended(Round round) {
-        auditLog.record(of(round, "council.attendance-noted")
+        auditLog.record(of(round, CouncilAuditEvents.ATTENDANCE_NOTED)
                 .with(
                         "attending",
                         round.roll().stream()
@@ -221,14 +219,16 @@ public class CouncilAuditWriter {
     }
 
     public void claimed(Round round, RollSeat seat, RecusalClaim claim) {
-        auditLog.record(withHolder(round, seat, "council.recusal-claimed")
+        auditLog.record(withHolder(round, seat, CouncilAuditEvents.RECUSAL_CLAIMED)
                 .with("claim", claim.id().toString())
                 .with("grounds", claim.grounds()));
     }
 
     public void ruled(Round round, RollSeat seat, RecusalClaim claim, RecusalClaim.Ruling ruling) {
         AuditEntry entry = withHolder(
-                        round, seat, ruling.upheld() ? "council.recusal-upheld" : "council.recusal-dismissed")
+                        round,
+                        seat,
+                        ruling.upheld() ? CouncilAuditEvents.RECUSAL_UPHELD : CouncilAuditEvents.RECUSAL_DISMISSED)
                 .with("claim", claim.id().toString())
                 .with("reasons", ruling.reasons());
         auditLog.record(ruling.upheld() ? withdrawn(round, seat, entry) : entry);
@@ -270,7 +270,7 @@ public class CouncilAuditWriter {
                         ? entry
                         : entry.with("secretVotes", secret).with("secretGrounds", round.secretGrounds()));
         for (Condition condition : round.conditions()) {
-            auditLog.record(of(round, "council.condition-set")
+            auditLog.record(of(round, CouncilAuditEvents.CONDITION_SET)
                     .with("text", condition.text())
                     .with("due", condition.due().toString())
                     .with("setAt", text(end.at()))
@@ -300,9 +300,9 @@ public class CouncilAuditWriter {
 
     private static String ended(Round round) {
         return switch (round.end().status()) {
-            case CLOSED -> "council.round-closed";
-            case HELD -> "council.round-without-quorum";
-            default -> "council.round-lapsed";
+            case CLOSED -> CouncilAuditEvents.ROUND_CLOSED;
+            case HELD -> CouncilAuditEvents.ROUND_WITHOUT_QUORUM;
+            default -> CouncilAuditEvents.ROUND_LAPSED;
         };
     }
 
@@ -310,15 +310,15 @@ public class CouncilAuditWriter {
     void castByHand(Round round, Round.Cast cast, Ballot ballot) {
         Choice choice = round.item().choice();
         if (choice == null) {
-            recordOralBallot(round, cast, ballot, "council.ballot-by-hand");
+            recordOralBallot(round, cast, ballot, CouncilAuditEvents.BALLOT_BY_HAND);
         } else {
-            chosen(round, choice, cast.seat(), ballot, "council.choice-by-hand");
+            chosen(round, choice, cast.seat(), ballot, CouncilAuditEvents.CHOICE_BY_HAND);
         }
     }
 
     /** Records a vote by phone, which a secretary entered and which counts when the round closes. */
     void phoned(Round round, Round.Cast cast, Ballot ballot) {
-        recordOralBallot(round, cast, ballot, "council.ballot-by-phone");
+        recordOralBallot(round, cast, ballot, CouncilAuditEvents.BALLOT_BY_PHONE);
     }
 
     private void recordOralBallot(Round round, Round.Cast cast, Ballot ballot, String event) {
@@ -334,16 +334,16 @@ public class CouncilAuditWriter {
     }
 
     void consentAsked(Round round, Instant until) {
-        auditLog.record(of(round, "council.consent-asked").with("until", until.toString()));
+        auditLog.record(of(round, CouncilAuditEvents.CONSENT_ASKED).with("until", until.toString()));
     }
 
     void consentRefused(Round round, RollSeat seat) {
-        auditLog.record(seat(round, seat, "council.consent-refused"));
+        auditLog.record(seat(round, seat, CouncilAuditEvents.CONSENT_REFUSED));
     }
 
     /** Records that a present seat did not object in time. */
     void castByConsent(Round round, RollSeat seat, Ballot ballot) {
-        auditLog.record(withVoter(seat(round, seat, "council.ballot-by-silence"), ballot)
+        auditLog.record(withVoter(seat(round, seat, CouncilAuditEvents.BALLOT_BY_SILENCE), ballot)
                 .with("person", ballot.person().toString())
                 .with("vote", ballot.vote().name())
                 .with("grounds", null)
@@ -353,7 +353,7 @@ public class CouncilAuditWriter {
     /** @param session that will take the matter up, or null if the body is called again without one */
     void adjourned(Round round, @Nullable UUID session) {
         Round.End end = round.end();
-        auditLog.record(of(round, "council.round-adjourned")
+        auditLog.record(of(round, CouncilAuditEvents.ROUND_ADJOURNED)
                 .with("grounds", end.grounds())
                 .with("endedBy", end.by() == null ? null : end.by().name())
                 .with("closedAt", text(end.at()))
@@ -363,7 +363,7 @@ public class CouncilAuditWriter {
 
     /** Records the ballots carried over when a written vote resumes after being postponed to a session. */
     void ballotsCarriedOver(Round round, Round before, List<UUID> seats) {
-        auditLog.record(of(round, "council.ballots-kept")
+        auditLog.record(of(round, CouncilAuditEvents.BALLOTS_KEPT)
                 .with("ballots", seats.size())
                 .with("from", before.id().toString())
                 .with("seats", seats.stream().map(UUID::toString).sorted().toList())
@@ -371,33 +371,33 @@ public class CouncilAuditWriter {
     }
 
     void resumed(Round round, @Nullable String grounds) {
-        auditLog.record(of(round, "council.round-resumed")
+        auditLog.record(of(round, CouncilAuditEvents.ROUND_RESUMED)
                 .with("grounds", grounds)
                 .with("resumedAt", text(round.end().resumedAt())));
     }
 
     void calledAgain(Round round, String situation, String grounds) {
-        auditLog.record(of(round, "council.round-called-again")
+        auditLog.record(of(round, CouncilAuditEvents.ROUND_CALLED_AGAIN)
                 .with("situation", situation)
                 .with("grounds", grounds));
     }
 
     void reopened(Round round, UUID again, String grounds) {
-        auditLog.record(of(round, "council.decision-reopened")
+        auditLog.record(of(round, CouncilAuditEvents.DECISION_REOPENED)
                 .with("item", again.toString())
                 .with("supersedes", round.item().id().toString())
                 .with("grounds", grounds));
     }
 
     void withdrawn(Round round) {
-        auditLog.record(of(round, "council.round-withdrawn")
+        auditLog.record(of(round, CouncilAuditEvents.ROUND_WITHDRAWN)
                 .with("closedAt", text(round.end().at()))
                 .with("tally", counts(round.tally())));
     }
 
     /** Records that the submitter withdrew the matter because it contained an error. */
     void takenBack(Round round) {
-        auditLog.record(of(round, "council.question-taken-back")
+        auditLog.record(of(round, CouncilAuditEvents.QUESTION_TAKEN_BACK)
                 .with("grounds", round.end().grounds())
                 .with("closedAt", text(round.end().at()))
                 .with("tally", counts(round.tally())));
@@ -405,13 +405,13 @@ public class CouncilAuditWriter {
 
     /** Records a deadline that the chair set within the limits of the rule. */
     void deadlineSet(Round round, Instant deadline, @Nullable String grounds) {
-        auditLog.record(of(round, "council.deadline-set")
+        auditLog.record(of(round, CouncilAuditEvents.DEADLINE_SET)
                 .with("grounds", grounds)
                 .changed("deadline", round.deadline().toString(), deadline.toString()));
     }
 
     void deadlineMoved(Round round, Instant deadline) {
-        auditLog.record(of(round, "council.deadline-moved")
+        auditLog.record(of(round, CouncilAuditEvents.DEADLINE_MOVED)
                 .changed("deadline", round.deadline().toString(), deadline.toString()));
     }
 

@@ -16,6 +16,7 @@ import org.hito.audit.Comparison.Rows;
 import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.council.CouncilAuditEvents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -35,15 +36,14 @@ class RollRecords implements RecordDeclaration {
     private static final String CLAIM = "claim";
     private static final String GROUNDS = "grounds";
     private static final String REASONS = "reasons";
-    private static final String UPHELD = "council.recusal-upheld";
     private static final List<String> FROZEN = List.of("institution", "position", "holder", "interested", RECUSAL);
 
     private static final Map<String, RecusalKind> RECUSED = Map.of(
-            "council.recusal-declared",
+            CouncilAuditEvents.RECUSAL_DECLARED,
             RecusalKind.DECLARED,
-            "council.recusal-of-director",
+            CouncilAuditEvents.RECUSAL_OF_DIRECTOR,
             RecusalKind.OWN_ITEM,
-            UPHELD,
+            CouncilAuditEvents.RECUSAL_UPHELD,
             RecusalKind.CLAIMED);
 
     private static final String OF_ROUND =
@@ -73,13 +73,13 @@ class RollRecords implements RecordDeclaration {
                 .parts("council_recusal_claim")
                 .readableBy(BALLOT)
                 .events(
-                        "council.attendance-noted",
-                        "council.recusal-claimed",
-                        "council.recusal-declared",
-                        "council.recusal-dismissed",
-                        "council.recusal-of-director",
-                        "council.recusal-upheld",
-                        "council.roll-changed")
+                        CouncilAuditEvents.ATTENDANCE_NOTED,
+                        CouncilAuditEvents.RECUSAL_CLAIMED,
+                        CouncilAuditEvents.RECUSAL_DECLARED,
+                        CouncilAuditEvents.RECUSAL_DISMISSED,
+                        CouncilAuditEvents.RECUSAL_OF_DIRECTOR,
+                        CouncilAuditEvents.RECUSAL_UPHELD,
+                        CouncilAuditEvents.ROLL_CHANGED)
                 .retainedAs(DECISIONS)
                 .comparedBy(this::comparisons));
     }
@@ -88,7 +88,7 @@ class RollRecords implements RecordDeclaration {
         return List.of(
                 new Comparison(
                         ROLL,
-                        Set.of("council.round-opened"),
+                        Set.of(CouncilAuditEvents.ROUND_OPENED),
                         List.of(ROUND),
                         List.of(ROLL),
                         Match.LAST,
@@ -103,7 +103,7 @@ class RollRecords implements RecordDeclaration {
                         (event, roll) -> frozen(roll)),
                 new Comparison(
                                 ROLL,
-                                Set.of("council.round-opened"),
+                                Set.of(CouncilAuditEvents.ROUND_OPENED),
                                 List.of(ROUND),
                                 List.of("sectors"),
                                 Match.COPY,
@@ -116,7 +116,7 @@ class RollRecords implements RecordDeclaration {
                         .since("sectors"),
                 new Comparison(
                         ROLL,
-                        Set.of("council.attendance-noted"),
+                        Set.of(CouncilAuditEvents.ATTENDANCE_NOTED),
                         List.of(ROUND),
                         List.of(ATTENDING),
                         Match.COPY,
@@ -129,7 +129,7 @@ class RollRecords implements RecordDeclaration {
                         (event, attending) -> inOrder(attending)),
                 new Comparison(
                         ROLL,
-                        Set.of("council.roll-changed"),
+                        Set.of(CouncilAuditEvents.ROLL_CHANGED),
                         List.of(ROUND, SEAT),
                         List.of("holder", "vacated"),
                         Match.LAST,
@@ -142,7 +142,7 @@ class RollRecords implements RecordDeclaration {
                 // substitutes may change until the vote ends
                 new Comparison(
                                 ROLL,
-                                Set.of("council.round-closed"),
+                                Set.of(CouncilAuditEvents.ROUND_CLOSED),
                                 List.of(ROUND),
                                 List.of(SUBSTITUTES),
                                 Match.COPY,
@@ -184,21 +184,23 @@ class RollRecords implements RecordDeclaration {
                         (event, value) -> null),
                 new Comparison(
                         RECUSAL,
-                        Set.of("council.recusal-claimed"),
+                        Set.of(CouncilAuditEvents.RECUSAL_CLAIMED),
                         List.of(ROUND, CLAIM),
                         List.of(GROUNDS, AUTHOR),
                         Match.LAST,
                         claims("c.grounds, c.claimed_by AS actor", "")),
                 new Comparison(
                         RECUSAL,
-                        Set.of(UPHELD, "council.recusal-dismissed"),
+                        Set.of(CouncilAuditEvents.RECUSAL_UPHELD, CouncilAuditEvents.RECUSAL_DISMISSED),
                         List.of(ROUND, CLAIM),
                         List.of(STATUS, REASONS, AUTHOR),
                         Match.LAST,
                         claims(
                                 "c.upheld::text AS status, c.reasons, c.ruled_by AS actor",
                                 "WHERE c.ruled_at IS NOT NULL"),
-                        (event, value) -> event.equals(value) ? String.valueOf(event.equals(UPHELD)) : value));
+                        (event, value) -> event.equals(value)
+                                ? String.valueOf(event.equals(CouncilAuditEvents.RECUSAL_UPHELD))
+                                : value));
     }
 
     private static @Nullable Object inOrder(@Nullable Object attending) {
@@ -217,7 +219,7 @@ class RollRecords implements RecordDeclaration {
 
         @Override
         public String called(String field, String event, Map<String, @Nullable Object> data) {
-            return field.equals(GROUNDS) && event.equals(UPHELD) ? REASONS : field;
+            return field.equals(GROUNDS) && event.equals(CouncilAuditEvents.RECUSAL_UPHELD) ? REASONS : field;
         }
     }
 

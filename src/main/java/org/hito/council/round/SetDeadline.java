@@ -17,6 +17,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.command.Target;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.item.Item;
 import org.hito.council.rule.CouncilRule;
 import org.hito.platform.CommunityCalendar;
@@ -91,7 +92,7 @@ public class SetDeadline implements InputCommand<RoundContext, VoteDeadlineReque
     public ChangeLog changes(RoundContext context) {
         Item item = context.round().item();
         AuditStream stream = AuditStream.initiativeOrBody(item.initiative(), item.body());
-        return ChangeLog.of(stream, "council.deadline-set", "council.deadline-moved")
+        return ChangeLog.of(stream, CouncilAuditEvents.DEADLINE_SET, CouncilAuditEvents.DEADLINE_MOVED)
                 .about(context.round().id());
     }
 

@@ -1,6 +1,7 @@
 package org.hito.council.session;
 
 import java.util.UUID;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.item.ItemDocument;
 import org.hito.council.round.AgendaVoteTransfers;
 import org.hito.council.round.RoundAccess;
@@ -49,7 +50,7 @@ public class AgendaAttachments {
         AgendaDocument document = documentTable.add(point.item(), fileName, content);
         voteTransfers.addDocument(
                 point.item(), new ItemDocument(document.name(), href(id, document), document.sha256()));
-        auditLog.document(context.session(), point, document, "council.paper-added");
+        auditLog.document(context.session(), point, document, CouncilAuditEvents.PAPER_ADDED);
     }
 
     /** Returns a file of a session that the current user sees, unless a conflict of interest hides it. */

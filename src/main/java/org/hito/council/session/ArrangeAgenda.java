@@ -20,6 +20,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.command.Target;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.round.AgendaVoteTransfers;
 import org.hito.form.FieldError;
@@ -107,7 +108,9 @@ public class ArrangeAgenda
     @Override
     public ChangeLog changes(SessionContext context) {
         return ChangeLog.of(
-                        AuditStream.body(context.session().body()), "council.agenda-arranged", "council.point-added")
+                        AuditStream.body(context.session().body()),
+                        CouncilAuditEvents.AGENDA_ARRANGED,
+                        CouncilAuditEvents.POINT_ADDED)
                 .about(context.session().id());
     }
 

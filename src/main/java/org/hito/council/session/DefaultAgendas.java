@@ -5,6 +5,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.council.CouncilAuditEvents;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -51,7 +52,7 @@ public class DefaultAgendas {
                         """)
                 .params(body, json.writeValueAsString(agenda.points()), agenda.anyOther())
                 .update();
-        auditLog.record(AuditEntry.of(AuditStream.body(body), "council.usual-agenda-kept")
+        auditLog.record(AuditEntry.of(AuditStream.body(body), CouncilAuditEvents.USUAL_AGENDA_KEPT)
                 .with("body", body.toString())
                 .with("points", agenda.points().size()));
     }

@@ -4,6 +4,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.platform.Permission;
 
 /** Invites a guest, who has no seat and no vote, to one agenda point. */
@@ -45,7 +46,7 @@ public class InviteGuest implements InputCommand<PointContext, GuestOrApologyReq
         String name = check.line("name", input.name(), MAX_NAME);
         check.validate();
         guestsAndApologies.invite(context.session().id(), context.point().number(), name);
-        auditLog.guest(context.session(), context.point(), name, "council.guest-invited");
+        auditLog.guest(context.session(), context.point(), name, CouncilAuditEvents.GUEST_INVITED);
         return None.NONE;
     }
 }

@@ -16,6 +16,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.command.Target;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.platform.CommunityCalendar;
@@ -110,8 +111,8 @@ public class MoveSession implements InputCommand<SessionContext, MoveSessionRequ
     public ChangeLog changes(SessionContext context) {
         return ChangeLog.of(
                         AuditStream.body(context.session().body()),
-                        "council.session-moved",
-                        "council.session-relocated")
+                        CouncilAuditEvents.SESSION_MOVED,
+                        CouncilAuditEvents.SESSION_RELOCATED)
                 .about(context.session().id());
     }
 

@@ -8,6 +8,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.session.DefaultAgendas.AgendaTemplate;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
@@ -76,7 +77,7 @@ public class NamedAgendas {
                         """)
                 .params(UUID.randomUUID(), body, name, json.writeValueAsString(agenda.points()), agenda.anyOther())
                 .update();
-        record("council.named-agenda-kept", body, name);
+        record(CouncilAuditEvents.NAMED_AGENDA_KEPT, body, name);
     }
 
     @Transactional
@@ -84,7 +85,7 @@ public class NamedAgendas {
         jdbc.sql("DELETE FROM council_named_agenda WHERE id = ?")
                 .param(agenda.id())
                 .update();
-        record("council.named-agenda-removed", agenda.body(), agenda.name());
+        record(CouncilAuditEvents.NAMED_AGENDA_REMOVED, agenda.body(), agenda.name());
     }
 
     private void record(String event, UUID body, String name) {

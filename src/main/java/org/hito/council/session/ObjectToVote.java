@@ -8,6 +8,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.round.CouncilAuditWriter;
 import org.hito.council.round.PhonedVotes;
 import org.hito.council.round.PhonedVotes.PhonedVote;
@@ -60,7 +61,11 @@ class ObjectToVote
         RoundPermissions reader = context.reader();
         PhonedVote vote = mine(round, reader.person()).orElseThrow();
         votes.object(round.id(), vote.seat(), objection, reader.now());
-        auditLog.phone(round, round.seatFor(reader.person()).orElseThrow(), "council.vote-phoned-objected", objection);
+        auditLog.phone(
+                round,
+                round.seatFor(reader.person()).orElseThrow(),
+                CouncilAuditEvents.VOTE_PHONED_OBJECTED,
+                objection);
         return None.NONE;
     }
 

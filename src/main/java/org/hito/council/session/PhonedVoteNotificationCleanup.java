@@ -2,6 +2,7 @@ package org.hito.council.session;
 
 import java.util.Map;
 import java.util.UUID;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.round.RoundAdjourned;
 import org.hito.council.round.RoundClosed;
 import org.hito.council.round.RoundLapsed;
@@ -41,6 +42,6 @@ class PhonedVoteNotificationCleanup {
     }
 
     private void withdraw(UUID round) {
-        inAppNotifications.withdraw(RecordPhonedVote.TOLD, null, Map.of("path", "/rounds/" + round));
+        inAppNotifications.withdraw(CouncilAuditEvents.VOTE_PHONED, null, Map.of("path", "/rounds/" + round));
     }
 }

@@ -16,6 +16,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.item.Item;
 import org.hito.council.round.AgendaVoteTransfers;
 import org.hito.council.round.RoundAccess;
@@ -130,7 +131,8 @@ public class ProposeForAgenda
             throw StateConflict.harmless("problem.item-proposed");
         }
         auditLog.record(AuditEntry.of(
-                        AuditStream.initiative(Objects.requireNonNull(item.initiative())), "council.item-proposed")
+                        AuditStream.initiative(Objects.requireNonNull(item.initiative())),
+                        CouncilAuditEvents.ITEM_PROPOSED)
                 .with("item", id.toString())
                 .with("body", item.body().toString())
                 .with("title", item.title()));

@@ -11,6 +11,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.round.CouncilAuditWriter;
 import org.hito.council.round.PhonedVotes;
 import org.hito.council.round.PhonedVotes.PhonedVote;
@@ -45,8 +46,6 @@ import org.jspecify.annotations.Nullable;
 class RecordPhonedVote
         implements InputCommand<RoundContext, PhonedVoteRequest, None>,
                 ApiView<RoundContext, List<PhonedVotesOfRound.PhonedVoteView>> {
-
-    static final String TOLD = "council.vote-phoned";
 
     /** Conditions cannot be given by phone, because the member must word them. */
     private static final Vote[] BY_PHONE = {Vote.APPROVE, Vote.RETURN, Vote.REJECT, Vote.ABSTAIN};
@@ -131,10 +130,10 @@ class RecordPhonedVote
         }
         UUID holder = Objects.requireNonNull(seat.holder());
         votes.put(round.id(), new PhonedVote(seatId, holder, vote, grounds, reader.person(), reader.now(), null));
-        auditLog.phone(round, seat, TOLD, null);
+        auditLog.phone(round, seat, CouncilAuditEvents.VOTE_PHONED, null);
         inAppNotifications.putLatest(
                 Set.of(InAppNotifications.key("owner", holder)),
-                TOLD,
+                CouncilAuditEvents.VOTE_PHONED,
                 Map.of("title", round.item().title()),
                 "/rounds/" + round.id(),
                 round.deadline());

@@ -4,6 +4,7 @@ import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.round.AgendaVoteTransfers;
 import org.hito.platform.Permission;
 
@@ -51,7 +52,7 @@ class RemoveAgendaDocument
         AgendaDocument document = attachment.paper();
         documentTable.remove(document);
         voteTransfers.removeDocument(document.item(), document.id());
-        auditLog.document(session, attachment.at().point(), document, "council.paper-removed");
+        auditLog.document(session, attachment.at().point(), document, CouncilAuditEvents.PAPER_REMOVED);
         return new SessionId(session.id());
     }
 

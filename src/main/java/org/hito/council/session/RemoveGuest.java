@@ -5,6 +5,7 @@ import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 
@@ -45,7 +46,7 @@ class RemoveGuest implements ButtonCommand<RemoveGuest.Invitation, SessionId>, S
     public SessionId execute(Invitation invitation) {
         PointContext at = invitation.at();
         guestsAndApologies.disinvite(invitation.guest());
-        auditLog.guest(at.session(), at.point(), invitation.guest().name(), "council.guest-removed");
+        auditLog.guest(at.session(), at.point(), invitation.guest().name(), CouncilAuditEvents.GUEST_REMOVED);
         return new SessionId(at.session().id());
     }
 

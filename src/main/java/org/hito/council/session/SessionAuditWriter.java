@@ -8,6 +8,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.body.Seat;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -26,7 +27,7 @@ class SessionAuditWriter {
     }
 
     void convened(Session session) {
-        auditLog.record(of(session, "council.session-convened")
+        auditLog.record(of(session, CouncilAuditEvents.SESSION_CONVENED)
                 .with("mode", session.mode().name())
                 .with("place", session.place())
                 .with("notice", session.notice())
@@ -40,13 +41,13 @@ class SessionAuditWriter {
     }
 
     void moved(Session before, Session after, @Nullable String urgency) {
-        auditLog.record(of(after, "council.session-moved")
+        auditLog.record(of(after, CouncilAuditEvents.SESSION_MOVED)
                 .with("from", before.planned().toString())
                 .with("grounds", urgency));
     }
 
     void opened(Session session, List<SessionSeat> seats, Instant at) {
-        auditLog.record(of(session, "council.session-opened")
+        auditLog.record(of(session, CouncilAuditEvents.SESSION_OPENED)
                 .with("present", seats.stream().filter(SessionSeat::present).count())
                 .with("seats", seats.size())
                 .with("roll", seats.stream().map(SessionAuditWriter::seat).toList())
@@ -55,7 +56,7 @@ class SessionAuditWriter {
     }
 
     void seatsChanged(Session session, List<SessionSeat> seats) {
-        auditLog.record(of(session, "council.session-seats-changed")
+        auditLog.record(of(session, CouncilAuditEvents.SESSION_SEATS_CHANGED)
                 .with("roll", seats.stream().map(SessionAuditWriter::seat).toList())
                 .with("holders", holders(seats)));
     }
@@ -66,7 +67,7 @@ class SessionAuditWriter {
 
     void attendanceCorrected(
             Session session, SessionSeat before, SessionSeat after, List<SessionSeat> seats, String grounds) {
-        auditLog.record(of(session, "council.attendance-corrected")
+        auditLog.record(of(session, CouncilAuditEvents.ATTENDANCE_CORRECTED)
                 .with("seat", after.seat().toString())
                 .with("institution", after.institution())
                 .changed("mode", before.mode().name(), after.mode().name())
@@ -81,7 +82,7 @@ class SessionAuditWriter {
     }
 
     void relocated(Session session, SessionMode mode, String place) {
-        auditLog.record(of(session, "council.session-relocated")
+        auditLog.record(of(session, CouncilAuditEvents.SESSION_RELOCATED)
                 .with("mode", mode.name())
                 .with("place", place));
     }
@@ -98,8 +99,10 @@ class SessionAuditWriter {
 
     void officeChanged(Session session, Office office, Officers officers) {
         UUID person = officers.current(office).orElse(null);
-        String event = office == Office.CHAIR ? "council.session-chair-named" : "council.session-secretary-named";
-        auditLog.record(of(session, person == null ? "council.session-office-ended" : event)
+        String event = office == Office.CHAIR
+                ? CouncilAuditEvents.SESSION_CHAIR_NAMED
+                : CouncilAuditEvents.SESSION_SECRETARY_NAMED;
+        auditLog.record(of(session, person == null ? CouncilAuditEvents.SESSION_OFFICE_ENDED : event)
                 .with(
                         "person",
                         text(person == null ? session.officers().current(office).orElse(null) : person))
@@ -120,30 +123,31 @@ class SessionAuditWriter {
 
     private static String event(SessionSeat after) {
         return switch (after.now()) {
-            case IN_PERSON, REMOTE -> "council.session-joined";
-            case SUBSTITUTE -> "council.session-represented";
-            case ABSENT -> "council.session-left";
+            case IN_PERSON, REMOTE -> CouncilAuditEvents.SESSION_JOINED;
+            case SUBSTITUTE -> CouncilAuditEvents.SESSION_REPRESENTED;
+            case ABSENT -> CouncilAuditEvents.SESSION_LEFT;
         };
     }
 
     void pointOpened(Session session, AgendaPoint point, UUID round, int present, int needed, boolean quorum) {
-        auditLog.record(of(session, point, quorum ? "council.point-opened" : "council.point-without-quorum")
-                .with("round", round.toString())
-                .with("present", present)
-                .with("needed", needed));
+        auditLog.record(
+                of(session, point, quorum ? CouncilAuditEvents.POINT_OPENED : CouncilAuditEvents.POINT_WITHOUT_QUORUM)
+                        .with("round", round.toString())
+                        .with("present", present)
+                        .with("needed", needed));
     }
 
     /** Records that an information-only item was opened, without a round. */
     void takenUp(Session session, AgendaPoint point, int present) {
-        auditLog.record(of(session, point, "council.point-taken-up").with("present", present));
+        auditLog.record(of(session, point, CouncilAuditEvents.POINT_TAKEN_UP).with("present", present));
     }
 
     void noted(Session session, AgendaPoint point) {
-        auditLog.record(of(session, point, "council.point-heard"));
+        auditLog.record(of(session, point, CouncilAuditEvents.POINT_HEARD));
     }
 
     void arranged(Session session, List<AgendaPoint> agenda) {
-        auditLog.record(of(session, "council.agenda-arranged")
+        auditLog.record(of(session, CouncilAuditEvents.AGENDA_ARRANGED)
                 .with("agenda", agenda.stream().map(SessionAuditWriter::slot).toList()));
     }
 
@@ -158,7 +162,7 @@ class SessionAuditWriter {
     }
 
     void apologies(Session session, Seat seat, boolean comes, @Nullable String grounds) {
-        auditLog.record(of(session, comes ? "council.apologies-taken-back" : "council.apologies-sent")
+        auditLog.record(of(session, comes ? CouncilAuditEvents.APOLOGIES_TAKEN_BACK : CouncilAuditEvents.APOLOGIES_SENT)
                 .with("seat", seat.id().toString())
                 .with("institution", seat.institution())
                 .with("grounds", grounds));
@@ -174,21 +178,21 @@ class SessionAuditWriter {
     }
 
     void pointEnded(Session session, AgendaPoint point, AgendaStatus status) {
-        auditLog.record(of(session, point, "council.point-ended").with("status", status.name()));
+        auditLog.record(of(session, point, CouncilAuditEvents.POINT_ENDED).with("status", status.name()));
     }
 
     void added(Session session, AgendaPoint point, @Nullable String urgency) {
-        auditLog.record(of(session, point, "council.point-added").with("grounds", urgency));
+        auditLog.record(of(session, point, CouncilAuditEvents.POINT_ADDED).with("grounds", urgency));
     }
 
     void leftOut(Session session, AgendaPoint point, @Nullable String grounds, boolean writtenVote) {
-        auditLog.record(of(session, point, "council.point-left-out")
+        auditLog.record(of(session, point, CouncilAuditEvents.POINT_LEFT_OUT)
                 .with("grounds", grounds)
                 .with("writtenVote", writtenVote));
     }
 
     void objected(Session session, AgendaPoint point, SessionSeat seat, String objection) {
-        auditLog.record(of(session, point, "council.hand-objected")
+        auditLog.record(of(session, point, CouncilAuditEvents.HAND_OBJECTED)
                 .with("seat", seat.seat().toString())
                 .with("institution", seat.institution())
                 .with("grounds", objection));
@@ -203,19 +207,19 @@ class SessionAuditWriter {
     void remarked(Session session, SessionRemark remark) {
         UUID member = remark.member();
         AuditEntry entry = member == null
-                ? of(session, "council.session-remarked")
-                : of(session, "council.session-remarked-for").with("person", member.toString());
+                ? of(session, CouncilAuditEvents.SESSION_REMARKED)
+                : of(session, CouncilAuditEvents.SESSION_REMARKED_FOR).with("person", member.toString());
         auditLog.record(entry.with("text", remark.text()));
     }
 
     void cancelled(Session session, String grounds, Instant at) {
-        auditLog.record(of(session, "council.session-cancelled")
+        auditLog.record(of(session, CouncilAuditEvents.SESSION_CANCELLED)
                 .with("grounds", grounds)
                 .with("endedAt", at.toString()));
     }
 
     void closed(Session session) {
-        auditLog.record(of(session, "council.session-closed")
+        auditLog.record(of(session, CouncilAuditEvents.SESSION_CLOSED)
                 .with(
                         "agenda",
                         session.agenda().stream().map(SessionAuditWriter::point).toList())

@@ -1,6 +1,7 @@
 package org.hito.council.session;
 
 import java.util.UUID;
+import org.hito.council.CouncilAuditEvents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -9,9 +10,6 @@ import org.springframework.transaction.annotation.Transactional;
 /** Stores and logs changes to the {@link Formalities} of a session. Callers check the permission. */
 @Component
 public class SessionFormalities {
-
-    public static final String AGENDA_APPROVED = "council.agenda-approved";
-    public static final String CORRECTED = "council.session-formalities-corrected";
 
     private final SessionTable table;
     private final SessionWriter writer;
@@ -24,7 +22,7 @@ public class SessionFormalities {
     }
 
     void approveAgenda(Session session) {
-        store(session, new Formalities(session.formalities().type(), true), AGENDA_APPROVED);
+        store(session, new Formalities(session.formalities().type(), true), CouncilAuditEvents.AGENDA_APPROVED);
     }
 
     public Formalities of(UUID session) {
@@ -41,7 +39,7 @@ public class SessionFormalities {
         if (after.equals(before)) {
             return false;
         }
-        store(session, after, CORRECTED);
+        store(session, after, CouncilAuditEvents.SESSION_FORMALITIES_CORRECTED);
         return true;
     }
 

@@ -11,6 +11,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.item.Item;
 import org.hito.council.round.RoundAccess;
 import org.hito.platform.CurrentUser;
@@ -67,7 +68,8 @@ public class WithdrawProposal
         UUID id = item.id();
         agendaProposals.remove(List.of(id));
         auditLog.record(AuditEntry.of(
-                        AuditStream.initiative(Objects.requireNonNull(item.initiative())), "council.proposal-withdrawn")
+                        AuditStream.initiative(Objects.requireNonNull(item.initiative())),
+                        CouncilAuditEvents.PROPOSAL_WITHDRAWN)
                 .with("item", id.toString())
                 .with("body", item.body().toString())
                 .with("title", item.title()));

@@ -5,7 +5,9 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.council.rule.RuleMessage;
+import org.hito.creation.CreationAuditEvents;
 import org.hito.initiative.Phase;
 import org.hito.platform.Sha256;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -44,7 +46,7 @@ public class PhaseChecks {
                 .update();
         auditLog.record(AuditEntry.of(
                         AuditStream.initiative(initiative),
-                        check.met() ? "initiative.check-met" : "initiative.check-not-met")
+                        check.met() ? CreationAuditEvents.CHECK_MET : SharedAuditEvents.INITIATIVE_CHECK_NOT_MET)
                 .with("check", check.kind().name())
                 .with("phase", phase.name())
                 .with("round", round)

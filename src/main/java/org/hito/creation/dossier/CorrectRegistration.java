@@ -8,6 +8,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.audit.ChangeLog;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.creation.phase.Registrations;
 import org.hito.creation.phase.TeamOptions;
 import org.hito.initiative.Initiative;
@@ -115,7 +116,8 @@ class CorrectRegistration {
         permission(initiative).require();
         Registrations.StoredRegistration before = storedRegistration(id);
         TaskForms.PreparedForm preparedForm = form(initiative, before);
-        StaleForm.reject(preparedForm, sent, ChangeLog.ofInitiative(id, "initiative.registration-corrected"));
+        StaleForm.reject(
+                preparedForm, sent, ChangeLog.ofInitiative(id, SharedAuditEvents.INITIATIVE_REGISTRATION_CORRECTED));
         ObjectNode accepted = submission
                 .accept(preparedForm.schema(), sent, preparedForm.initial(), id)
                 .data();
@@ -165,7 +167,7 @@ class CorrectRegistration {
         });
         Instant now = clock.instant();
         registrations.correct(id, after, currentUser.person(), now);
-        auditLog.record(AuditEntry.of(AuditStream.initiative(id), "initiative.registration-corrected")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(id), SharedAuditEvents.INITIATIVE_REGISTRATION_CORRECTED)
                 .with("form", Registrations.FORM)
                 .with("grounds", grounds)
                 .with("data", changes)

@@ -17,6 +17,7 @@ import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.correction.AnswersCorrected;
 import org.hito.workflow.correction.CorrectForm;
 import org.hito.workflow.task.FormEntry;
@@ -125,7 +126,8 @@ class CorrectStep {
             StaleForm.reject(
                     forms.correctionForm(found.entry()),
                     sent,
-                    ChangeLog.ofInitiative(id, "task.corrected").about(form));
+                    ChangeLog.ofInitiative(id, WorkflowAuditEvents.TASK_CORRECTED)
+                            .about(form));
         }
         String processDefinition = forms.execute(found.entry(), sent);
         int round = initiative.milestone(found.phase()).round() + 1;

@@ -4,6 +4,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.History;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.document.FileIntegrityCheck;
 import org.hito.platform.Sha256;
 import org.hito.workflow.task.FormEntry;
@@ -36,7 +37,7 @@ public class DossierVerifier {
                 && sha256.equals(dossier.sha256())
                 && history.find(
                                 AuditStream.initiative(dossier.initiative()),
-                                "initiative.milestone-submitted",
+                                SharedAuditEvents.INITIATIVE_MILESTONE_SUBMITTED,
                                 "item",
                                 dossier.item().toString())
                         .map(it -> it.data() == null ? null : it.data().get("sha256"))

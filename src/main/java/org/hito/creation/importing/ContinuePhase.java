@@ -11,6 +11,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.command.CommandRoute;
+import org.hito.creation.CreationAuditEvents;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
@@ -47,8 +48,6 @@ import tools.jackson.databind.node.ObjectNode;
         back = "/initiatives/{id}")
 @CommandForm(title = "creation.arrival.study", lead = "creation.arrival.study.lead")
 public class ContinuePhase implements FormCommand<InitiativeImportContext, InitiativeImport> {
-
-    static final String EVENT = "initiative.study-attached";
 
     private static final String LAST_STEP = "lastStep";
 
@@ -164,7 +163,7 @@ public class ContinuePhase implements FormCommand<InitiativeImportContext, Initi
         ObjectNode shown = input.data().deepCopy();
         shown.remove(LAST_STEP);
         entries.addImported(id, process, input.form().form(), shown, currentUser.person(), clock.instant());
-        auditLog.record(AuditEntry.of(AuditStream.initiative(id), EVENT)
+        auditLog.record(AuditEntry.of(AuditStream.initiative(id), CreationAuditEvents.STUDY_ATTACHED)
                 .with("study", study.study())
                 .with("day", study.finishedOn().toString())
                 .evidence(input.evidence()));

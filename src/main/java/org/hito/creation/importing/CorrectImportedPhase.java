@@ -8,6 +8,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.council.round.InitiativeRoundUpdater;
 import org.hito.creation.phase.LifecycleTransition;
 import org.hito.creation.phase.NotifyDelay;
@@ -94,7 +95,7 @@ class CorrectImportedPhase {
         Standing now = form.phase();
         Phase phase = now.phase();
         importTable.correctPhase(id, phase);
-        auditLog.record(AuditEntry.of(AuditStream.initiative(id), "initiative.standing-corrected")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(id), SharedAuditEvents.INITIATIVE_STANDING_CORRECTED)
                 .with("standingBefore", Standing.of(before.phase()).name())
                 .with("standing", now.name())
                 .with(

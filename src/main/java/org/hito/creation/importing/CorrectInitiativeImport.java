@@ -13,10 +13,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.audit.ChangeLog;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
 import org.hito.command.Redirect;
 import org.hito.council.round.InitiativeRoundUpdater;
+import org.hito.creation.CreationAuditEvents;
 import org.hito.creation.phase.LifecycleTransition;
 import org.hito.creation.phase.MilestoneDateValidator;
 import org.hito.form.FieldError;
@@ -100,10 +102,10 @@ public class CorrectInitiativeImport
     public ChangeLog changes(InitiativeImportContext subject) {
         return ChangeLog.ofInitiative(
                 subject.initiative().id(),
-                "initiative.standing-corrected",
-                "initiative.earlier-milestone-corrected",
-                "initiative.earlier-launch-corrected",
-                "initiative.earlier-minutes");
+                SharedAuditEvents.INITIATIVE_STANDING_CORRECTED,
+                SharedAuditEvents.INITIATIVE_EARLIER_MILESTONE_CORRECTED,
+                SharedAuditEvents.INITIATIVE_EARLIER_LAUNCH_CORRECTED,
+                CreationAuditEvents.EARLIER_MINUTES);
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -48,7 +49,7 @@ class ImportCorrections {
             }
         }
         for (PassedMilestone open : reportedByPhase.values()) {
-            auditLog.record(entry(id, "initiative.earlier-milestone-open", open)
+            auditLog.record(entry(id, SharedAuditEvents.INITIATIVE_EARLIER_MILESTONE_OPEN, open)
                     .with("decided", open.day().toString())
                     .with("decidedBy", open.decidedBy())
                     .with("grounds", form.grounds()));
@@ -56,7 +57,7 @@ class ImportCorrections {
         }
         if (launched != null && form.launchedOn() != null && !form.launchedOn().equals(launched)) {
             auditLog.record(marked(
-                    AuditEntry.of(AuditStream.initiative(id), "initiative.earlier-launch-corrected")
+                    AuditEntry.of(AuditStream.initiative(id), SharedAuditEvents.INITIATIVE_EARLIER_LAUNCH_CORRECTED)
                             .with("was", launched.toString())
                             .with("launchedOn", form.launchedOn().toString())
                             .with("grounds", form.grounds()),
@@ -71,7 +72,7 @@ class ImportCorrections {
     }
 
     private static AuditEntry corrected(UUID id, PassedMilestone was, PassedMilestone now, String grounds) {
-        return entry(id, "initiative.earlier-milestone-corrected", now)
+        return entry(id, SharedAuditEvents.INITIATIVE_EARLIER_MILESTONE_CORRECTED, now)
                 .with("was", was.day().toString())
                 .with("wasDecidedBy", was.decidedBy())
                 .with("decided", now.day().toString())

@@ -11,6 +11,7 @@ import org.hito.council.item.ItemKind;
 import org.hito.council.item.SupersededDecisions;
 import org.hito.council.round.RoundClosed;
 import org.hito.council.rule.Outcome;
+import org.hito.creation.CreationAuditEvents;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
 import org.hito.workflow.task.InAppNotifications;
@@ -67,7 +68,7 @@ class ImportDecisionListener {
                 confirmed ? InitiativeImport.Confirmation.CONFIRMED : InitiativeImport.Confirmation.REFUSED;
         importTable.settled(initiativeImport.initiative(), now);
         UUID id = initiativeImport.initiative();
-        String event = confirmed ? "initiative.arrival-confirmed" : "initiative.arrival-refused";
+        String event = confirmed ? CreationAuditEvents.ARRIVAL_CONFIRMED : CreationAuditEvents.ARRIVAL_REFUSED;
         auditLog.record(AuditEntry.of(AuditStream.initiative(id), event));
         inAppNotifications.put(
                 List.of(InAppNotifications.key(TeamRole.DIRECTOR.modelName(), id)),

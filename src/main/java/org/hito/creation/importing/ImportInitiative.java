@@ -7,6 +7,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.creation.CreationAuditEvents;
 import org.hito.creation.phase.LifecycleTransition;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.initiative.Initiative;
@@ -73,7 +74,7 @@ class ImportInitiative {
             initiatives.change(id, it -> PassedMilestone.markUndocumented(it, passed));
         }
         importTable.add(id, phase, director, clock.instant());
-        auditLog.record(AuditEntry.of(AuditStream.initiative(id), "initiative.brought-in")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(id), CreationAuditEvents.INITIATIVE_BROUGHT_IN)
                 .with("standing", form.phase().name())
                 .with(
                         "launchedOn",

@@ -13,6 +13,7 @@ import org.hito.council.item.MessageLineTemplates;
 import org.hito.council.item.Question;
 import org.hito.council.item.TitleTemplates;
 import org.hito.council.round.PutToVote;
+import org.hito.creation.CreationAuditEvents;
 import org.hito.initiative.Initiative;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -24,9 +25,6 @@ import org.springframework.stereotype.Component;
  */
 @Component
 class ImportQuestions implements TitleTemplates {
-
-    static final String ASKED = "initiative.past-confirmation-asked";
-    static final String ANNULMENT_ASKED = "initiative.past-annulment-asked";
 
     private static final String CONFIRM = "creation.past.item.title";
     private static final String ANNUL = "creation.past.annulment.title";
@@ -61,7 +59,7 @@ class ImportQuestions implements TitleTemplates {
 
     /** Opens a vote on these imports alone. */
     void askToConfirm(Initiative initiative, List<ImportedWorkbook> all) {
-        UUID item = ask(initiative, CONFIRM, describe(all), ASKED);
+        UUID item = ask(initiative, CONFIRM, describe(all), CreationAuditEvents.PAST_CONFIRMATION_ASKED);
         all.forEach(it -> workbooks.update(it, InitiativeImport.Confirmation.ASKED, item));
     }
 
@@ -73,7 +71,7 @@ class ImportQuestions implements TitleTemplates {
                                 Stream.of(say(ANNULMENT_REQUEST, grounds)),
                                 past.summary().lines().map(it -> "• " + it))
                         .toList(),
-                ANNULMENT_ASKED);
+                CreationAuditEvents.PAST_ANNULMENT_ASKED);
     }
 
     private UUID ask(Initiative initiative, String title, List<String> lines, String event) {

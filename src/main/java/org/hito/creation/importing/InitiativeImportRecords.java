@@ -4,9 +4,11 @@ import static org.hito.audit.record.ReadRule.READERS;
 import static org.hito.audit.record.RetentionClass.DECISIONS;
 
 import java.util.List;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.creation.CreationAuditEvents;
 import org.springframework.stereotype.Component;
 
 /**
@@ -27,25 +29,25 @@ class InitiativeImportRecords implements RecordDeclaration {
                 .parts("creation_arrival_milestone", "creation_arrival_import")
                 .readableBy(READERS)
                 .events(
-                        ContinuePhase.EVENT,
-                        WorkbookDecisionListener.ANNULMENT_APPLIED,
-                        WorkbookDecisionListener.ANNULMENT_NOT_APPLIED,
-                        WorkbookDecisionListener.ANNULMENT_REFUSED,
-                        WorkbookDecisionListener.CONFIRMED,
-                        WorkbookDecisionListener.REFUSED,
-                        ImportQuestions.ANNULMENT_ASKED,
-                        ImportQuestions.ASKED,
-                        "initiative.arrival-confirmed",
-                        "initiative.arrival-refused",
-                        "initiative.brought-in",
-                        "initiative.confirmation-asked",
-                        "initiative.earlier-launch-corrected",
-                        "initiative.earlier-milestone-corrected",
-                        "initiative.earlier-milestone-open",
-                        "initiative.earlier-minutes",
-                        "initiative.milestone-brought-in",
-                        "initiative.standing-corrected")
-                .retainedAs(DECISIONS, "initiative.milestone-brought-in")
+                        CreationAuditEvents.STUDY_ATTACHED,
+                        CreationAuditEvents.PAST_ANNULMENT_APPLIED,
+                        CreationAuditEvents.PAST_ANNULMENT_NOT_APPLIED,
+                        CreationAuditEvents.PAST_ANNULMENT_REFUSED,
+                        CreationAuditEvents.PAST_CONFIRMED,
+                        CreationAuditEvents.PAST_REFUSED,
+                        CreationAuditEvents.PAST_ANNULMENT_ASKED,
+                        CreationAuditEvents.PAST_CONFIRMATION_ASKED,
+                        CreationAuditEvents.ARRIVAL_CONFIRMED,
+                        CreationAuditEvents.ARRIVAL_REFUSED,
+                        CreationAuditEvents.INITIATIVE_BROUGHT_IN,
+                        SharedAuditEvents.INITIATIVE_CONFIRMATION_ASKED,
+                        SharedAuditEvents.INITIATIVE_EARLIER_LAUNCH_CORRECTED,
+                        SharedAuditEvents.INITIATIVE_EARLIER_MILESTONE_CORRECTED,
+                        SharedAuditEvents.INITIATIVE_EARLIER_MILESTONE_OPEN,
+                        CreationAuditEvents.EARLIER_MINUTES,
+                        SharedAuditEvents.INITIATIVE_MILESTONE_BROUGHT_IN,
+                        SharedAuditEvents.INITIATIVE_STANDING_CORRECTED)
+                .retainedAs(DECISIONS, SharedAuditEvents.INITIATIVE_MILESTONE_BROUGHT_IN)
                 .files(PageFiles.of("/initiatives/{id}/arrival", FILES))
                 .evidence(FILES));
     }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditStream;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +47,8 @@ public record PassedMilestone(
 
     /** Returns its audit entry for the imported initiative. */
     AuditEntry entry(UUID initiative) {
-        AuditEntry entry = AuditEntry.of(AuditStream.initiative(initiative), "initiative.milestone-brought-in")
+        AuditEntry entry = AuditEntry.of(
+                        AuditStream.initiative(initiative), SharedAuditEvents.INITIATIVE_MILESTONE_BROUGHT_IN)
                 .with("milestone", phase.milestone())
                 .with("phase", phase.name())
                 .with("decided", day.toString())

@@ -9,6 +9,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.command.CommandRoute;
+import org.hito.creation.CreationAuditEvents;
 import org.hito.form.FormOption;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamRole;
@@ -113,7 +114,7 @@ public class RecordMinutes implements FormCommand<InitiativeImportContext, Passe
                 List.copyOf(files),
                 before.undocumented());
         importTable.saveMilestone(id, after);
-        auditLog.record(AuditEntry.of(AuditStream.initiative(id), "initiative.earlier-minutes")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(id), CreationAuditEvents.EARLIER_MINUTES)
                 .with("milestone", after.phase().milestone())
                 .with("decidedBy", after.decidedBy())
                 .with("minutes", after.minutes())

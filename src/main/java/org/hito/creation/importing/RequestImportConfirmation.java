@@ -8,6 +8,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.council.item.ItemKind;
@@ -183,7 +184,8 @@ public class RequestImportConfirmation
                 initiativeImport.item()));
         importTable.confirmationRequested(id, item);
         included.forEach(it -> workbooks.update(it, InitiativeImport.Confirmation.ASKED, item));
-        AuditEntry requestEntry = AuditEntry.of(AuditStream.initiative(id), "initiative.confirmation-asked")
+        AuditEntry requestEntry = AuditEntry.of(
+                        AuditStream.initiative(id), SharedAuditEvents.INITIATIVE_CONFIRMATION_ASKED)
                 .with("item", item.toString());
         auditLog.record(InitiativeBodyRecords.withBodies(requestEntry, initiative));
     }

@@ -13,6 +13,7 @@ import org.hito.council.item.ItemKind;
 import org.hito.council.item.SupersededDecisions;
 import org.hito.council.round.RoundClosed;
 import org.hito.council.rule.Outcome;
+import org.hito.creation.CreationAuditEvents;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
@@ -27,12 +28,6 @@ import org.springframework.transaction.annotation.Transactional;
 /** Applies the council's decision on the confirmation or the annulment of an imported workbook. */
 @Component
 class WorkbookDecisionListener {
-
-    static final String CONFIRMED = "initiative.past-confirmed";
-    static final String REFUSED = "initiative.past-refused";
-    static final String ANNULMENT_APPLIED = "initiative.past-annulment-applied";
-    static final String ANNULMENT_REFUSED = "initiative.past-annulment-refused";
-    static final String ANNULMENT_NOT_APPLIED = "initiative.past-annulment-not-applied";
 
     private final ImportedWorkbooks workbooks;
     private final ImportBatches batches;
@@ -82,7 +77,7 @@ class WorkbookDecisionListener {
                         approved ? InitiativeImport.Confirmation.CONFIRMED : InitiativeImport.Confirmation.REFUSED,
                         event.item());
                 if (!past.summary().isEmpty()) {
-                    announce(past, approved ? CONFIRMED : REFUSED);
+                    announce(past, approved ? CreationAuditEvents.PAST_CONFIRMED : CreationAuditEvents.PAST_REFUSED);
                 }
             }
         }
@@ -100,16 +95,16 @@ class WorkbookDecisionListener {
         workbooks.annulmentAsked(past.batch(), null, null, null);
         UUID person = Objects.requireNonNull(past.annulmentAskedBy());
         if (!approved) {
-            announce(past, ANNULMENT_REFUSED);
+            announce(past, CreationAuditEvents.PAST_ANNULMENT_REFUSED);
         } else if (!team.holds(past.initiative(), person, TeamRole.DIRECTOR)) {
-            announce(past, ANNULMENT_NOT_APPLIED);
+            announce(past, CreationAuditEvents.PAST_ANNULMENT_NOT_APPLIED);
         } else {
             currentUser.as(ActingUser.person(person), () -> {
                 annulment.annul(
                         batches.find(past.batch()).orElseThrow(), Objects.requireNonNull(past.annulmentGrounds()));
                 return true;
             });
-            announce(past, ANNULMENT_APPLIED);
+            announce(past, CreationAuditEvents.PAST_ANNULMENT_APPLIED);
         }
     }
 

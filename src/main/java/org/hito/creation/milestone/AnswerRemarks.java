@@ -6,6 +6,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.creation.CreationAuditEvents;
 import org.hito.creation.phase.Remarks;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
@@ -37,7 +38,7 @@ public class AnswerRemarks {
         Initiative initiative = initiatives.get(id);
         int round = initiative.milestone(phase).round() + 1;
         remarks.reopen(id, phase, round, List.copyOf(new LinkedHashSet<>(reopen)));
-        auditLog.record(AuditEntry.of(AuditStream.initiative(id), "initiative.remarks-answered")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(id), CreationAuditEvents.REMARKS_ANSWERED)
                 .with("milestone", phase.milestone())
                 .with("round", round)
                 .with("steps", reopen));

@@ -7,6 +7,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.council.item.ItemDocument;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
@@ -109,7 +110,7 @@ public class CompileDossier {
         delay.submitted(id, phase);
         Instant now = clock.instant();
         frozen.freeze(new FrozenDossier(UUID.randomUUID(), id, phase, round, item, canonical, sha256, now));
-        auditLog.record(AuditEntry.of(AuditStream.initiative(id), "initiative.milestone-submitted")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(id), SharedAuditEvents.INITIATIVE_MILESTONE_SUBMITTED)
                 .with("milestone", phase.milestone())
                 .with("phase", phase.name())
                 .with("round", round)

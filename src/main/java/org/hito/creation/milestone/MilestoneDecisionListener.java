@@ -13,6 +13,7 @@ import org.hito.council.round.RoundAdjourned;
 import org.hito.council.round.RoundClosed;
 import org.hito.council.round.RoundResumed;
 import org.hito.council.rule.Outcome;
+import org.hito.creation.CreationAuditEvents;
 import org.hito.creation.dossier.FrozenDossiers;
 import org.hito.creation.phase.LifecycleTransition;
 import org.hito.creation.phase.PhaseEndRecorder;
@@ -85,7 +86,7 @@ class MilestoneDecisionListener {
         if (outcome == MilestoneStatus.RETURNED) {
             remarks.save(initiative, phase, round, numbered(event.remarks()));
         }
-        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "initiative.milestone-decided")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), CreationAuditEvents.MILESTONE_DECIDED)
                 .with("milestone", phase.milestone())
                 .with("round", round)
                 .with("outcome", outcome.name())

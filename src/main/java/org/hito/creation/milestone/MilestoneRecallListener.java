@@ -6,6 +6,7 @@ import org.hito.audit.AuditStream;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.round.Recallable;
+import org.hito.creation.CreationAuditEvents;
 import org.hito.creation.dossier.FrozenDossier;
 import org.hito.creation.dossier.FrozenDossiers;
 import org.hito.initiative.Initiatives;
@@ -42,10 +43,11 @@ class MilestoneRecallListener implements Recallable {
             it.recall(dossier.phase());
             return it;
         });
-        auditLog.record(AuditEntry.of(AuditStream.initiative(dossier.initiative()), MilestoneRecords.RECALLED)
-                .with("milestone", dossier.phase().milestone())
-                .with("round", dossier.round())
-                .with("item", item.id().toString())
-                .with("grounds", grounds));
+        auditLog.record(
+                AuditEntry.of(AuditStream.initiative(dossier.initiative()), CreationAuditEvents.MILESTONE_RECALLED)
+                        .with("milestone", dossier.phase().milestone())
+                        .with("round", dossier.round())
+                        .with("item", item.id().toString())
+                        .with("grounds", grounds));
     }
 }

@@ -14,12 +14,15 @@ import java.util.Set;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Rows;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.rule.Outcome;
+import org.hito.creation.CreationAuditEvents;
 import org.hito.creation.phase.Remarks;
 import org.hito.initiative.InitiativeLiveTables;
 import org.hito.initiative.Phase;
@@ -33,32 +36,34 @@ import org.springframework.stereotype.Component;
 @Component
 class MilestoneRecords implements RecordDeclaration {
 
-    static final String RECALLED = "initiative.milestone-recalled";
-
     private static final String MILESTONE = "milestone";
-    private static final String DECIDED = "initiative.milestone-decided";
-    private static final String SUBMITTED = "initiative.milestone-submitted";
-    private static final String BROUGHT_IN = "initiative.milestone-brought-in";
-    private static final String OPEN_AFTER_ALL = "initiative.earlier-milestone-open";
 
     private static final String PLANNED = "planned";
-    private static final Set<String> PLANNED_ANEW = Set.of("initiative.replanned", "initiative.given-time-back");
+    private static final Set<String> PLANNED_ANEW =
+            Set.of(SharedAuditEvents.INITIATIVE_REPLANNED, SharedAuditEvents.INITIATIVE_GIVEN_TIME_BACK);
     private static final String REMARKS = "remarks";
     private static final String PLANNED_HERE = " WHERE initiative NOT IN (SELECT initiative FROM creation_arrival)";
 
     /** The status implied by an audit event that has no outcome. */
-    private static final Map<String, String> STANDS =
-            Map.of(SUBMITTED, "SUBMITTED", BROUGHT_IN, "BROUGHT_IN", OPEN_AFTER_ALL, NOTHING, RECALLED, NOTHING);
+    private static final Map<String, String> STANDS = Map.of(
+            SharedAuditEvents.INITIATIVE_MILESTONE_SUBMITTED,
+            "SUBMITTED",
+            SharedAuditEvents.INITIATIVE_MILESTONE_BROUGHT_IN,
+            "BROUGHT_IN",
+            SharedAuditEvents.INITIATIVE_EARLIER_MILESTONE_OPEN,
+            NOTHING,
+            CreationAuditEvents.MILESTONE_RECALLED,
+            NOTHING);
 
     /** Whether the vote on a milestone is on hold after each audit event. */
     private static final Map<String, Boolean> RESTS = Map.of(
-            "council.round-opened",
+            CouncilAuditEvents.ROUND_OPENED,
             false,
-            "council.round-adjourned",
+            CouncilAuditEvents.ROUND_ADJOURNED,
             true,
-            "council.round-without-quorum",
+            CouncilAuditEvents.ROUND_WITHOUT_QUORUM,
             true,
-            "council.round-lapsed",
+            CouncilAuditEvents.ROUND_LAPSED,
             false);
 
     private final AuditedRows rows;
@@ -74,19 +79,19 @@ class MilestoneRecords implements RecordDeclaration {
                 .parts("creation_remark")
                 .readableBy(READERS)
                 .events(
-                        RECALLED,
-                        "initiative.milestone-decided",
-                        "initiative.milestone-reopened",
-                        "initiative.milestone-submitted",
-                        "initiative.remarks-answered")
+                        CreationAuditEvents.MILESTONE_RECALLED,
+                        CreationAuditEvents.MILESTONE_DECIDED,
+                        CreationAuditEvents.MILESTONE_REOPENED,
+                        SharedAuditEvents.INITIATIVE_MILESTONE_SUBMITTED,
+                        CreationAuditEvents.REMARKS_ANSWERED)
                 .with(milestoneEvents())
                 .processes(READERS, "milestone-reopening")
                 .retainedAs(
                         DECISIONS,
                         "creation_remark",
-                        "initiative.milestone-decided",
-                        "initiative.milestone-reopened",
-                        "initiative.milestone-submitted")
+                        CreationAuditEvents.MILESTONE_DECIDED,
+                        CreationAuditEvents.MILESTONE_REOPENED,
+                        SharedAuditEvents.INITIATIVE_MILESTONE_SUBMITTED)
                 .shownOn(PageContent.initiative("/initiatives/{id}/plan", "milestone"))
                 .shownOn(PageContent.list("/initiatives", "milestone"))
                 .comparedBy(this::comparisons));
@@ -94,24 +99,29 @@ class MilestoneRecords implements RecordDeclaration {
 
     private static PublishedEvents milestoneEvents() {
         return PublishedEvents.of("milestone", "/initiatives/{initiative}", "milestone")
-                .on("submitted", "initiative.milestone-submitted")
-                .on("recalled", RECALLED)
+                .on("submitted", SharedAuditEvents.INITIATIVE_MILESTONE_SUBMITTED)
+                .on("recalled", CreationAuditEvents.MILESTONE_RECALLED)
                 .onValue(
                         "approved",
-                        "initiative.milestone-decided",
+                        CreationAuditEvents.MILESTONE_DECIDED,
                         "outcome",
                         Outcome.APPROVED,
                         Outcome.APPROVED_WITH_CONDITIONS)
-                .onValue("returned", "initiative.milestone-decided", "outcome", Outcome.RETURNED)
-                .onValue("rejected", "initiative.milestone-decided", "outcome", Outcome.REJECTED)
-                .on("reopened", "initiative.milestone-reopened");
+                .onValue("returned", CreationAuditEvents.MILESTONE_DECIDED, "outcome", Outcome.RETURNED)
+                .onValue("rejected", CreationAuditEvents.MILESTONE_DECIDED, "outcome", Outcome.REJECTED)
+                .on("reopened", CreationAuditEvents.MILESTONE_REOPENED);
     }
 
     private List<Comparison> comparisons() {
         return List.of(
                 new Comparison(
                         MILESTONE,
-                        Set.of(DECIDED, SUBMITTED, BROUGHT_IN, OPEN_AFTER_ALL, RECALLED),
+                        Set.of(
+                                CreationAuditEvents.MILESTONE_DECIDED,
+                                SharedAuditEvents.INITIATIVE_MILESTONE_SUBMITTED,
+                                SharedAuditEvents.INITIATIVE_MILESTONE_BROUGHT_IN,
+                                SharedAuditEvents.INITIATIVE_EARLIER_MILESTONE_OPEN,
+                                CreationAuditEvents.MILESTONE_RECALLED),
                         List.of(MILESTONE),
                         List.of("outcome"),
                         Match.LAST,
@@ -123,7 +133,9 @@ class MilestoneRecords implements RecordDeclaration {
                         (event, outcome) -> outcome == null ? STANDS.get(event) : outcome),
                 new Comparison(
                                 MILESTONE,
-                                Set.of(DECIDED, SUBMITTED),
+                                Set.of(
+                                        CreationAuditEvents.MILESTONE_DECIDED,
+                                        SharedAuditEvents.INITIATIVE_MILESTONE_SUBMITTED),
                                 List.of(MILESTONE),
                                 List.of("decidedAt"),
                                 Match.COPY,
@@ -132,13 +144,17 @@ class MilestoneRecords implements RecordDeclaration {
                                         SELECT initiative, phase, decided AS "decidedAt" FROM initiative_milestone WHERE NOT brought_in
                                         """),
                                 // a resubmitted milestone has no decision time until it is decided again
-                                (event, at) -> at != null ? at : event.equals(SUBMITTED) ? NOTHING : UNTOLD)
+                                (event, at) -> at != null
+                                        ? at
+                                        : event.equals(SharedAuditEvents.INITIATIVE_MILESTONE_SUBMITTED)
+                                                ? NOTHING
+                                                : UNTOLD)
                         .since("decidedAt")
                         .alwaysEntered(),
                 // how often it was submitted
                 new Comparison(
                                 MILESTONE,
-                                Set.of(SUBMITTED),
+                                Set.of(SharedAuditEvents.INITIATIVE_MILESTONE_SUBMITTED),
                                 List.of(MILESTONE),
                                 List.of("round"),
                                 Match.COPY,
@@ -170,7 +186,7 @@ class MilestoneRecords implements RecordDeclaration {
                 // each decision with the remarks that came with it
                 new Comparison(
                                 MILESTONE,
-                                Set.of(DECIDED),
+                                Set.of(CreationAuditEvents.MILESTONE_DECIDED),
                                 List.of(MILESTONE, "round"),
                                 List.of(REMARKS),
                                 Match.COPY,
@@ -185,7 +201,7 @@ class MilestoneRecords implements RecordDeclaration {
                         .since(REMARKS),
                 new Comparison(
                                 MILESTONE,
-                                Set.of("initiative.check-met", "initiative.check-not-met"),
+                                Set.of(CreationAuditEvents.CHECK_MET, SharedAuditEvents.INITIATIVE_CHECK_NOT_MET),
                                 List.of("check", "phase", "round"),
                                 List.of("met", "sha256"),
                                 Match.LAST,
@@ -219,7 +235,7 @@ class MilestoneRecords implements RecordDeclaration {
                 // the original plan: for a changed date, the value before the first change
                 new Comparison(
                                 MILESTONE,
-                                Set.of("initiative.registered"),
+                                Set.of(SharedAuditEvents.INITIATIVE_REGISTERED),
                                 List.of(),
                                 List.of(PLANNED),
                                 Match.COPY,
@@ -235,7 +251,9 @@ class MilestoneRecords implements RecordDeclaration {
                         .since(PLANNED),
                 new Comparison(
                         MILESTONE,
-                        Set.of(BROUGHT_IN, "initiative.earlier-milestone-corrected"),
+                        Set.of(
+                                SharedAuditEvents.INITIATIVE_MILESTONE_BROUGHT_IN,
+                                SharedAuditEvents.INITIATIVE_EARLIER_MILESTONE_CORRECTED),
                         List.of(MILESTONE),
                         List.of("decided", "decidedBy"),
                         Match.COPY,
@@ -245,7 +263,7 @@ class MilestoneRecords implements RecordDeclaration {
                                 """)),
                 new Comparison(
                                 "dossier",
-                                Set.of(SUBMITTED),
+                                Set.of(SharedAuditEvents.INITIATIVE_MILESTONE_SUBMITTED),
                                 List.of(MILESTONE, "round"),
                                 List.of("sha256", "item", "submittedAt"),
                                 Match.EACH,

@@ -9,6 +9,7 @@ import org.hito.audit.AuditStream;
 import org.hito.council.condition.ConditionLapsed;
 import org.hito.council.condition.ConditionList;
 import org.hito.council.item.ItemKind;
+import org.hito.creation.CreationAuditEvents;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.creation.phase.ReopenedMilestones;
 import org.hito.creation.phase.Reopening;
@@ -64,7 +65,7 @@ public class ReopenMilestone {
             reopenedMilestones.add(
                     new Reopening(event.condition(), initiative, phase, event.text(), event.due(), null),
                     clock.instant());
-            auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "initiative.milestone-reopened")
+            auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), CreationAuditEvents.MILESTONE_REOPENED)
                     .with("milestone", phase.milestone())
                     .with("condition", event.condition().toString())
                     .with("text", event.text()));

@@ -5,6 +5,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeOperating;
 import org.hito.initiative.Initiatives;
@@ -41,7 +42,7 @@ public class BeginOperation {
         });
         Milestone last = operating.milestone(Phase.IMPLEMENTATION);
         Instant decided = last.broughtIn() ? last.decided() : null;
-        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "initiative.operating")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), SharedAuditEvents.INITIATIVE_OPERATING)
                 .with("name", operating.name())
                 .with("since", decided == null ? null : calendar.dayOf(decided).toString()));
         events.publishEvent(new InitiativeOperating(initiative));

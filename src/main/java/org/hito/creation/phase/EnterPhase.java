@@ -4,6 +4,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.creation.CreationAuditEvents;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
 import org.springframework.stereotype.Component;
@@ -29,7 +30,7 @@ public class EnterPhase {
     @Transactional(propagation = Propagation.MANDATORY)
     public int execute(UUID initiative, Phase phase) {
         int round = initiatives.change(initiative, it -> it.enter(phase));
-        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "initiative.phase-entered")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), CreationAuditEvents.PHASE_ENTERED)
                 .with("phase", phase.name())
                 .with("round", round));
         return round;

@@ -9,14 +9,13 @@ import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.creation.CreationAuditEvents;
 import org.springframework.stereotype.Component;
 
 /** Declares the audit entries written when an initiative is annulled (entered by mistake) or marked as only a trial. */
 @Component
 class ExclusionRecords implements RecordDeclaration {
 
-    static final String ANNULLED = "initiative.annulled";
-    static final String TRIAL = "initiative.marked-as-trial";
     static final String REASON = "exclusion";
     static final String INITIATIVE = "ofInitiative";
 
@@ -32,10 +31,10 @@ class ExclusionRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.withoutTable("initiative-exclusion")
                 .readableBy(ReadRule.READERS)
-                .events(ANNULLED, TRIAL)
+                .events(CreationAuditEvents.INITIATIVE_ANNULLED, CreationAuditEvents.MARKED_AS_TRIAL)
                 .with(PublishedEvents.of("initiative", "/initiatives/{initiative}")
-                        .on("annulled", ANNULLED)
-                        .on("marked-as-trial", TRIAL))
+                        .on("annulled", CreationAuditEvents.INITIATIVE_ANNULLED)
+                        .on("marked-as-trial", CreationAuditEvents.MARKED_AS_TRIAL))
                 .comparedBy(this::comparisons));
     }
 
@@ -43,7 +42,7 @@ class ExclusionRecords implements RecordDeclaration {
         return List.of(
                 new Comparison(
                         "initiative",
-                        Set.of(ANNULLED, TRIAL),
+                        Set.of(CreationAuditEvents.INITIATIVE_ANNULLED, CreationAuditEvents.MARKED_AS_TRIAL),
                         List.of(),
                         List.of(REASON),
                         Comparison.Match.LAST,
@@ -51,7 +50,7 @@ class ExclusionRecords implements RecordDeclaration {
                 Annulments.comparison(
                         rows,
                         InitiativeExcluder.TYPE,
-                        ANNULLED,
+                        CreationAuditEvents.INITIATIVE_ANNULLED,
                         PAGE,
                         INITIATIVE,
                         "SELECT id, id AS page FROM initiative"));

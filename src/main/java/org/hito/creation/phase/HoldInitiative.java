@@ -7,6 +7,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
@@ -68,7 +69,7 @@ public class HoldInitiative implements InputCommand<Initiative, ReasonAndDateReq
         });
         Instant now = clock.instant();
         initiativeHolds.begin(initiative, now);
-        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "initiative.held")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), SharedAuditEvents.INITIATIVE_HELD)
                 .with("grounds", grounds)
                 .with("until", until == null ? null : until.toString())
                 .with("heldAt", now.toString()));

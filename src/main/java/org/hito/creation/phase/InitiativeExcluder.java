@@ -8,6 +8,7 @@ import org.hito.annulment.DependentRecords.Dependent;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.creation.CreationAuditEvents;
 import org.hito.initiative.Exclusion;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAnnulled;
@@ -71,13 +72,13 @@ public class InitiativeExcluder {
 
     public void annul(UUID initiative, String grounds) {
         requireUnused(initiative);
-        AuditEntry entry = exclude(initiative, Exclusion.ANNULLED, ExclusionRecords.ANNULLED, grounds);
+        AuditEntry entry = exclude(initiative, Exclusion.ANNULLED, CreationAuditEvents.INITIATIVE_ANNULLED, grounds);
         annulments.add(TYPE, initiative, grounds, null, entry.with(ExclusionRecords.INITIATIVE, initiative.toString()));
         transition.announce(new InitiativeAnnulled(initiative));
     }
 
     void markAsTrial(UUID initiative, String grounds) {
-        auditLog.record(exclude(initiative, Exclusion.TRIAL, ExclusionRecords.TRIAL, grounds)
+        auditLog.record(exclude(initiative, Exclusion.TRIAL, CreationAuditEvents.MARKED_AS_TRIAL, grounds)
                 .with("grounds", grounds));
     }
 

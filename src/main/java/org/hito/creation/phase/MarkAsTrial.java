@@ -9,6 +9,7 @@ import org.hito.command.InputCommand;
 import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.ReasonRequest;
+import org.hito.creation.CreationAuditEvents;
 import org.hito.initiative.Exclusion;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
@@ -60,7 +61,7 @@ class MarkAsTrial implements InputCommand<Initiative, ReasonRequest, None> {
         if (council != null) {
             inAppNotifications.put(
                     List.of(InAppNotifications.key("chair", council), InAppNotifications.key("member", council)),
-                    ExclusionRecords.TRIAL,
+                    CreationAuditEvents.MARKED_AS_TRIAL,
                     Map.of("name", initiative.name()),
                     initiative.id());
         }

@@ -8,6 +8,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
@@ -21,9 +22,6 @@ import org.springframework.transaction.annotation.Transactional;
 /** Notifies the director and the chair that a phase has passed its planned date, once per date. It blocks nothing. */
 @Component
 public class NotifyDelay {
-
-    /** The notification is withdrawn when the milestone is replanned, submitted or reached; see {@link InAppNotifications#withdraw}. */
-    static final String EVENT = "initiative.delayed";
 
     private final Initiatives initiatives;
     private final InAppNotifications inAppNotifications;
@@ -50,10 +48,10 @@ public class NotifyDelay {
         }
         inAppNotifications.put(
                 readers,
-                EVENT,
+                SharedAuditEvents.INITIATIVE_DELAYED,
                 Map.of("name", initiative.name(), "milestone", phase.milestone(), "planned", planned.toString()),
                 id);
-        auditLog.record(AuditEntry.of(AuditStream.initiative(id), EVENT)
+        auditLog.record(AuditEntry.of(AuditStream.initiative(id), SharedAuditEvents.INITIATIVE_DELAYED)
                 .with("milestone", phase.milestone())
                 .with("planned", planned.toString()));
     }
@@ -61,7 +59,7 @@ public class NotifyDelay {
     /** Withdraws the notification, because the milestone was submitted or turns out to have been reached earlier. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void submitted(UUID id, Phase phase) {
-        inAppNotifications.withdraw(EVENT, id, Map.of("milestone", phase.milestone()));
+        inAppNotifications.withdraw(SharedAuditEvents.INITIATIVE_DELAYED, id, Map.of("milestone", phase.milestone()));
     }
 
     private boolean first(UUID initiative, Phase phase, LocalDate planned) {

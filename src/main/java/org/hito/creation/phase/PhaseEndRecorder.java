@@ -5,6 +5,8 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.audit.SharedAuditEvents;
+import org.hito.creation.CreationAuditEvents;
 import org.hito.initiative.InitiativeClosed;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
@@ -33,13 +35,14 @@ public class PhaseEndRecorder {
     }
 
     public void left(UUID initiative, Phase phase) {
-        inAppNotifications.withdraw(NotifyDelay.EVENT, initiative, Map.of("milestone", phase.milestone()));
-        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "initiative.phase-left")
+        inAppNotifications.withdraw(
+                SharedAuditEvents.INITIATIVE_DELAYED, initiative, Map.of("milestone", phase.milestone()));
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), CreationAuditEvents.PHASE_LEFT)
                 .with("phase", phase.name()));
     }
 
     public void closed(UUID initiative) {
-        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "initiative.closed")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), SharedAuditEvents.INITIATIVE_CLOSED)
                 .with("closedAt", String.valueOf(initiatives.get(initiative).closedAt())));
         events.publishEvent(new InitiativeClosed(initiative));
     }

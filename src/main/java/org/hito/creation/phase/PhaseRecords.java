@@ -15,10 +15,13 @@ import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
 import org.hito.audit.ErasureTerms;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.creation.CreationAuditEvents;
+import org.hito.initiative.InitiativeAuditEvents;
 import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -28,17 +31,18 @@ import org.springframework.stereotype.Component;
 class PhaseRecords implements RecordDeclaration {
 
     private static final String INITIATIVE = "initiative";
-    private static final String REGISTERED = "initiative.registered";
-    private static final String CORRECTED = "initiative.registration-corrected";
     private static final String DESCRIPTION = "described";
     private static final List<String> DESCRIBED = List.of("territory", "economicActivity", "activityName");
-    private static final String CLOSED = "initiative.closed";
-    private static final String IN_ORDER = "operation.closed-in-order";
-    private static final String WITHDRAWN = "initiative.withdrawn";
-    private static final String HELD = "initiative.held";
 
-    private static final Map<String, String> BEYOND =
-            Map.of("initiative.operating", "OPERATING", CLOSED, "CLOSED", IN_ORDER, "CLOSED", WITHDRAWN, "CLOSED");
+    private static final Map<String, String> BEYOND = Map.of(
+            SharedAuditEvents.INITIATIVE_OPERATING,
+            "OPERATING",
+            SharedAuditEvents.INITIATIVE_CLOSED,
+            "CLOSED",
+            SharedAuditEvents.CLOSED_IN_ORDER,
+            "CLOSED",
+            SharedAuditEvents.INITIATIVE_WITHDRAWN,
+            "CLOSED");
 
     private final AuditedRows rows;
 
@@ -51,19 +55,19 @@ class PhaseRecords implements RecordDeclaration {
         return List.of(RecordType.withoutTable("phase")
                 .readableBy(READERS)
                 .events(
-                        "initiative.check-met",
-                        "initiative.check-not-met",
-                        "initiative.closed",
-                        "initiative.delayed",
-                        "initiative.given-time-back",
-                        "initiative.held",
-                        "initiative.launched",
-                        "initiative.operating",
-                        "initiative.phase-entered",
-                        "initiative.phase-left",
-                        "initiative.replanned",
-                        "initiative.resumed",
-                        "initiative.withdrawn")
+                        CreationAuditEvents.CHECK_MET,
+                        SharedAuditEvents.INITIATIVE_CHECK_NOT_MET,
+                        SharedAuditEvents.INITIATIVE_CLOSED,
+                        SharedAuditEvents.INITIATIVE_DELAYED,
+                        SharedAuditEvents.INITIATIVE_GIVEN_TIME_BACK,
+                        SharedAuditEvents.INITIATIVE_HELD,
+                        SharedAuditEvents.INITIATIVE_LAUNCHED,
+                        SharedAuditEvents.INITIATIVE_OPERATING,
+                        CreationAuditEvents.PHASE_ENTERED,
+                        CreationAuditEvents.PHASE_LEFT,
+                        SharedAuditEvents.INITIATIVE_REPLANNED,
+                        SharedAuditEvents.INITIATIVE_RESUMED,
+                        SharedAuditEvents.INITIATIVE_WITHDRAWN)
                 .with(initiativeEvents())
                 .with(phaseEvents())
                 .processes(
@@ -78,16 +82,16 @@ class PhaseRecords implements RecordDeclaration {
 
     private static PublishedEvents initiativeEvents() {
         return PublishedEvents.of("initiative", "/initiatives/{initiative}")
-                .on("launched", "initiative.launched")
-                .on("paused", "initiative.held")
-                .on("resumed", "initiative.resumed")
-                .on("withdrawn", "initiative.withdrawn")
-                .on("closed", "initiative.closed");
+                .on("launched", SharedAuditEvents.INITIATIVE_LAUNCHED)
+                .on("paused", SharedAuditEvents.INITIATIVE_HELD)
+                .on("resumed", SharedAuditEvents.INITIATIVE_RESUMED)
+                .on("withdrawn", SharedAuditEvents.INITIATIVE_WITHDRAWN)
+                .on("closed", SharedAuditEvents.INITIATIVE_CLOSED);
     }
 
     private static PublishedEvents phaseEvents() {
         return PublishedEvents.of("phase", "/initiatives/{initiative}", "phase")
-                .on("started", "initiative.phase-entered");
+                .on("started", CreationAuditEvents.PHASE_ENTERED);
     }
 
     private List<Comparison> comparisons() {
@@ -95,7 +99,7 @@ class PhaseRecords implements RecordDeclaration {
                 // every initiative has all its milestones, decided or not
                 new Comparison(
                         INITIATIVE,
-                        Set.of(REGISTERED),
+                        Set.of(SharedAuditEvents.INITIATIVE_REGISTERED),
                         List.of(),
                         List.of("milestones"),
                         Match.LAST,
@@ -109,7 +113,12 @@ class PhaseRecords implements RecordDeclaration {
                                 Stream.of(Phase.values()).map(Phase::name).toList()),
                 new Comparison(
                                 INITIATIVE,
-                                Set.of("initiative.phase-entered", "initiative.operating", CLOSED, IN_ORDER, WITHDRAWN),
+                                Set.of(
+                                        CreationAuditEvents.PHASE_ENTERED,
+                                        SharedAuditEvents.INITIATIVE_OPERATING,
+                                        SharedAuditEvents.INITIATIVE_CLOSED,
+                                        SharedAuditEvents.CLOSED_IN_ORDER,
+                                        SharedAuditEvents.INITIATIVE_WITHDRAWN),
                                 List.of(),
                                 List.of("phase"),
                                 Match.LAST,
@@ -125,25 +134,36 @@ class PhaseRecords implements RecordDeclaration {
                         .since("phase"),
                 new Comparison(
                         INITIATIVE,
-                        Set.of(HELD, "initiative.resumed", CLOSED, IN_ORDER, WITHDRAWN),
+                        Set.of(
+                                SharedAuditEvents.INITIATIVE_HELD,
+                                SharedAuditEvents.INITIATIVE_RESUMED,
+                                SharedAuditEvents.INITIATIVE_CLOSED,
+                                SharedAuditEvents.CLOSED_IN_ORDER,
+                                SharedAuditEvents.INITIATIVE_WITHDRAWN),
                         List.of(),
                         List.of(STATUS),
                         Match.COPY,
                         of(
                                 "SELECT id AS initiative, CASE WHEN status NOT IN ('REGISTERED', 'IN_CREATION', 'OPERATING', 'CLOSED') THEN status END AS status"
                                         + " FROM initiative"),
-                        (event, value) -> event.equals(HELD) ? "ON_HOLD" : null),
+                        (event, value) -> event.equals(SharedAuditEvents.INITIATIVE_HELD) ? "ON_HOLD" : null),
                 new Comparison(
                         INITIATIVE,
-                        Set.of(REGISTERED, HELD, "initiative.resumed", CLOSED, IN_ORDER, WITHDRAWN),
+                        Set.of(
+                                SharedAuditEvents.INITIATIVE_REGISTERED,
+                                SharedAuditEvents.INITIATIVE_HELD,
+                                SharedAuditEvents.INITIATIVE_RESUMED,
+                                SharedAuditEvents.INITIATIVE_CLOSED,
+                                SharedAuditEvents.CLOSED_IN_ORDER,
+                                SharedAuditEvents.INITIATIVE_WITHDRAWN),
                         List.of(),
                         List.of("until"),
                         Match.COPY,
                         of("SELECT id AS initiative, held_until AS until FROM initiative"),
-                        (event, until) -> event.equals(HELD) ? until : NOTHING),
+                        (event, until) -> event.equals(SharedAuditEvents.INITIATIVE_HELD) ? until : NOTHING),
                 new Comparison(
                                 INITIATIVE,
-                                Set.of(HELD),
+                                Set.of(SharedAuditEvents.INITIATIVE_HELD),
                                 List.of(),
                                 List.of(STATUS, "heldAt"),
                                 Match.EACH,
@@ -156,7 +176,7 @@ class PhaseRecords implements RecordDeclaration {
                 // matched by time, so that the end of a hold without an audit entry matches nothing
                 new Comparison(
                                 INITIATIVE,
-                                Set.of("initiative.resumed"),
+                                Set.of(SharedAuditEvents.INITIATIVE_RESUMED),
                                 List.of("resumedAt"),
                                 List.of("resumedAt"),
                                 Match.EACH,
@@ -165,7 +185,9 @@ class PhaseRecords implements RecordDeclaration {
                         .since("resumedAt"),
                 new Comparison(
                                 INITIATIVE,
-                                Set.of(REGISTERED, CORRECTED),
+                                Set.of(
+                                        SharedAuditEvents.INITIATIVE_REGISTERED,
+                                        SharedAuditEvents.INITIATIVE_REGISTRATION_CORRECTED),
                                 List.of(),
                                 List.of("registeredName"),
                                 Match.COPY,
@@ -175,7 +197,9 @@ class PhaseRecords implements RecordDeclaration {
                 // a correction
                 new Comparison(
                                 "answer",
-                                Set.of("initiative.described", CORRECTED),
+                                Set.of(
+                                        SharedAuditEvents.INITIATIVE_DESCRIBED,
+                                        SharedAuditEvents.INITIATIVE_REGISTRATION_CORRECTED),
                                 List.of(),
                                 List.of(DESCRIPTION),
                                 Match.LAST,
@@ -187,7 +211,7 @@ class PhaseRecords implements RecordDeclaration {
                         .since(DESCRIPTION),
                 new Comparison(
                                 "answer",
-                                Set.of(CORRECTED),
+                                Set.of(SharedAuditEvents.INITIATIVE_REGISTRATION_CORRECTED),
                                 List.of(),
                                 List.of("corrections", "correctedAt", AUTHOR),
                                 Match.COPY,
@@ -203,7 +227,9 @@ class PhaseRecords implements RecordDeclaration {
                 // earlier versions did not log the new values of a correction
                 new Comparison(
                                 INITIATIVE,
-                                Set.of(REGISTERED, CORRECTED),
+                                Set.of(
+                                        SharedAuditEvents.INITIATIVE_REGISTERED,
+                                        SharedAuditEvents.INITIATIVE_REGISTRATION_CORRECTED),
                                 List.of(),
                                 DESCRIBED,
                                 Match.COPY,
@@ -212,14 +238,16 @@ class PhaseRecords implements RecordDeclaration {
                                         SELECT id AS initiative, territory, economic_activity AS "economicActivity", activity_name AS "activityName"
                                         FROM initiative
                                         """),
-                                (event, value) ->
-                                        value == null && event.equals(CORRECTED) || ErasureTerms.areMarkedIn(value)
-                                                ? UNTOLD
-                                                : value)
+                                (event, value) -> value == null
+                                                        && event.equals(
+                                                                SharedAuditEvents.INITIATIVE_REGISTRATION_CORRECTED)
+                                                || ErasureTerms.areMarkedIn(value)
+                                        ? UNTOLD
+                                        : value)
                         .since(DESCRIBED.toArray(String[]::new)),
                 new Comparison(
                                 INITIATIVE,
-                                Set.of(REGISTERED, "initiative.succeeded"),
+                                Set.of(SharedAuditEvents.INITIATIVE_REGISTERED, InitiativeAuditEvents.SUCCEEDED),
                                 List.of(),
                                 List.of("directedBy"),
                                 Match.COPY,
@@ -227,7 +255,7 @@ class PhaseRecords implements RecordDeclaration {
                         .since("directedBy"),
                 new Comparison(
                                 INITIATIVE,
-                                Set.of(REGISTERED),
+                                Set.of(SharedAuditEvents.INITIATIVE_REGISTERED),
                                 List.of(),
                                 List.of("reference", "registeredAt"),
                                 Match.COPY,
@@ -236,18 +264,22 @@ class PhaseRecords implements RecordDeclaration {
                         .since("reference", "registeredAt"),
                 new Comparison(
                                 INITIATIVE,
-                                Set.of(REGISTERED, CLOSED, IN_ORDER),
+                                Set.of(
+                                        SharedAuditEvents.INITIATIVE_REGISTERED,
+                                        SharedAuditEvents.INITIATIVE_CLOSED,
+                                        SharedAuditEvents.CLOSED_IN_ORDER),
                                 List.of(),
                                 List.of("closedAt"),
                                 Match.COPY,
                                 of("SELECT id AS initiative, closed_at AS \"closedAt\" FROM initiative"),
-                                (event, moment) ->
-                                        moment == null ? event.equals(REGISTERED) ? NOTHING : UNTOLD : moment)
+                                (event, moment) -> moment == null
+                                        ? event.equals(SharedAuditEvents.INITIATIVE_REGISTERED) ? NOTHING : UNTOLD
+                                        : moment)
                         .since("closedAt"),
                 // imported initiatives are exempt from some comparisons
                 new Comparison(
                         INITIATIVE,
-                        Set.of("initiative.brought-in"),
+                        Set.of(CreationAuditEvents.INITIATIVE_BROUGHT_IN),
                         List.of(),
                         List.of(AUTHOR),
                         Match.LAST,
@@ -255,7 +287,7 @@ class PhaseRecords implements RecordDeclaration {
                 // a launch before the import is logged by another event
                 new Comparison(
                         INITIATIVE,
-                        Set.of("initiative.launched"),
+                        Set.of(SharedAuditEvents.INITIATIVE_LAUNCHED),
                         List.of(),
                         List.of("date"),
                         Match.COPY,
@@ -279,7 +311,7 @@ class PhaseRecords implements RecordDeclaration {
 
         @Override
         public String called(String field, String event, Map<String, @Nullable Object> data) {
-            return event.equals(CORRECTED) ? field : "data";
+            return event.equals(SharedAuditEvents.INITIATIVE_REGISTRATION_CORRECTED) ? field : "data";
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.initiative.Initiatives;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -28,7 +29,7 @@ public class RecordLaunch {
             it.launched(day);
             return it;
         });
-        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "initiative.launched")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), SharedAuditEvents.INITIATIVE_LAUNCHED)
                 .with("date", day.toString())
                 .with("place", place));
     }

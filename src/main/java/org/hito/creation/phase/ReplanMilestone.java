@@ -12,6 +12,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.audit.ChangeLog;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.command.CommandRoute;
 import org.hito.command.EditField;
 import org.hito.command.InlineEdit;
@@ -118,7 +119,8 @@ public class ReplanMilestone implements InputCommand<Initiative, ReplanMilestone
 
     @Override
     public ChangeLog changes(Initiative initiative) {
-        return ChangeLog.ofInitiative(initiative.id(), "initiative.replanned", "initiative.given-time-back");
+        return ChangeLog.ofInitiative(
+                initiative.id(), SharedAuditEvents.INITIATIVE_REPLANNED, SharedAuditEvents.INITIATIVE_GIVEN_TIME_BACK);
     }
 
     @Override
@@ -129,7 +131,7 @@ public class ReplanMilestone implements InputCommand<Initiative, ReplanMilestone
         UUID id = initiative.id();
         for (Move move : initiatives.change(id, it -> move(it, wanted))) {
             applyMove(id, move);
-            auditLog.record(AuditEntry.of(AuditStream.initiative(id), "initiative.replanned")
+            auditLog.record(AuditEntry.of(AuditStream.initiative(id), SharedAuditEvents.INITIATIVE_REPLANNED)
                     .with("milestone", move.phase().milestone())
                     .changed("planned", move.from().toString(), move.to().toString())
                     .with("date", move.to().toString())
@@ -157,7 +159,7 @@ public class ReplanMilestone implements InputCommand<Initiative, ReplanMilestone
         });
         for (Move move : moves) {
             applyMove(id, move);
-            auditLog.record(AuditEntry.of(AuditStream.initiative(id), "initiative.given-time-back")
+            auditLog.record(AuditEntry.of(AuditStream.initiative(id), SharedAuditEvents.INITIATIVE_GIVEN_TIME_BACK)
                     .with("milestone", move.phase().milestone())
                     .changed("planned", move.from().toString(), move.to().toString())
                     .with("date", move.to().toString()));
@@ -169,7 +171,9 @@ public class ReplanMilestone implements InputCommand<Initiative, ReplanMilestone
         changes.store(id, move, currentUser.get().person(), clock.instant());
         plannedDates.reschedule(id, move.phase(), move.to());
         inAppNotifications.withdraw(
-                NotifyDelay.EVENT, id, Map.of("milestone", move.phase().milestone()));
+                SharedAuditEvents.INITIATIVE_DELAYED,
+                id,
+                Map.of("milestone", move.phase().milestone()));
     }
 
     private List<Move> move(Initiative initiative, NewDate wanted) {

@@ -7,6 +7,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
@@ -118,7 +119,7 @@ public class ResumeInitiative implements InputCommand<Initiative, ReasonAndDateR
         Instant now = clock.instant();
         Instant since = initiativeHolds.end(initiative, now).orElse(now);
         Duration heldFor = Duration.between(since, now);
-        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "initiative.resumed")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), SharedAuditEvents.INITIATIVE_RESUMED)
                 .with("grounds", grounds)
                 .with("heldForDays", heldFor.toDays())
                 .with("resumedAt", now.toString()));

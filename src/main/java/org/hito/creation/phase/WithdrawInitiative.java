@@ -6,6 +6,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
@@ -79,7 +80,7 @@ public class WithdrawInitiative implements InputCommand<Initiative, ReasonAndDat
             return phase;
         });
         initiativeHolds.end(initiative, clock.instant());
-        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "initiative.withdrawn")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), SharedAuditEvents.INITIATIVE_WITHDRAWN)
                 .with("grounds", grounds));
         running.ifPresent(it -> ends.left(initiative, it));
         ends.closed(initiative);

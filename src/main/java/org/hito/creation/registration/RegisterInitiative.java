@@ -5,6 +5,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.creation.phase.Registrations;
 import org.hito.initiative.Initiative;
@@ -41,7 +42,7 @@ class RegisterInitiative {
     public Initiative execute(Registration registration, UUID director, DeployedForm form, ObjectNode data) {
         Initiative initiative = initiatives.register(registration, director);
         registrations.save(initiative.id(), form, data);
-        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative.id()), "initiative.described")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative.id()), SharedAuditEvents.INITIATIVE_DESCRIBED)
                 .with("data", data)
                 .reference(form.reference()));
         String key = initiative.id().toString();

@@ -8,6 +8,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Comparison;
+import org.hito.finance.FinanceAuditEvents;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.correction.AnnulledOrganisationReferences;
 import org.hito.platform.Rows;
@@ -21,11 +22,10 @@ import org.springframework.stereotype.Component;
 @Component
 class AnnulledPledges implements AnnulledOrganisationReferences {
 
-    static final String REMOVED = "actor.contribution-removed";
-
     /** Makes the comparisons of contributions expect no rows of a deleted pledge. */
     static final Comparison.Amended REMOVALS = new Comparison.Amended(
-            List.of(Amendable.annulledOnly(Contribution.TYPE, "contribution", REMOVED)), (event, value) -> value);
+            List.of(Amendable.annulledOnly(Contribution.TYPE, "contribution", FinanceAuditEvents.CONTRIBUTION_REMOVED)),
+            (event, value) -> value);
 
     record Pledge(UUID id, UUID initiative, String contributor) {}
 
@@ -61,10 +61,11 @@ class AnnulledPledges implements AnnulledOrganisationReferences {
                     .query((row, n) -> row.getObject(1, UUID.class))
                     .list());
         }
-        auditLog.record(AuditEntry.of(AuditStream.initiative(pledge.initiative()), REMOVED)
-                .with(Amendable.RECORD, pledge.id().toString())
-                .with("name", pledge.contributor())
-                .with("grounds", grounds));
+        auditLog.record(
+                AuditEntry.of(AuditStream.initiative(pledge.initiative()), FinanceAuditEvents.CONTRIBUTION_REMOVED)
+                        .with(Amendable.RECORD, pledge.id().toString())
+                        .with("name", pledge.contributor())
+                        .with("grounds", grounds));
     }
 
     /** A pledge from which a project has spent stays, because the project's own records refer to it. */

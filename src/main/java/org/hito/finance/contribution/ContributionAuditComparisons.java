@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Map;
 import org.hito.annulment.Annulments;
 import org.hito.audit.Comparison;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.audit.record.AuditedRows;
+import org.hito.finance.FinanceAuditEvents;
 import org.hito.finance.ledger.LedgerEntry;
 
 /**
@@ -17,25 +19,29 @@ final class ContributionAuditComparisons {
     private static final String ID = "contribution";
 
     private static final Map<String, PledgeChange.Kind> KINDS = Map.of(
-            ContributionAuditWriter.CORRECTED, PledgeChange.Kind.CORRECTED,
-            ContributionAuditWriter.RESCHEDULED, PledgeChange.Kind.RESCHEDULED,
-            ContributionAuditWriter.WRITTEN_OFF, PledgeChange.Kind.WRITTEN_OFF);
+            FinanceAuditEvents.CONTRIBUTION_CORRECTED, PledgeChange.Kind.CORRECTED,
+            SharedAuditEvents.CONTRIBUTION_RESCHEDULED, PledgeChange.Kind.RESCHEDULED,
+            FinanceAuditEvents.CONTRIBUTION_WRITTEN_OFF, PledgeChange.Kind.WRITTEN_OFF);
 
     private ContributionAuditComparisons() {}
 
     static List<Comparison> of(AuditedRows rows) {
         return List.of(
                 changes(rows),
-                annulled(rows, Contribution.TYPE, ContributionAuditWriter.ANNULLED, "id AS page FROM contribution"),
+                annulled(
+                        rows,
+                        Contribution.TYPE,
+                        FinanceAuditEvents.CONTRIBUTION_ANNULLED,
+                        "id AS page FROM contribution"),
                 annulled(
                         rows,
                         PledgeChange.WRITE_OFF,
-                        ContributionAuditWriter.WRITE_OFF_ANNULLED,
+                        FinanceAuditEvents.CONTRIBUTION_WRITE_OFF_ANNULLED,
                         "contribution AS page FROM contribution_change"),
                 annulled(
                                 rows,
                                 LedgerEntry.TYPE,
-                                ContributionAuditWriter.MOVEMENT_ANNULLED,
+                                SharedAuditEvents.CONTRIBUTION_MOVEMENT_ANNULLED,
                                 "contribution AS page FROM contribution_movement")
                         .listedBy(Annulments.RECORD));
     }

@@ -9,6 +9,8 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.audit.SharedAuditEvents;
+import org.hito.finance.FinanceAuditEvents;
 import org.hito.finance.ledger.ExpenseActions;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.ledger.Movement;
@@ -20,14 +22,7 @@ import org.springframework.stereotype.Component;
 class ContributionAuditWriter {
 
     static final String WITHDRAWN_AT = "withdrawnAt";
-    static final String CORRECTED = "actor.contribution-corrected";
-    static final String RESCHEDULED = "actor.contribution-rescheduled";
-    static final String WRITTEN_OFF = "actor.contribution-written-off";
-    static final String ANNULLED = "actor.contribution-annulled";
-    static final String WRITE_OFF_ANNULLED = "actor.contribution-write-off-annulled";
-    static final String REFUNDED = "actor.contribution-refunded";
     static final String TRANSFER = "transferReceipt";
-    static final String MOVEMENT_ANNULLED = "actor.contribution-movement-annulled";
 
     private final AuditLog auditLog;
 
@@ -37,35 +32,37 @@ class ContributionAuditWriter {
 
     /** @param received the receipts declared in the pledge's own form */
     void promised(Contribution it, List<Movement> received) {
-        auditLog.record(entryWithTerms("actor.contribution-recorded", it, received));
+        auditLog.record(entryWithTerms(FinanceAuditEvents.CONTRIBUTION_RECORDED, it, received));
     }
 
     void changed(Contribution before, Contribution after, List<Movement> received) {
-        auditLog.record(entryWithTerms("actor.contribution-changed", after, received)
+        auditLog.record(entryWithTerms(FinanceAuditEvents.CONTRIBUTION_CHANGED, after, received)
                 .changed("promise", before.amount() + " " + due(before), after.amount() + " " + due(after)));
     }
 
     /** Logs that the form in which the pledge was entered no longer lists it. */
     void dropped(Contribution it, Instant at) {
-        auditLog.record(entry("actor.contribution-dropped", it).with(WITHDRAWN_AT, at.toString()));
+        auditLog.record(entry(FinanceAuditEvents.CONTRIBUTION_DROPPED, it).with(WITHDRAWN_AT, at.toString()));
     }
 
     void withdrawn(Contribution it, String grounds, Instant at) {
-        auditLog.record(entry("actor.contribution-withdrawn", it)
+        auditLog.record(entry(FinanceAuditEvents.CONTRIBUTION_WITHDRAWN, it)
                 .with("grounds", grounds)
                 .with(WITHDRAWN_AT, at.toString()));
     }
 
     AuditEntry moved(Contribution it, Movement movement) {
         return moved(
-                movement.kind() == Movement.Kind.RECEIVED ? "actor.contribution-received" : "actor.contribution-spent",
+                movement.kind() == Movement.Kind.RECEIVED
+                        ? FinanceAuditEvents.CONTRIBUTION_RECEIVED
+                        : SharedAuditEvents.CONTRIBUTION_SPENT,
                 it,
                 movement);
     }
 
     /** @param transferReceipt null unless the refund is half of a transfer */
     AuditEntry refunded(Contribution it, Movement refund, @Nullable UUID transferReceipt) {
-        return moved(REFUNDED, it, refund)
+        return moved(FinanceAuditEvents.CONTRIBUTION_REFUNDED, it, refund)
                 .with("refunded", refund.amount().negate())
                 .with(TRANSFER, Objects.toString(transferReceipt, null));
     }
@@ -98,9 +95,9 @@ class ContributionAuditWriter {
     void edited(Contribution after, PledgeChange change, List<Movement> received) {
         AuditEntry entry =
                 switch (change.kind()) {
-                    case CORRECTED -> entryWithTerms(CORRECTED, after, received);
-                    case RESCHEDULED -> entryWithTerms(RESCHEDULED, after, received);
-                    case WRITTEN_OFF -> entry(WRITTEN_OFF, after);
+                    case CORRECTED -> entryWithTerms(FinanceAuditEvents.CONTRIBUTION_CORRECTED, after, received);
+                    case RESCHEDULED -> entryWithTerms(SharedAuditEvents.CONTRIBUTION_RESCHEDULED, after, received);
+                    case WRITTEN_OFF -> entry(FinanceAuditEvents.CONTRIBUTION_WRITTEN_OFF, after);
                 };
         auditLog.record(entry.with("change", change.id().toString())
                 .with("changedOn", change.day().toString())
@@ -114,16 +111,16 @@ class ContributionAuditWriter {
     }
 
     AuditEntry annulled(Contribution it) {
-        return entry(ANNULLED, it).with("status", ContributionStatus.WITHDRAWN.name());
+        return entry(FinanceAuditEvents.CONTRIBUTION_ANNULLED, it).with("status", ContributionStatus.WITHDRAWN.name());
     }
 
     AuditEntry annulled(Contribution it, PledgeChange writeOff) {
-        return entry(WRITE_OFF_ANNULLED, it).with("writtenOff", writeOff.writtenOff());
+        return entry(FinanceAuditEvents.CONTRIBUTION_WRITE_OFF_ANNULLED, it).with("writtenOff", writeOff.writtenOff());
     }
 
     /** @param it the contribution before the annulment */
     AuditEntry annulled(Contribution it, LedgerEntry movement) {
-        return entry(MOVEMENT_ANNULLED, it)
+        return entry(SharedAuditEvents.CONTRIBUTION_MOVEMENT_ANNULLED, it)
                 .with("received", movement.receipt() ? it.received().subtract(movement.amount()) : it.received())
                 .with(movement.receipt() ? "receipt" : "expense", movement.id().toString())
                 .with("moved", movement.amount())
@@ -134,8 +131,8 @@ class ContributionAuditWriter {
     AuditEntry refused(Contribution it, Movement.Kind kind) {
         return entry(
                 kind == Movement.Kind.RECEIVED
-                        ? "actor.contribution-receipt-refused"
-                        : "actor.contribution-spending-refused",
+                        ? SharedAuditEvents.CONTRIBUTION_RECEIPT_REFUSED
+                        : SharedAuditEvents.CONTRIBUTION_SPENDING_REFUSED,
                 it);
     }
 

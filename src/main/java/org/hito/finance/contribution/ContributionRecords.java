@@ -14,6 +14,7 @@ import java.util.Set;
 import org.hito.annulment.Annulments;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Rows;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.LoggedVersions;
 import org.hito.audit.record.MergedOrganisationIds;
@@ -23,6 +24,7 @@ import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.finance.FinanceAuditEvents;
 import org.hito.finance.ledger.ExpenseActions;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.ledger.Movement;
@@ -43,10 +45,10 @@ class ContributionRecords implements RecordDeclaration {
     private static final String RECORDED = "recordedAt";
     /** The entries that hold all terms of a pledge. */
     private static final Set<String> TERMS = Set.of(
-            "actor.contribution-recorded",
-            "actor.contribution-changed",
-            ContributionAuditWriter.CORRECTED,
-            ContributionAuditWriter.RESCHEDULED);
+            FinanceAuditEvents.CONTRIBUTION_RECORDED,
+            FinanceAuditEvents.CONTRIBUTION_CHANGED,
+            FinanceAuditEvents.CONTRIBUTION_CORRECTED,
+            SharedAuditEvents.CONTRIBUTION_RESCHEDULED);
 
     private static final List<String> GIVEN_IN_KIND = List.of("quantity", "unit", "valuation", "documents");
 
@@ -85,7 +87,10 @@ class ContributionRecords implements RecordDeclaration {
             "documents");
 
     private static final LoggedVersions MOVEMENT_VERSIONS = LoggedVersions.ofReplacedRecord(
-            Set.of("actor.contribution-received", "actor.contribution-spent", ContributionAuditWriter.REFUNDED),
+            Set.of(
+                    FinanceAuditEvents.CONTRIBUTION_RECEIVED,
+                    SharedAuditEvents.CONTRIBUTION_SPENT,
+                    FinanceAuditEvents.CONTRIBUTION_REFUNDED),
             Set.of(RECEIPT, EXPENSE),
             "moved",
             "day",
@@ -139,22 +144,22 @@ class ContributionRecords implements RecordDeclaration {
                         .refersTo("project", Annulments.notAnnulled(Contribution.TYPE, "it.id"))
                         .readableBy(TEAM)
                         .events(
-                                "actor.contribution-changed",
-                                "actor.contribution-dropped",
-                                "actor.contribution-receipt-refused",
-                                "actor.contribution-received",
-                                "actor.contribution-recorded",
-                                "actor.contribution-spending-refused",
-                                "actor.contribution-spent",
-                                "actor.contribution-withdrawn",
-                                ContributionAuditWriter.CORRECTED,
-                                ContributionAuditWriter.RESCHEDULED,
-                                ContributionAuditWriter.WRITTEN_OFF,
-                                ContributionAuditWriter.ANNULLED,
-                                AnnulledPledges.REMOVED,
-                                ContributionAuditWriter.REFUNDED,
-                                ContributionAuditWriter.WRITE_OFF_ANNULLED,
-                                ContributionAuditWriter.MOVEMENT_ANNULLED)
+                                FinanceAuditEvents.CONTRIBUTION_CHANGED,
+                                FinanceAuditEvents.CONTRIBUTION_DROPPED,
+                                SharedAuditEvents.CONTRIBUTION_RECEIPT_REFUSED,
+                                FinanceAuditEvents.CONTRIBUTION_RECEIVED,
+                                FinanceAuditEvents.CONTRIBUTION_RECORDED,
+                                SharedAuditEvents.CONTRIBUTION_SPENDING_REFUSED,
+                                SharedAuditEvents.CONTRIBUTION_SPENT,
+                                FinanceAuditEvents.CONTRIBUTION_WITHDRAWN,
+                                FinanceAuditEvents.CONTRIBUTION_CORRECTED,
+                                SharedAuditEvents.CONTRIBUTION_RESCHEDULED,
+                                FinanceAuditEvents.CONTRIBUTION_WRITTEN_OFF,
+                                FinanceAuditEvents.CONTRIBUTION_ANNULLED,
+                                FinanceAuditEvents.CONTRIBUTION_REMOVED,
+                                FinanceAuditEvents.CONTRIBUTION_REFUNDED,
+                                FinanceAuditEvents.CONTRIBUTION_WRITE_OFF_ANNULLED,
+                                SharedAuditEvents.CONTRIBUTION_MOVEMENT_ANNULLED)
                         .with(contributionEvents())
                         .with(PLEDGE_VERSIONS)
                         .with(MOVEMENT_VERSIONS)
@@ -202,25 +207,27 @@ class ContributionRecords implements RecordDeclaration {
                                 "organisation"))
                         .comparedBy(() -> exceptRemoved(comparisons()))
                         .comparedBy(() -> exceptRemoved(ContributionAuditComparisons.of(rows))),
-                RecordType.withoutTable("resource-plan").readableBy(READERS).events("actor.resources-needed"));
+                RecordType.withoutTable("resource-plan")
+                        .readableBy(READERS)
+                        .events(FinanceAuditEvents.RESOURCES_NEEDED));
     }
 
     private static PublishedEvents contributionEvents() {
         return PublishedEvents.of("contribution", "/contributions/{contribution}", "contribution", "receipt", "expense")
-                .on("pledged", "actor.contribution-recorded")
+                .on("pledged", FinanceAuditEvents.CONTRIBUTION_RECORDED)
                 .on(
                         "changed",
-                        "actor.contribution-changed",
-                        ContributionAuditWriter.CORRECTED,
-                        ContributionAuditWriter.RESCHEDULED,
-                        ContributionAuditWriter.WRITTEN_OFF,
-                        ContributionAuditWriter.WRITE_OFF_ANNULLED)
-                .on("annulled", ContributionAuditWriter.ANNULLED)
-                .on("movement-annulled", ContributionAuditWriter.MOVEMENT_ANNULLED)
-                .on("received", "actor.contribution-received")
-                .on("refunded", ContributionAuditWriter.REFUNDED)
-                .on("expense-recorded", "actor.contribution-spent")
-                .on("withdrawn", "actor.contribution-withdrawn", "actor.contribution-dropped")
+                        FinanceAuditEvents.CONTRIBUTION_CHANGED,
+                        FinanceAuditEvents.CONTRIBUTION_CORRECTED,
+                        SharedAuditEvents.CONTRIBUTION_RESCHEDULED,
+                        FinanceAuditEvents.CONTRIBUTION_WRITTEN_OFF,
+                        FinanceAuditEvents.CONTRIBUTION_WRITE_OFF_ANNULLED)
+                .on("annulled", FinanceAuditEvents.CONTRIBUTION_ANNULLED)
+                .on("movement-annulled", SharedAuditEvents.CONTRIBUTION_MOVEMENT_ANNULLED)
+                .on("received", FinanceAuditEvents.CONTRIBUTION_RECEIVED)
+                .on("refunded", FinanceAuditEvents.CONTRIBUTION_REFUNDED)
+                .on("expense-recorded", SharedAuditEvents.CONTRIBUTION_SPENT)
+                .on("withdrawn", FinanceAuditEvents.CONTRIBUTION_WITHDRAWN, FinanceAuditEvents.CONTRIBUTION_DROPPED)
                 .visibleToTeam();
     }
 
@@ -268,9 +275,9 @@ class ContributionRecords implements RecordDeclaration {
                 new Comparison(
                         ID,
                         Set.of(
-                                "actor.contribution-recorded",
-                                "actor.contribution-withdrawn",
-                                "actor.contribution-dropped"),
+                                FinanceAuditEvents.CONTRIBUTION_RECORDED,
+                                FinanceAuditEvents.CONTRIBUTION_WITHDRAWN,
+                                FinanceAuditEvents.CONTRIBUTION_DROPPED),
                         List.of(ID),
                         List.of(STATUS),
                         COPY,
@@ -282,7 +289,9 @@ class ContributionRecords implements RecordDeclaration {
                         (event, value) -> event.endsWith("-recorded") ? null : "WITHDRAWN"),
                 new Comparison(
                                 ID,
-                                Set.of("actor.contribution-withdrawn", "actor.contribution-dropped"),
+                                Set.of(
+                                        FinanceAuditEvents.CONTRIBUTION_WITHDRAWN,
+                                        FinanceAuditEvents.CONTRIBUTION_DROPPED),
                                 List.of(ID),
                                 List.of(ContributionAuditWriter.WITHDRAWN_AT),
                                 COPY,
@@ -295,12 +304,12 @@ class ContributionRecords implements RecordDeclaration {
                 new Comparison(
                                 ID,
                                 Set.of(
-                                        "actor.contribution-recorded",
-                                        "actor.contribution-changed",
-                                        "actor.contribution-received",
-                                        "actor.contribution-spent",
-                                        ContributionAuditWriter.REFUNDED,
-                                        ContributionAuditWriter.MOVEMENT_ANNULLED),
+                                        FinanceAuditEvents.CONTRIBUTION_RECORDED,
+                                        FinanceAuditEvents.CONTRIBUTION_CHANGED,
+                                        FinanceAuditEvents.CONTRIBUTION_RECEIVED,
+                                        SharedAuditEvents.CONTRIBUTION_SPENT,
+                                        FinanceAuditEvents.CONTRIBUTION_REFUNDED,
+                                        SharedAuditEvents.CONTRIBUTION_MOVEMENT_ANNULLED),
                                 List.of(ID),
                                 List.of("received", "project"),
                                 LAST,
@@ -350,7 +359,7 @@ class ContributionRecords implements RecordDeclaration {
                         .since(GIVEN_IN_KIND.toArray(String[]::new)),
                 new Comparison(
                                 "needs",
-                                Set.of("actor.resources-needed"),
+                                Set.of(FinanceAuditEvents.RESOURCES_NEEDED),
                                 List.of(),
                                 List.of("amount", "currency", "years", "toldAt"),
                                 LAST,
@@ -361,7 +370,7 @@ class ContributionRecords implements RecordDeclaration {
                         .since("amount", "currency", "years", "toldAt"),
                 new Comparison(
                                 RECEIPT,
-                                Set.of("actor.contribution-received"),
+                                Set.of(FinanceAuditEvents.CONTRIBUTION_RECEIVED),
                                 List.of(ID),
                                 List.of("moved", "day", "concept", "payee", "documents", RECORDED, AUTHOR),
                                 EACH,
@@ -370,7 +379,7 @@ class ContributionRecords implements RecordDeclaration {
                         .listedBy(RECEIPT),
                 new Comparison(
                                 EXPENSE,
-                                Set.of("actor.contribution-spent"),
+                                Set.of(SharedAuditEvents.CONTRIBUTION_SPENT),
                                 List.of(ID),
                                 List.of(
                                         "moved",
@@ -397,7 +406,7 @@ class ContributionRecords implements RecordDeclaration {
                         .listedBy(EXPENSE),
                 new Comparison(
                                 RECEIPT,
-                                Set.of(ContributionAuditWriter.REFUNDED),
+                                Set.of(FinanceAuditEvents.CONTRIBUTION_REFUNDED),
                                 List.of(ID),
                                 List.of(
                                         "moved",

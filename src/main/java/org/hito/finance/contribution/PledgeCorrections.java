@@ -10,7 +10,9 @@ import org.hito.annulment.Annulments;
 import org.hito.annulment.DependentRecords;
 import org.hito.annulment.DependentRecords.Dependent;
 import org.hito.audit.ChangeLog;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.command.Target;
+import org.hito.finance.FinanceAuditEvents;
 import org.hito.finance.ledger.EntryTitles;
 import org.hito.finance.ledger.LedgerEntries;
 import org.hito.finance.ledger.LedgerEntry;
@@ -131,9 +133,9 @@ class PledgeCorrections implements Correctable<Contribution> {
     public ChangeLog changes(Contribution pledge) {
         return ChangeLog.ofInitiative(
                         pledge.initiative(),
-                        ContributionAuditWriter.CORRECTED,
-                        ContributionAuditWriter.RESCHEDULED,
-                        ContributionAuditWriter.WRITTEN_OFF)
+                        FinanceAuditEvents.CONTRIBUTION_CORRECTED,
+                        SharedAuditEvents.CONTRIBUTION_RESCHEDULED,
+                        FinanceAuditEvents.CONTRIBUTION_WRITTEN_OFF)
                 .about(pledge.id());
     }
 

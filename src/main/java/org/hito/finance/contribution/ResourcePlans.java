@@ -13,6 +13,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.finance.FinanceAuditEvents;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -69,7 +70,7 @@ public class ResourcePlans {
                 .params(initiative, plan.yearlyBudget(), plan.currency(), plan.years(), Timestamp.from(now))
                 .update();
         if (changedRows > 0) {
-            auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "actor.resources-needed")
+            auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), FinanceAuditEvents.RESOURCES_NEEDED)
                     .with("amount", plan.yearlyBudget())
                     .with("currency", plan.currency())
                     .with("years", plan.years())

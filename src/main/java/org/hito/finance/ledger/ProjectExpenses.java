@@ -6,6 +6,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.web.Amounts;
 import org.springframework.stereotype.Component;
@@ -65,7 +66,7 @@ public class ProjectExpenses {
     @Transactional(propagation = Propagation.MANDATORY)
     public void add(UUID initiative, String projectName, Spending it, String reference) {
         spendings.add(it);
-        auditLog.record(entry("project.money-spent", initiative, it.project(), projectName)
+        auditLog.record(entry(SharedAuditEvents.PROJECT_MONEY_SPENT, initiative, it.project(), projectName)
                 .with("expense", it.id().toString())
                 .with("amount", it.amount())
                 .with("payee", it.payee())
@@ -84,7 +85,11 @@ public class ProjectExpenses {
     /** The audit entry of an annulled shared expense. */
     public static AuditEntry annulled(LedgerEntry it) {
         UUID project = Objects.requireNonNull(it.project());
-        return entry("project.expense-annulled", it.initiative(), project, Objects.toString(it.projectName(), ""))
+        return entry(
+                        SharedAuditEvents.PROJECT_EXPENSE_ANNULLED,
+                        it.initiative(),
+                        project,
+                        Objects.toString(it.projectName(), ""))
                 .with("expense", it.id().toString())
                 .with("amount", it.amount())
                 .with("concept", it.concept());

@@ -12,6 +12,7 @@ import org.hito.command.InputCommand;
 import org.hito.command.Irreversible;
 import org.hito.command.Redirect;
 import org.hito.command.Target;
+import org.hito.finance.FinanceAuditEvents;
 import org.hito.form.FieldError;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
@@ -94,7 +95,7 @@ public class CloseYear implements InputCommand<Initiative, CloseYear.YearToClose
         ClosedYear closed =
                 new ClosedYear(UUID.randomUUID(), initiative.id(), year, currentUser.person(), clock.instant());
         years.add(closed);
-        auditLog.record(ClosedYearRecords.TYPE.entry(ClosedYearRecords.CLOSED, closed));
+        auditLog.record(ClosedYearRecords.TYPE.entry(FinanceAuditEvents.FINANCIAL_YEAR_CLOSED, closed));
         return closed;
     }
 

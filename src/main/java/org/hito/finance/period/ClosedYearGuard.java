@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.finance.FinanceAuditEvents;
 import org.hito.identity.People;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
@@ -107,8 +108,9 @@ public class ClosedYearGuard {
         if (grounds == null || grounds.isBlank()) {
             throw StateConflict.harmless("problem.year-closed-grounds", year);
         }
-        auditLog.record(AuditEntry.of(AuditStream.initiative(closed.initiative()), ClosedYearRecords.CHANGED)
-                .with("year", closed.year())
-                .with("grounds", grounds.strip()));
+        auditLog.record(
+                AuditEntry.of(AuditStream.initiative(closed.initiative()), FinanceAuditEvents.CLOSED_YEAR_CHANGED)
+                        .with("year", closed.year())
+                        .with("grounds", grounds.strip()));
     }
 }

@@ -7,15 +7,12 @@ import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.RetentionClass;
+import org.hito.finance.FinanceAuditEvents;
 import org.springframework.stereotype.Component;
 
 /** Declares the record types (entity metadata) for closed financial years, and the audit entries about changes to them. */
 @Component
 class ClosedYearRecords implements RecordDeclaration {
-
-    static final String CLOSED = "actor.financial-year-closed";
-    static final String REOPENED = "actor.financial-year-reopened";
-    static final String CHANGED = "actor.closed-year-changed";
 
     private static final String PAGE = "/initiatives/{id}/funding";
 
@@ -24,7 +21,7 @@ class ClosedYearRecords implements RecordDeclaration {
             .readableBy(ReadRule.TEAM)
             .shownWithin(PAGE, "initiative")
             .notSearchable("It has no name; the funding page shows it")
-            .events(CLOSED)
+            .events(FinanceAuditEvents.FINANCIAL_YEAR_CLOSED)
             .retainedAs(RetentionClass.MONEY)
             .identifiedBy("closedYear", ClosedYear::id)
             .audited("year", "year", ClosedYear::year)
@@ -44,9 +41,14 @@ class ClosedYearRecords implements RecordDeclaration {
                 TYPE,
                 RecordType.withoutTable("closed-year-change")
                         .readableBy(ReadRule.TEAM)
-                        .events(REOPENED, CHANGED)
+                        .events(FinanceAuditEvents.FINANCIAL_YEAR_REOPENED, FinanceAuditEvents.CLOSED_YEAR_CHANGED)
                         .retainedAs(RetentionClass.MONEY)
-                        .comparedBy(() -> List.of(
-                                Annulments.comparison(rows, ClosedYears.TYPE, REOPENED, PAGE, "ofInitiative", years))));
+                        .comparedBy(() -> List.of(Annulments.comparison(
+                                rows,
+                                ClosedYears.TYPE,
+                                FinanceAuditEvents.FINANCIAL_YEAR_REOPENED,
+                                PAGE,
+                                "ofInitiative",
+                                years))));
     }
 }

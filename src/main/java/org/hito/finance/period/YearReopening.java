@@ -5,6 +5,7 @@ import org.hito.annulment.Annullable;
 import org.hito.annulment.Annulments;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditStream;
+import org.hito.finance.FinanceAuditEvents;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeLocks;
@@ -85,7 +86,8 @@ class YearReopening implements Annullable<ClosedYear> {
 
     @Override
     public void annul(ClosedYear year, String grounds) {
-        AuditEntry entry = AuditEntry.of(AuditStream.initiative(year.initiative()), ClosedYearRecords.REOPENED)
+        AuditEntry entry = AuditEntry.of(
+                        AuditStream.initiative(year.initiative()), FinanceAuditEvents.FINANCIAL_YEAR_REOPENED)
                 .with("ofInitiative", year.initiative().toString())
                 .with("year", year.year());
         annulments.add(type(), year.id(), grounds, null, entry);

@@ -5,6 +5,8 @@ import java.util.Map;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.audit.SharedAuditEvents;
+import org.hito.finance.FinanceAuditEvents;
 import org.springframework.stereotype.Component;
 
 /** Writes the audit entries about what firms owe and pay for services. */
@@ -18,7 +20,7 @@ class ChargeAuditWriter {
     }
 
     void paid(Charge it, Payment payment, Map<String, String> evidence) {
-        auditLog.record(entry("actor.service-paid", it)
+        auditLog.record(entry(FinanceAuditEvents.SERVICE_PAID, it)
                 .with("payment", payment.id().toString())
                 .with("amount", payment.amount())
                 .with("day", payment.day().toString())
@@ -28,13 +30,13 @@ class ChargeAuditWriter {
     }
 
     AuditEntry annulled(Charge it, Payment payment) {
-        return entry("actor.payment-annulled", it)
+        return entry(SharedAuditEvents.PAYMENT_ANNULLED, it)
                 .with("payment", payment.id().toString())
                 .with("amount", payment.amount());
     }
 
     void corrected(Charge before, Charge now, String grounds) {
-        auditLog.record(entry("actor.charge-corrected", now)
+        auditLog.record(entry(FinanceAuditEvents.CHARGE_CORRECTED, now)
                 .with("price", now.amount())
                 .with("payBy", now.payBy().toString())
                 .changed("amount", before.amount(), now.amount())
@@ -44,7 +46,7 @@ class ChargeAuditWriter {
     }
 
     void writtenOff(Charge it, String grounds) {
-        auditLog.record(entry("actor.charge-written-off", it)
+        auditLog.record(entry(FinanceAuditEvents.CHARGE_WRITTEN_OFF, it)
                 .with("amount", it.left())
                 .with("amountBefore", it.amount())
                 .with("payByBefore", it.payBy().toString())
@@ -52,7 +54,7 @@ class ChargeAuditWriter {
     }
 
     void promised(Charge it, LocalDate day, String note) {
-        auditLog.record(entry("actor.payment-promised", it)
+        auditLog.record(entry(FinanceAuditEvents.PAYMENT_PROMISED, it)
                 .with("day", day.toString())
                 .with("amountBefore", it.amount())
                 .with("payByBefore", it.payBy().toString())

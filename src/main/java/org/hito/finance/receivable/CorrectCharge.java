@@ -8,6 +8,7 @@ import java.util.UUID;
 import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
+import org.hito.finance.FinanceAuditEvents;
 import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CurrentUser;
@@ -76,7 +77,7 @@ class CorrectCharge implements FormCommand<Charge, Charge>, Edit<Charge> {
 
     @Override
     public ChangeLog changes(Charge charge) {
-        return ChangeLog.ofInitiative(charge.initiative(), "actor.charge-corrected")
+        return ChangeLog.ofInitiative(charge.initiative(), FinanceAuditEvents.CHARGE_CORRECTED)
                 .about(charge.id());
     }
 

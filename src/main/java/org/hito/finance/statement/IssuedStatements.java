@@ -9,6 +9,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.hito.annulment.Annulments;
 import org.hito.audit.AuditLog;
+import org.hito.finance.FinanceAuditEvents;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Cursor;
@@ -156,7 +157,7 @@ public class IssuedStatements {
                 .params(UUID.randomUUID(), issued.id(), format.name(), content)
                 .update());
         auditLog.record(StatementRecords.TYPE
-                .entry(StatementRecords.ISSUED, issued)
+                .entry(FinanceAuditEvents.STATEMENT_ISSUED, issued)
                 .with(StatementRecords.FIGURES_HASH, Sha256.hex(figures + reported)));
         return issued;
     }

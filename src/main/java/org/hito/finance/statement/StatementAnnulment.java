@@ -5,6 +5,7 @@ import org.hito.annulment.Annullable;
 import org.hito.annulment.Annulments;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditStream;
+import org.hito.finance.FinanceAuditEvents;
 import org.hito.platform.Permission;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -70,7 +71,7 @@ class StatementAnnulment implements Annullable<IssuedStatement> {
 
     @Override
     public void annul(IssuedStatement statement, String grounds) {
-        AuditEntry entry = AuditEntry.of(AuditStream.SYSTEM, StatementRecords.ANNULLED)
+        AuditEntry entry = AuditEntry.of(AuditStream.SYSTEM, FinanceAuditEvents.STATEMENT_ANNULLED)
                 .with(StatementRecords.NUMBER, statement.number());
         annulments.add(type(), statement.id(), grounds, null, entry);
         statement.initiatives().forEach(notifications::refresh);

@@ -11,6 +11,7 @@ import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.RetentionClass;
+import org.hito.finance.FinanceAuditEvents;
 import org.springframework.stereotype.Component;
 
 /**
@@ -20,8 +21,6 @@ import org.springframework.stereotype.Component;
 @Component
 class StatementRecords implements RecordDeclaration {
 
-    static final String ISSUED = "actor.statement-issued";
-    static final String ANNULLED = "actor.statement-annulled";
     static final String ID = "issuedStatement";
     static final String NUMBER = "number";
     static final String FIGURES_HASH = "figuresHash";
@@ -35,7 +34,7 @@ class StatementRecords implements RecordDeclaration {
             .readableBy(ReadRule.AUDITORS)
             .shownWithin(PAGE, ORGANISATION)
             .notSearchable("The statement page of its funder lists it")
-            .events(ISSUED)
+            .events(FinanceAuditEvents.STATEMENT_ISSUED)
             .retainedAs(RetentionClass.MONEY)
             .identifiedBy(ID, IssuedStatement::id)
             .audited(NUMBER, NUMBER, IssuedStatement::number)
@@ -80,7 +79,7 @@ class StatementRecords implements RecordDeclaration {
                 TYPE.comparedBy(() -> List.of(content())),
                 RecordType.withoutTable("statement-annulment")
                         .readableBy(ReadRule.AUDITORS)
-                        .events(ANNULLED)
+                        .events(FinanceAuditEvents.STATEMENT_ANNULLED)
                         .retainedAs(RetentionClass.MONEY)
                         .comparedBy(() -> List.of(annulments())));
     }
@@ -88,7 +87,7 @@ class StatementRecords implements RecordDeclaration {
     private Comparison content() {
         return new Comparison(
                 IssuedStatement.TYPE,
-                Set.of(ISSUED),
+                Set.of(FinanceAuditEvents.STATEMENT_ISSUED),
                 List.of(ID),
                 List.of("pdfHash", "xlsxHash", "jsonHash", FIGURES_HASH),
                 Comparison.Match.LAST,
@@ -98,7 +97,7 @@ class StatementRecords implements RecordDeclaration {
     private Comparison annulments() {
         return new Comparison(
                 Annulments.COMPARISON,
-                Set.of(ANNULLED),
+                Set.of(FinanceAuditEvents.STATEMENT_ANNULLED),
                 List.of("annulled"),
                 List.of("grounds", "annulledAt", Comparison.AUTHOR),
                 Comparison.Match.LAST,

@@ -6,6 +6,7 @@ import java.util.List;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.firms.FirmAuditEvents;
 import org.springframework.stereotype.Component;
 
 /** Declares the record types (entity metadata) for anchor firms and the smaller firms that they help to grow. */
@@ -32,7 +33,7 @@ class AnchorRecords implements RecordDeclaration {
                         .matching(Searchable.ORGANISATION))
                 .parts("business_pull")
                 .readableBy(TEAM)
-                .events("business.anchor-changed", "business.anchor-ended", "business.anchor-named")
+                .events(FirmAuditEvents.ANCHOR_CHANGED, FirmAuditEvents.ANCHOR_ENDED, FirmAuditEvents.ANCHOR_NAMED)
                 .ownedBy("initiative")
                 .referencesOrganisation("organisation", "business_pull.organisation")
                 .page("/anchors/{id}")

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.firms.FirmAuditEvents;
 import org.hito.firms.need.Need;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
@@ -124,9 +125,9 @@ class AnchorVersions {
 
     private static String event(@Nullable AnchorFirm before, AnchorFirm now) {
         if (now.pulls().isEmpty()) {
-            return "business.anchor-ended";
+            return FirmAuditEvents.ANCHOR_ENDED;
         }
-        return before == null ? "business.anchor-named" : "business.anchor-changed";
+        return before == null ? FirmAuditEvents.ANCHOR_NAMED : FirmAuditEvents.ANCHOR_CHANGED;
     }
 
     private Need.Firm firm(UUID id) {

@@ -7,6 +7,7 @@ import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
 import org.hito.command.Versioned;
+import org.hito.firms.FirmAuditEvents;
 import org.hito.firms.need.Need;
 import org.hito.form.FormOption;
 import org.hito.initiative.TeamAccess;
@@ -55,7 +56,7 @@ public class ChangeAnchorFirm implements FormCommand<AnchorFirm, AnchorFirm>, Ve
 
     @Override
     public ChangeLog changes(AnchorFirm anchor) {
-        return ChangeLog.ofInitiative(anchor.initiative(), "business.anchor-changed", "business.anchor-ended")
+        return ChangeLog.ofInitiative(anchor.initiative(), FirmAuditEvents.ANCHOR_CHANGED, FirmAuditEvents.ANCHOR_ENDED)
                 .about(anchor.id());
     }
 

@@ -9,6 +9,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.audit.ChangeLog;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
 import org.hito.command.None;
@@ -78,9 +79,9 @@ public class CheckCommitments implements FormCommand<CommitmentWithResult, None>
     public ChangeLog changes(CommitmentWithResult commitment) {
         return ChangeLog.ofInitiative(
                         commitment.initiative(),
-                        "business.commitment-kept",
-                        "business.commitment-partly-kept",
-                        "business.commitment-not-kept")
+                        SharedAuditEvents.COMMITMENT_KEPT,
+                        SharedAuditEvents.COMMITMENT_PARTLY_KEPT,
+                        SharedAuditEvents.COMMITMENT_NOT_KEPT)
                 .about(commitment.id());
     }
 
@@ -171,9 +172,9 @@ public class CheckCommitments implements FormCommand<CommitmentWithResult, None>
         AuditEntry entry = AuditEntry.of(
                         AuditStream.initiative(it.initiative()),
                         switch (submitted.kept()) {
-                            case YES -> "business.commitment-kept";
-                            case PARTLY -> "business.commitment-partly-kept";
-                            case NO -> "business.commitment-not-kept";
+                            case YES -> SharedAuditEvents.COMMITMENT_KEPT;
+                            case PARTLY -> SharedAuditEvents.COMMITMENT_PARTLY_KEPT;
+                            case NO -> SharedAuditEvents.COMMITMENT_NOT_KEPT;
                         })
                 .with("commitment", it.id().toString())
                 .with("name", it.by().name())

@@ -15,6 +15,7 @@ import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Rows;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.EntryLinks;
 import org.hito.audit.record.EntryLinks.Link;
@@ -23,6 +24,7 @@ import org.hito.audit.record.PageContent;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.organisation.OrganisationAuditEvents;
 import org.hito.platform.Cursor;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -39,9 +41,9 @@ class CommitmentRecords implements RecordDeclaration {
     private static final List<String> MADE =
             List.of("kind", "description", "hours", "amount", "currency", "signatory", "until");
     private static final Map<String, String> KEPT = Map.of(
-            "business.commitment-kept", "KEPT",
-            "business.commitment-partly-kept", "PARTLY_KEPT",
-            "business.commitment-not-kept", "NOT_KEPT");
+            SharedAuditEvents.COMMITMENT_KEPT, "KEPT",
+            SharedAuditEvents.COMMITMENT_PARTLY_KEPT, "PARTLY_KEPT",
+            SharedAuditEvents.COMMITMENT_NOT_KEPT, "NOT_KEPT");
 
     private final AuditedRows rows;
     private final JdbcClient jdbc;
@@ -64,11 +66,11 @@ class CommitmentRecords implements RecordDeclaration {
                 .parts("business_commitment_result")
                 .readableBy(TEAM)
                 .events(
-                        "actor.commitment-dropped",
-                        "actor.commitment-recorded",
-                        "business.commitment-kept",
-                        "business.commitment-not-kept",
-                        "business.commitment-partly-kept")
+                        OrganisationAuditEvents.COMMITMENT_DROPPED,
+                        OrganisationAuditEvents.COMMITMENT_RECORDED,
+                        SharedAuditEvents.COMMITMENT_KEPT,
+                        SharedAuditEvents.COMMITMENT_NOT_KEPT,
+                        SharedAuditEvents.COMMITMENT_PARTLY_KEPT)
                 .processes(TEAM, "commitment-check")
                 .page("/commitments/{id}")
                 .titledByNameOf("actor", "actor")
@@ -115,12 +117,12 @@ class CommitmentRecords implements RecordDeclaration {
 
     private List<Comparison> comparisons() {
         return List.of(
-                made("actor.commitment-recorded", ""),
-                made("actor.commitment-dropped", " WHERE dropped"),
+                made(OrganisationAuditEvents.COMMITMENT_RECORDED, ""),
+                made(OrganisationAuditEvents.COMMITMENT_DROPPED, " WHERE dropped"),
                 // a dropped commitment has no organisation once its participant has left
                 new Comparison(
                                 COMMITMENT,
-                                Set.of("actor.commitment-recorded"),
+                                Set.of(OrganisationAuditEvents.COMMITMENT_RECORDED),
                                 List.of(COMMITMENT),
                                 List.of(ORGANISATION),
                                 Match.COPY,

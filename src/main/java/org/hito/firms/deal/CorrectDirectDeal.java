@@ -9,6 +9,7 @@ import org.hito.command.Edit;
 import org.hito.command.Irreversible;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
+import org.hito.firms.FirmAuditEvents;
 import org.hito.firms.event.FirmEvents;
 import org.hito.form.FormOption;
 import org.hito.initiative.TeamAccess;
@@ -87,7 +88,7 @@ class CorrectDirectDeal implements FormCommand<Deal, Deal>, SubjectLoader<Deal>,
 
     @Override
     public ChangeLog changes(Deal deal) {
-        return ChangeLog.ofInitiative(deal.initiative(), DealAuditWriter.DIRECT_CORRECTED)
+        return ChangeLog.ofInitiative(deal.initiative(), FirmAuditEvents.DIRECT_DEAL_CORRECTED)
                 .about(deal.id());
     }
 
@@ -109,13 +110,13 @@ class CorrectDirectDeal implements FormCommand<Deal, Deal>, SubjectLoader<Deal>,
         DirectDealForm form = input.validate(DirectDealForm.class);
         if (form.action() == CorrectFirmEventResult.Action.REMOVE) {
             table.removeDeal(before.id());
-            auditLog.direct(DealAuditWriter.DIRECT_REMOVED, before, form.grounds());
+            auditLog.direct(FirmAuditEvents.DIRECT_DEAL_REMOVED, before, form.grounds());
             return before;
         }
         input.reject(form.errors(before.initiative(), dealParties));
         Deal deal = form.toDeal(before.id(), before.initiative(), before.at(), dealParties);
         table.correct(deal);
-        auditLog.direct(DealAuditWriter.DIRECT_CORRECTED, deal, form.grounds());
+        auditLog.direct(FirmAuditEvents.DIRECT_DEAL_CORRECTED, deal, form.grounds());
         return deal;
     }
 }

@@ -8,6 +8,7 @@ import org.hito.audit.ChangeLog;
 import org.hito.command.Edit;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
+import org.hito.firms.FirmAuditEvents;
 import org.hito.firms.event.FirmEvent;
 import org.hito.firms.event.FirmEventChange;
 import org.hito.firms.event.FirmEventChange.About;
@@ -98,7 +99,9 @@ abstract class CorrectFirmEventResult<T, F extends CorrectFirmEventResult.Correc
     @Override
     public ChangeLog changes(Recorded<T> recorded) {
         return ChangeLog.ofInitiative(
-                        recorded.encounter().initiative(), "business.contact-corrected", "business.deal-corrected")
+                        recorded.encounter().initiative(),
+                        FirmAuditEvents.CONTACT_CORRECTED,
+                        FirmAuditEvents.DEAL_CORRECTED)
                 .about(recorded.id());
     }
 

@@ -5,6 +5,7 @@ import java.util.Map;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.firms.FirmAuditEvents;
 import org.hito.firms.event.FirmEvent;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -16,10 +17,6 @@ class DealAuditWriter {
     static final String DEAL = "deal";
     static final String CONTACT = "contact";
 
-    static final String DIRECT_RECORDED = "business.direct-deal-recorded";
-    static final String DIRECT_CORRECTED = "business.direct-deal-corrected";
-    static final String DIRECT_REMOVED = "business.direct-deal-removed";
-
     /** The key for the complete terms after the change. */
     static final String TERMS = "terms";
 
@@ -30,17 +27,18 @@ class DealAuditWriter {
     }
 
     void agreed(FirmEvent firmEvent, AgreedContact it) {
-        auditLog.record(about(firmEvent, "business.contact-agreed", it.firm().name())
-                .with("other", it.other().name())
-                .with("agreed", it.agreed())
-                .with(CONTACT, it.id().toString())
-                .with(TERMS, terms(it)));
+        auditLog.record(
+                about(firmEvent, FirmAuditEvents.CONTACT_AGREED, it.firm().name())
+                        .with("other", it.other().name())
+                        .with("agreed", it.agreed())
+                        .with(CONTACT, it.id().toString())
+                        .with(TERMS, terms(it)));
     }
 
     void sold(FirmEvent firmEvent, Deal it) {
         auditLog.record(about(
                         firmEvent,
-                        it.byFirm() ? "business.sales-told" : "business.deal-recorded",
+                        it.byFirm() ? FirmAuditEvents.SALES_TOLD : FirmAuditEvents.DEAL_RECORDED,
                         it.seller().name())
                 .with(DEAL, it.id().toString())
                 .with("buyer", it.buyer() == null ? null : it.buyer().name())
@@ -57,7 +55,7 @@ class DealAuditWriter {
                 .with("amount", it.amount())
                 .with("currency", it.currency())
                 .with("grounds", grounds);
-        auditLog.record(event.equals(DIRECT_REMOVED) ? entry : entry.with(TERMS, terms(it)));
+        auditLog.record(event.equals(FirmAuditEvents.DIRECT_DEAL_REMOVED) ? entry : entry.with(TERMS, terms(it)));
     }
 
     static Map<String, @Nullable Object> terms(Deal it) {

@@ -14,6 +14,7 @@ import org.hito.audit.record.PageContent;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.firms.FirmAuditEvents;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.register.SurvivingOrganisationSql;
 import org.hito.register.Registers;
@@ -51,15 +52,15 @@ class DealRecords implements RecordDeclaration {
                 RecordType.of("deal", "encounter_deal")
                         .readableBy(TEAM)
                         .events(
-                                "business.deal-corrected",
-                                "business.deal-recorded",
-                                "business.deal-removed",
-                                "business.sales-told")
+                                FirmAuditEvents.DEAL_CORRECTED,
+                                FirmAuditEvents.DEAL_RECORDED,
+                                FirmAuditEvents.DEAL_REMOVED,
+                                FirmAuditEvents.SALES_TOLD)
                         .events(
-                                DealAuditWriter.DIRECT_RECORDED,
-                                DealAuditWriter.DIRECT_CORRECTED,
-                                DealAuditWriter.DIRECT_REMOVED)
-                        .amendable(DealAuditWriter.DEAL, "business.sale-corrected", "business.sale-annulled")
+                                FirmAuditEvents.DIRECT_DEAL_RECORDED,
+                                FirmAuditEvents.DIRECT_DEAL_CORRECTED,
+                                FirmAuditEvents.DIRECT_DEAL_REMOVED)
+                        .amendable(DealAuditWriter.DEAL, FirmAuditEvents.SALE_CORRECTED, FirmAuditEvents.SALE_ANNULLED)
                         .keepsOrganisation("seller", "buyer")
                         .address("/deals/{id}")
                         .titledBy("coalesce((SELECT name FROM encounter WHERE id = it.encounter), it.what)")
@@ -75,7 +76,10 @@ class DealRecords implements RecordDeclaration {
                 RecordType.of("agreed-contact", "encounter_contact")
                         .comparedAs("contact")
                         .readableBy(TEAM)
-                        .events("business.contact-agreed", "business.contact-corrected", "business.contact-removed")
+                        .events(
+                                FirmAuditEvents.CONTACT_AGREED,
+                                FirmAuditEvents.CONTACT_CORRECTED,
+                                FirmAuditEvents.CONTACT_REMOVED)
                         .keepsOrganisation("firm", "other")
                         .address("/agreed-contacts/{id}")
                         .titledByNameOf("encounter", "encounter"));
@@ -125,16 +129,19 @@ class DealRecords implements RecordDeclaration {
                 resultComparison(
                                 DealAuditWriter.DEAL,
                                 Set.of(
-                                        "business.deal-recorded",
-                                        "business.sales-told",
-                                        "business.deal-corrected",
-                                        "business.deal-removed"),
+                                        FirmAuditEvents.DEAL_RECORDED,
+                                        FirmAuditEvents.SALES_TOLD,
+                                        FirmAuditEvents.DEAL_CORRECTED,
+                                        FirmAuditEvents.DEAL_REMOVED),
                                 DEAL_TERMS + ") AS \"terms:json\" FROM encounter_deal t")
                         .alwaysEntered(),
                 // entries from earlier versions do not identify the contact
                 resultComparison(
                         DealAuditWriter.CONTACT,
-                        Set.of("business.contact-agreed", "business.contact-corrected", "business.contact-removed"),
+                        Set.of(
+                                FirmAuditEvents.CONTACT_AGREED,
+                                FirmAuditEvents.CONTACT_CORRECTED,
+                                FirmAuditEvents.CONTACT_REMOVED),
                         """
                         'firm', t.firm, 'other', t.other, 'otherName', t.other_name, 'agreed', t.agreed) AS "terms:json" FROM encounter_contact t
                         """));
@@ -166,9 +173,9 @@ class DealRecords implements RecordDeclaration {
         return new Comparison(
                         DealAuditWriter.DEAL,
                         Set.of(
-                                DealAuditWriter.DIRECT_RECORDED,
-                                DealAuditWriter.DIRECT_CORRECTED,
-                                DealAuditWriter.DIRECT_REMOVED),
+                                FirmAuditEvents.DIRECT_DEAL_RECORDED,
+                                FirmAuditEvents.DIRECT_DEAL_CORRECTED,
+                                FirmAuditEvents.DIRECT_DEAL_REMOVED),
                         List.of(DealAuditWriter.DEAL),
                         List.of(DealAuditWriter.TERMS),
                         Match.LAST,

@@ -3,6 +3,7 @@ package org.hito.firms.directory;
 import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
+import org.hito.firms.FirmAuditEvents;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.CommandForm;
@@ -34,7 +35,7 @@ class EditListing implements FormCommand<Listing, Listing>, Edit<Listing> {
 
     @Override
     public ChangeLog changes(Listing listing) {
-        return ChangeLog.ofInitiative(listing.initiative(), ListingRecords.PUBLISHED)
+        return ChangeLog.ofInitiative(listing.initiative(), FirmAuditEvents.LISTING_PUBLISHED)
                 .about(listing.id());
     }
 

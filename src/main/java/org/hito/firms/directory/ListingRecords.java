@@ -6,6 +6,7 @@ import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.firms.FirmAuditEvents;
 import org.springframework.stereotype.Component;
 
 /**
@@ -14,9 +15,6 @@ import org.springframework.stereotype.Component;
  */
 @Component
 class ListingRecords implements RecordDeclaration {
-
-    static final String PUBLISHED = "business.listing-published";
-    static final String WITHDRAWN = "business.listing-withdrawn";
 
     private static final String PAGE = "/initiatives/{it.initiative}/directory";
 
@@ -36,7 +34,7 @@ class ListingRecords implements RecordDeclaration {
                     .text("seeks", "it.seeks")
                     .text("website", "it.website")
                     .date("agreedOn", "it.agreed_on"))
-            .events(PUBLISHED, WITHDRAWN)
+            .events(FirmAuditEvents.LISTING_PUBLISHED, FirmAuditEvents.LISTING_WITHDRAWN)
             .identifiedBy("listing", Listing::id)
             .auditedOrganisation("organisation", "organisation", Listing::organisation)
             .audited("listingOffers", "offers", Listing::offers)

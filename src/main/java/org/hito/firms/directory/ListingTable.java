@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditLog;
+import org.hito.firms.FirmAuditEvents;
 import org.hito.initiative.InitiativeLocks;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentUser;
@@ -121,14 +122,14 @@ class ListingTable {
                 .param(Objects.requireNonNullElse(form.agreedOn(), calendar.today()))
                 .params(currentUser.person(), Timestamp.from(clock.instant()))
                 .update();
-        return log(ListingRecords.PUBLISHED, id);
+        return log(FirmAuditEvents.LISTING_PUBLISHED, id);
     }
 
     Listing withdraw(Listing listing) {
         jdbc.sql("UPDATE business_listing SET withdrawn = true, person = ?, at = ? WHERE id = ?")
                 .params(currentUser.person(), Timestamp.from(clock.instant()), listing.id())
                 .update();
-        return log(ListingRecords.WITHDRAWN, listing.id());
+        return log(FirmAuditEvents.LISTING_WITHDRAWN, listing.id());
     }
 
     private Listing log(String event, UUID id) {

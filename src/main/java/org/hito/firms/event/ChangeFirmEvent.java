@@ -9,6 +9,7 @@ import java.util.Objects;
 import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
+import org.hito.firms.FirmAuditEvents;
 import org.hito.firms.event.FirmEventChange.About;
 import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
@@ -83,7 +84,7 @@ public class ChangeFirmEvent implements FormCommand<FirmEvent, FirmEvent>, Edit<
 
     @Override
     public ChangeLog changes(FirmEvent it) {
-        return ChangeLog.ofInitiative(it.initiative(), "business.encounter-changed")
+        return ChangeLog.ofInitiative(it.initiative(), FirmAuditEvents.ENCOUNTER_CHANGED)
                 .about(it.id());
     }
 

@@ -5,6 +5,7 @@ import java.util.Map;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.firms.FirmAuditEvents;
 import org.hito.firms.event.FirmEventChange.ChangedAnswer;
 import org.hito.firms.need.Need;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ class FirmEventAuditWriter {
     }
 
     void convened(FirmEvent it, int guests) {
-        auditLog.record(about(it, "business.encounter-convened")
+        auditLog.record(about(it, FirmAuditEvents.ENCOUNTER_CONVENED)
                 .with("kind", it.kind().name())
                 .with("firstDay", it.firstDay().toString())
                 .with("lastDay", it.lastDay().toString())
@@ -48,46 +49,49 @@ class FirmEventAuditWriter {
 
     private static String event(FirmEventChange change) {
         return switch (change.about()) {
-            case ENCOUNTER -> "business.encounter-changed";
-            case CONTACT -> change.removed() ? "business.contact-removed" : "business.contact-corrected";
-            case DEAL -> change.removed() ? "business.deal-removed" : "business.deal-corrected";
+            case ENCOUNTER -> FirmAuditEvents.ENCOUNTER_CHANGED;
+            case CONTACT -> change.removed() ? FirmAuditEvents.CONTACT_REMOVED : FirmAuditEvents.CONTACT_CORRECTED;
+            case DEAL -> change.removed() ? FirmAuditEvents.DEAL_REMOVED : FirmAuditEvents.DEAL_CORRECTED;
         };
     }
 
     void invited(FirmEvent it, List<Guest> guests) {
-        auditLog.record(about(it, "business.firms-invited")
+        auditLog.record(about(it, FirmAuditEvents.FIRMS_INVITED)
                 .with("guests", guests.size())
                 .with("firms", guests.stream().map(guest -> guest.firm().name()).toList()));
     }
 
     void answered(FirmEvent it, Need.Firm firm, GuestAnswer answer) {
-        auditLog.record(
-                about(it, answer == GuestAnswer.YES ? "business.invitation-accepted" : "business.invitation-declined")
-                        .with("firm", firm.name())
-                        .with(FIRM, firm.id().toString()));
+        auditLog.record(about(
+                        it,
+                        answer == GuestAnswer.YES
+                                ? FirmAuditEvents.INVITATION_ACCEPTED
+                                : FirmAuditEvents.INVITATION_DECLINED)
+                .with("firm", firm.name())
+                .with(FIRM, firm.id().toString()));
     }
 
     void guestRemoved(FirmEvent it, Need.Firm firm, String grounds) {
-        auditLog.record(about(it, "business.guest-taken-off")
+        auditLog.record(about(it, FirmAuditEvents.GUEST_TAKEN_OFF)
                 .with("firm", firm.name())
                 .with(FIRM, firm.id().toString())
                 .with("grounds", grounds));
     }
 
     void planned(FirmEvent it, int meetings) {
-        auditLog.record(about(it, "business.meetings-planned").with("meetings", meetings));
+        auditLog.record(about(it, FirmAuditEvents.MEETINGS_PLANNED).with("meetings", meetings));
     }
 
     void checkedIn(FirmEvent it, int firms) {
-        auditLog.record(about(it, "business.guests-seen").with("firms", firms));
+        auditLog.record(about(it, FirmAuditEvents.GUESTS_SEEN).with("firms", firms));
     }
 
     void concluded(FirmEvent it, FirmEventStatus status, String summary) {
         auditLog.record(about(
                         it,
                         status == FirmEventStatus.TOOK_PLACE
-                                ? "business.encounter-concluded"
-                                : "business.encounter-called-off")
+                                ? FirmAuditEvents.ENCOUNTER_CONCLUDED
+                                : FirmAuditEvents.ENCOUNTER_CALLED_OFF)
                 .with("summary", summary));
     }
 

@@ -17,6 +17,7 @@ import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.firms.FirmAuditEvents;
 import org.hito.initiative.TeamAccess;
 import org.hito.register.Registers;
 import org.hito.register.RowCorrections;
@@ -32,23 +33,22 @@ import org.springframework.stereotype.Component;
 class FirmEventRecords implements RecordDeclaration {
 
     private static final String ENCOUNTER = "encounter";
-    private static final String CONVENED = "business.encounter-convened";
     private static final List<String> ANNOUNCED = List.of("purpose", "place", "agenda", "rules");
 
     /** The status that each audit event sets. */
     private static final Map<String, FirmEventStatus> STANDS = Map.of(
-            CONVENED,
+            FirmAuditEvents.ENCOUNTER_CONVENED,
             FirmEventStatus.CALLED,
-            "business.encounter-concluded",
+            FirmAuditEvents.ENCOUNTER_CONCLUDED,
             FirmEventStatus.TOOK_PLACE,
-            "business.encounter-called-off",
+            FirmAuditEvents.ENCOUNTER_CALLED_OFF,
             FirmEventStatus.CALLED_OFF);
 
     /** The reply that each audit event sets. A firm that was removed and invited again has not replied yet. */
     private static final Map<String, String> ANSWERED = Map.of(
-            "business.invitation-accepted", GuestAnswer.YES.name(),
-            "business.invitation-declined", GuestAnswer.NO.name(),
-            "business.guest-taken-off", NOTHING);
+            FirmAuditEvents.INVITATION_ACCEPTED, GuestAnswer.YES.name(),
+            FirmAuditEvents.INVITATION_DECLINED, GuestAnswer.NO.name(),
+            FirmAuditEvents.GUEST_TAKEN_OFF, NOTHING);
 
     private final AuditedRows rows;
     private final FirmEvents firmEvents;
@@ -77,17 +77,17 @@ class FirmEventRecords implements RecordDeclaration {
                 .parts("encounter_guest", "encounter_meeting")
                 .readableBy(TEAM)
                 .events(
-                        "business.encounter-called-off",
-                        "business.encounter-changed",
-                        "business.encounter-concluded",
-                        "business.encounter-convened",
-                        "business.firms-invited",
-                        "business.guest-taken-off",
-                        "business.guests-seen",
-                        "business.invitation-accepted",
-                        "business.invitation-declined",
-                        "business.meetings-planned")
-                .amendable("event", "business.encounter-corrected", "business.encounter-annulled")
+                        FirmAuditEvents.ENCOUNTER_CALLED_OFF,
+                        FirmAuditEvents.ENCOUNTER_CHANGED,
+                        FirmAuditEvents.ENCOUNTER_CONCLUDED,
+                        FirmAuditEvents.ENCOUNTER_CONVENED,
+                        FirmAuditEvents.FIRMS_INVITED,
+                        FirmAuditEvents.GUEST_TAKEN_OFF,
+                        FirmAuditEvents.GUESTS_SEEN,
+                        FirmAuditEvents.INVITATION_ACCEPTED,
+                        FirmAuditEvents.INVITATION_DECLINED,
+                        FirmAuditEvents.MEETINGS_PLANNED)
+                .amendable("event", FirmAuditEvents.ENCOUNTER_CORRECTED, FirmAuditEvents.ENCOUNTER_ANNULLED)
                 .processes(TEAM, "encounter")
                 .ownedBy("initiative")
                 .keepsOrganisation("encounter_guest.firm", "encounter_meeting.one", "encounter_meeting.other")
@@ -122,7 +122,7 @@ class FirmEventRecords implements RecordDeclaration {
         return List.of(
                 new Comparison(
                         ENCOUNTER,
-                        Set.of(CONVENED, "business.encounter-changed"),
+                        Set.of(FirmAuditEvents.ENCOUNTER_CONVENED, FirmAuditEvents.ENCOUNTER_CHANGED),
                         List.of(ENCOUNTER),
                         List.of("name", "kind", "firstDay", "lastDay"),
                         LAST,
@@ -130,7 +130,7 @@ class FirmEventRecords implements RecordDeclaration {
                         Reading::unlessErased),
                 new Comparison(
                                 ENCOUNTER,
-                                Set.of(CONVENED, "business.encounter-changed"),
+                                Set.of(FirmAuditEvents.ENCOUNTER_CONVENED, FirmAuditEvents.ENCOUNTER_CHANGED),
                                 List.of(ENCOUNTER),
                                 ANNOUNCED,
                                 COPY,

@@ -7,6 +7,7 @@ import java.util.UUID;
 import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
+import org.hito.firms.FirmAuditEvents;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.initiative.TeamAccess;
@@ -70,7 +71,7 @@ public class PlanMeetings implements FormCommand<FirmEvent, PageOf<Meeting>>, Ed
 
     @Override
     public ChangeLog changes(FirmEvent it) {
-        return ChangeLog.ofInitiative(it.initiative(), "business.meetings-planned")
+        return ChangeLog.ofInitiative(it.initiative(), FirmAuditEvents.MEETINGS_PLANNED)
                 .about(it.id());
     }
 

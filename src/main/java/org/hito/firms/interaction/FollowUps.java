@@ -4,6 +4,7 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.ChangeLog;
 import org.hito.audit.History;
+import org.hito.firms.FirmAuditEvents;
 import org.hito.register.StoredRow;
 import org.hito.workflow.teamwork.TodoWriter;
 import org.springframework.stereotype.Component;
@@ -27,7 +28,12 @@ class FollowUps {
         JsonNode firm = corrected.path("organisation");
         if (firm.isString() && !firm.equals(interaction.columns().path("organisation"))) {
             AuditStream stream = AuditStream.initiative(interaction.initiative());
-            history.of(ChangeLog.of(stream, InteractionRecords.RECORDED).about(interaction.id()), 1).stream()
+            history
+                    .of(
+                            ChangeLog.of(stream, FirmAuditEvents.INTERACTION_RECORDED)
+                                    .about(interaction.id()),
+                            1)
+                    .stream()
                     .flatMap(it -> history.entry(stream, it.seq() + 1).stream())
                     .forEach(next -> todos.moveFollowUp(next, UUID.fromString(firm.asString())));
         }

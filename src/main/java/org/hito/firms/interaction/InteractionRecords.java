@@ -10,6 +10,7 @@ import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.firms.FirmAuditEvents;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.initiative.TeamAccess;
@@ -27,8 +28,6 @@ import org.springframework.stereotype.Component;
 @Component
 class InteractionRecords implements RecordDeclaration {
 
-    static final String RECORDED = "business.interaction-recorded";
-
     static final RecordType<Interaction> TYPE = RecordType.simple(
                     "interaction", "business_interaction", Interaction::initiative)
             .readableBy(ReadRule.TEAM)
@@ -44,8 +43,8 @@ class InteractionRecords implements RecordDeclaration {
                     .noting("(SELECT name FROM organisation_view WHERE id = it.organisation)")
                     .dated("it.day"))
             .liveTable("interactions")
-            .events(RECORDED)
-            .amendable("interaction", "business.interaction-corrected", "business.interaction-annulled")
+            .events(FirmAuditEvents.INTERACTION_RECORDED)
+            .amendable("interaction", FirmAuditEvents.INTERACTION_CORRECTED, FirmAuditEvents.INTERACTION_ANNULLED)
             .audited(Interaction.class)
             .recordedBy("person")
             .logged("firm", Interaction::firm);
@@ -63,7 +62,7 @@ class InteractionRecords implements RecordDeclaration {
                 .selecting("(SELECT name FROM organisation_view WHERE id = it.organisation) AS firm")
                 .selecting("(SELECT display_name FROM person_view WHERE id = it.person) AS person_name")
                 .writableBy(row -> team.memberPermission(row.initiative()))
-                .form("record-interaction", RECORDED, "firm=organisation")
+                .form("record-interaction", FirmAuditEvents.INTERACTION_RECORDED, "firm=organisation")
                 .prefilledBy(row -> options(participants.of(row.initiative()), organisations.options()))
                 .checkedBy((row, answers) -> checkFollowUp(answers))
                 .with(hooks -> hooks.announcedBy((row, columns, grounds) -> followUps.moveWith(row, columns)))

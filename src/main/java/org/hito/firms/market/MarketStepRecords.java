@@ -7,6 +7,7 @@ import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.firms.FirmAuditEvents;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.enrolment.Participation;
 import org.hito.platform.CommunityCalendar;
@@ -20,8 +21,6 @@ import org.springframework.stereotype.Component;
 /** Declares the record type (entity metadata) for the stages that firms reach in foreign markets. */
 @Component
 class MarketStepRecords implements RecordDeclaration {
-
-    static final String RECORDED = "business.market-step";
 
     private static final String FIRM_NAME = "(SELECT name FROM organisation_view WHERE id = it.organisation)";
 
@@ -38,8 +37,8 @@ class MarketStepRecords implements RecordDeclaration {
                     .dated("it.reached_on"))
             .listedOn("/initiatives/{id}/markets")
             .liveTable("market-steps")
-            .events(RECORDED)
-            .amendable("market-step", "business.market-step-corrected", "business.market-step-annulled")
+            .events(FirmAuditEvents.MARKET_STEP)
+            .amendable("market-step", FirmAuditEvents.MARKET_STEP_CORRECTED, FirmAuditEvents.MARKET_STEP_ANNULLED)
             .audited("stage", "stage", MarketStep::stage)
             .audited("day", "reached_on", MarketStep::reachedOn)
             .audited("shown", "evidence", MarketStep::evidence)
@@ -61,7 +60,7 @@ class MarketStepRecords implements RecordDeclaration {
                 .of(TYPE, MarketStep.class)
                 .selecting("it.organisation AS firm_id, " + FIRM_NAME + " AS firm_name")
                 .writableBy(row -> team.permission(row.initiative()))
-                .form("record-market-step", RECORDED, "firm=organisation")
+                .form("record-market-step", FirmAuditEvents.MARKET_STEP, "firm=organisation")
                 .prefilledBy(row -> new FormPrefill(
                         null,
                         Map.of(

@@ -3,6 +3,7 @@ package org.hito.firms.need;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.firms.FirmAuditEvents;
 import org.springframework.stereotype.Component;
 
 /** Writes the audit entries about firms' needs and the initiative's responses to them. */
@@ -16,7 +17,8 @@ class NeedAuditWriter {
     }
 
     void recorded(Need it) {
-        auditLog.record(about(it, it.source() == NeedSource.FIRM ? "business.need-told" : "business.need-recorded")
+        auditLog.record(about(
+                        it, it.source() == NeedSource.FIRM ? FirmAuditEvents.NEED_TOLD : FirmAuditEvents.NEED_RECORDED)
                 .with("area", it.area() == null ? null : it.area().name())
                 .with("source", it.source().name())
                 .with("organisation", it.firm() == null ? null : it.firm().id().toString())
@@ -24,12 +26,12 @@ class NeedAuditWriter {
     }
 
     void dropped(Need it) {
-        auditLog.record(about(it, "business.need-dropped"));
+        auditLog.record(about(it, FirmAuditEvents.NEED_DROPPED));
     }
 
     void answered(Need it, NeedAnswer needAnswer) {
         boolean nothing = needAnswer.kind() == AnswerKind.NOTHING;
-        auditLog.record(about(it, nothing ? "business.need-not-answered" : "business.need-answered")
+        auditLog.record(about(it, nothing ? FirmAuditEvents.NEED_NOT_ANSWERED : FirmAuditEvents.NEED_ANSWERED)
                 .with("answer", needAnswer.id().toString())
                 .with("kind", needAnswer.kind().name())
                 .with(

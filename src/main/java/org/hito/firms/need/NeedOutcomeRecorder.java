@@ -6,6 +6,7 @@ import java.util.Objects;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.firms.FirmAuditEvents;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
@@ -39,7 +40,7 @@ public class NeedOutcomeRecorder {
         if (!table.outcome(needAnswer.id(), outcome, currentUser.get().person())) {
             throw StateConflict.harmless("problem.outcome-told");
         }
-        auditLog.record(AuditEntry.of(AuditStream.initiative(need.initiative()), "business.outcome-told")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(need.initiative()), FirmAuditEvents.OUTCOME_TOLD)
                 .with("need", need.id().toString())
                 .with("firm", need.firm() == null ? null : need.firm().name())
                 .with("what", need.what())

@@ -18,6 +18,7 @@ import org.hito.audit.record.PageContent;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.firms.FirmAuditEvents;
 import org.hito.firms.service.QuestionSubjectWithdrawn;
 import org.hito.initiative.TeamAccess;
 import org.hito.register.Registers;
@@ -34,9 +35,6 @@ class NeedRecords implements RecordDeclaration {
 
     private static final String NEED = "need";
     private static final String FIRM = "organisation";
-    private static final String TOLD = "business.need-told";
-    private static final String RECORDED = "business.need-recorded";
-    private static final String DROPPED = "business.need-dropped";
 
     private static final List<String> SAID = List.of("area", "source", "day");
     private static final List<String> ANSWERED = List.of("kind", "about", "words", AUTHOR);
@@ -62,13 +60,13 @@ class NeedRecords implements RecordDeclaration {
                         "They only prevent a duplicate. The annulment or correction is compared.")
                 .readableBy(TEAM)
                 .events(
-                        "business.need-answered",
-                        "business.need-dropped",
-                        "business.need-not-answered",
-                        "business.need-recorded",
-                        "business.need-told",
-                        "business.outcome-told")
-                .amendable(NEED, "business.need-corrected", "business.need-annulled")
+                        FirmAuditEvents.NEED_ANSWERED,
+                        FirmAuditEvents.NEED_DROPPED,
+                        FirmAuditEvents.NEED_NOT_ANSWERED,
+                        FirmAuditEvents.NEED_RECORDED,
+                        FirmAuditEvents.NEED_TOLD,
+                        FirmAuditEvents.OUTCOME_TOLD)
+                .amendable(NEED, FirmAuditEvents.NEED_CORRECTED, FirmAuditEvents.NEED_ANNULLED)
                 .ownedBy("initiative")
                 .referencesOrganisation("organisation")
                 .page("/needs/{id}")
@@ -112,15 +110,17 @@ class NeedRecords implements RecordDeclaration {
         return List.of(
                 new Comparison(
                         NEED,
-                        Set.of(TOLD, RECORDED, DROPPED),
+                        Set.of(FirmAuditEvents.NEED_TOLD, FirmAuditEvents.NEED_RECORDED, FirmAuditEvents.NEED_DROPPED),
                         List.of(NEED),
                         List.of("what"),
                         Match.LAST,
                         of("SELECT id AS need, initiative, what FROM business_need"),
-                        (event, what) -> event.equals(DROPPED) ? null : ErasureTerms.areMarkedIn(what) ? UNTOLD : what),
+                        (event, what) -> event.equals(FirmAuditEvents.NEED_DROPPED)
+                                ? null
+                                : ErasureTerms.areMarkedIn(what) ? UNTOLD : what),
                 new Comparison(
                                 NEED,
-                                Set.of(TOLD, RECORDED),
+                                Set.of(FirmAuditEvents.NEED_TOLD, FirmAuditEvents.NEED_RECORDED),
                                 List.of(NEED),
                                 List.of(FIRM),
                                 Match.COPY,
@@ -129,7 +129,7 @@ class NeedRecords implements RecordDeclaration {
                         .since(FIRM),
                 new Comparison(
                                 NEED,
-                                Set.of(TOLD, RECORDED),
+                                Set.of(FirmAuditEvents.NEED_TOLD, FirmAuditEvents.NEED_RECORDED),
                                 List.of(NEED),
                                 SAID,
                                 Match.COPY,
@@ -137,7 +137,7 @@ class NeedRecords implements RecordDeclaration {
                         .since(SAID.toArray(String[]::new)),
                 new Comparison(
                                 NEED,
-                                Set.of("business.need-answered", "business.need-not-answered"),
+                                Set.of(FirmAuditEvents.NEED_ANSWERED, FirmAuditEvents.NEED_NOT_ANSWERED),
                                 List.of(NEED, "answer"),
                                 ANSWERED,
                                 Match.EACH,
@@ -152,7 +152,7 @@ class NeedRecords implements RecordDeclaration {
                         .alwaysEntered(),
                 new Comparison(
                         NEED,
-                        Set.of("business.outcome-told"),
+                        Set.of(FirmAuditEvents.OUTCOME_TOLD),
                         List.of(NEED),
                         List.of("gained", "content"),
                         Match.EACH,

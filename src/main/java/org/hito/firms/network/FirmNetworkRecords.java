@@ -4,6 +4,7 @@ import static org.hito.audit.record.ReadRule.READERS;
 
 import java.util.List;
 import org.hito.audit.Amendable;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.audit.record.Baseline;
 import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.PageContent;
@@ -11,6 +12,7 @@ import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.firms.FirmAuditEvents;
 import org.hito.initiative.TeamAccess;
 import org.hito.register.Registers;
 import org.hito.register.RowCorrections;
@@ -61,19 +63,19 @@ class FirmNetworkRecords implements RecordDeclaration {
                         "business_network_presence")
                 .readableBy(READERS)
                 .events(
-                        "business.network-acted",
-                        NetworkComparisons.CARRIED_OVER,
-                        "business.network-founded",
-                        "business.network-joined",
-                        "business.network-left",
-                        "business.network-met",
-                        "business.network-rules-changed")
-                .amendable("network", "business.network-corrected", "business.network-annulled")
+                        FirmAuditEvents.NETWORK_ACTED,
+                        SharedAuditEvents.NETWORK_CARRIED_OVER,
+                        FirmAuditEvents.NETWORK_FOUNDED,
+                        FirmAuditEvents.NETWORK_JOINED,
+                        FirmAuditEvents.NETWORK_LEFT,
+                        FirmAuditEvents.NETWORK_MET,
+                        FirmAuditEvents.NETWORK_RULES_CHANGED)
+                .amendable("network", FirmAuditEvents.NETWORK_CORRECTED, FirmAuditEvents.NETWORK_ANNULLED)
                 .amendable(new Amendable(
                         "network-event",
                         "business_network_event",
-                        "business.network-event-corrected",
-                        "business.network-event-annulled"))
+                        FirmAuditEvents.NETWORK_EVENT_CORRECTED,
+                        FirmAuditEvents.NETWORK_EVENT_ANNULLED))
                 .ownedBy("initiative")
                 .referencesOrganisation(
                         "business_network_member.organisation", "business_network_presence.organisation")

@@ -5,6 +5,7 @@ import java.util.stream.Collectors;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.firms.FirmAuditEvents;
 import org.hito.firms.need.Need;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -22,7 +23,7 @@ class NetworkAuditWriter {
     }
 
     void founded(FirmNetwork it) {
-        auditLog.record(withMembers(it, "business.network-founded")
+        auditLog.record(withMembers(it, FirmAuditEvents.NETWORK_FOUNDED)
                 .with("purpose", it.purpose())
                 .with(
                         "firms",
@@ -34,19 +35,20 @@ class NetworkAuditWriter {
     }
 
     void joined(FirmNetwork it, String firm, String day) {
-        auditLog.record(
-                withMembers(it, "business.network-joined").with("firm", firm).with("day", day));
+        auditLog.record(withMembers(it, FirmAuditEvents.NETWORK_JOINED)
+                .with("firm", firm)
+                .with("day", day));
     }
 
     void left(FirmNetwork it, String firm, String day, @Nullable String grounds) {
-        auditLog.record(withMembers(it, "business.network-left")
+        auditLog.record(withMembers(it, FirmAuditEvents.NETWORK_LEFT)
                 .with("firm", firm)
                 .with("day", day)
                 .with("grounds", grounds));
     }
 
     void eventRecorded(FirmNetwork it, FirmNetwork.Event event, Map<String, String> evidence) {
-        auditLog.record(about(it, event.meeting() ? "business.network-met" : "business.network-acted")
+        auditLog.record(about(it, event.meeting() ? FirmAuditEvents.NETWORK_MET : FirmAuditEvents.NETWORK_ACTED)
                 .with("event", event.id().toString())
                 .with("kind", event.kind().name())
                 .with("words", event.words())
@@ -61,7 +63,7 @@ class NetworkAuditWriter {
     }
 
     void rulesChanged(FirmNetwork it, FirmNetwork.Rules now) {
-        auditLog.record(about(it, "business.network-rules-changed")
+        auditLog.record(about(it, FirmAuditEvents.NETWORK_RULES_CHANGED)
                 .changed("rules", it.rules().get(0).words(), now.words())
                 .with("day", now.day().toString()));
     }

@@ -12,8 +12,10 @@ import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.ErasureTerms;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.MergedOrganisationIds;
+import org.hito.firms.FirmAuditEvents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -26,11 +28,9 @@ import org.springframework.stereotype.Component;
 class NetworkComparisons {
 
     static final String KIND = "network";
-    static final String CARRIED_OVER = "business.network-carried-over";
     static final String MEMBERS = "networkMembers";
     static final String PRESENT = "networkFirms";
 
-    private static final String FOUNDED = "business.network-founded";
     private static final String ORGANISATION = "organisation";
     private static final String MEMBERSHIPS =
             """
@@ -66,7 +66,7 @@ class NetworkComparisons {
     /** Earlier releases logged the names of members, which may have changed since, and not their ids. */
     List<AuditEntry> baseline() {
         return memberships().all().stream()
-                .map(it -> AuditEntry.of(it.stream(), CARRIED_OVER)
+                .map(it -> AuditEntry.of(it.stream(), SharedAuditEvents.NETWORK_CARRIED_OVER)
                         .with(KIND, it.values().get(KIND))
                         .with("name", it.values().get("name"))
                         .with(MEMBERS, it.values().get(MEMBERS)))
@@ -79,7 +79,7 @@ class NetworkComparisons {
                 (event, value) -> isErased(value) ? Comparison.UNTOLD : afterMerges(value, mergedOrganisationIds);
         return List.of(
                 compared(
-                        Set.of(FOUNDED),
+                        Set.of(FirmAuditEvents.NETWORK_FOUNDED),
                         KIND,
                         List.of("name", "purpose", "day", Comparison.AUTHOR),
                         Match.LAST,
@@ -87,7 +87,7 @@ class NetworkComparisons {
                                 + " FROM business_network"),
                         reading),
                 compared(
-                        Set.of(FOUNDED, "business.network-rules-changed"),
+                        Set.of(FirmAuditEvents.NETWORK_FOUNDED, FirmAuditEvents.NETWORK_RULES_CHANGED),
                         KIND,
                         List.of("rules", "day"),
                         Match.EACH,
@@ -98,7 +98,7 @@ class NetworkComparisons {
                                 """),
                         reading),
                 compared(
-                        Set.of(FOUNDED, "business.network-rules-changed"),
+                        Set.of(FirmAuditEvents.NETWORK_FOUNDED, FirmAuditEvents.NETWORK_RULES_CHANGED),
                         KIND,
                         List.of("rules"),
                         Match.COPY,
@@ -110,21 +110,25 @@ class NetworkComparisons {
                                 """),
                         reading),
                 compared(
-                        Set.of(FOUNDED, CARRIED_OVER, "business.network-joined", "business.network-left"),
+                        Set.of(
+                                FirmAuditEvents.NETWORK_FOUNDED,
+                                SharedAuditEvents.NETWORK_CARRIED_OVER,
+                                FirmAuditEvents.NETWORK_JOINED,
+                                FirmAuditEvents.NETWORK_LEFT),
                         KIND,
                         List.of(MEMBERS),
                         Match.COPY,
                         memberships(),
                         reading),
                 compared(
-                        Set.of("business.network-met", "business.network-acted"),
+                        Set.of(FirmAuditEvents.NETWORK_MET, FirmAuditEvents.NETWORK_ACTED),
                         "event",
                         List.of(KIND, "kind", "words", "amount", "day", Comparison.AUTHOR, PRESENT),
                         Match.LAST,
                         of(EVENTS),
                         reading),
                 compared(
-                        Set.of("business.network-met", "business.network-acted"),
+                        Set.of(FirmAuditEvents.NETWORK_MET, FirmAuditEvents.NETWORK_ACTED),
                         "event",
                         List.of("documents"),
                         Match.COPY,

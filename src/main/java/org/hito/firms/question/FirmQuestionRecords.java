@@ -5,6 +5,7 @@ import static org.hito.audit.record.ReadRule.TEAM;
 import java.util.List;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.firms.FirmAuditEvents;
 import org.springframework.stereotype.Component;
 
 /**
@@ -19,7 +20,10 @@ class FirmQuestionRecords implements RecordDeclaration {
         return List.of(RecordType.of("firm-question", "business_question")
                 .notCompared("open questions to firms", "They are reminders. The answers are compared.")
                 .readableBy(TEAM)
-                .events("business.firm-to-call", "business.firm-written-to", "business.question-withdrawn")
+                .events(
+                        FirmAuditEvents.FIRM_TO_CALL,
+                        FirmAuditEvents.FIRM_WRITTEN_TO,
+                        FirmAuditEvents.QUESTION_WITHDRAWN)
                 .processes(TEAM, "firm-call")
                 .referencesOrganisation("organisation"));
     }

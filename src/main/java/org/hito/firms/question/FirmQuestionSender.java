@@ -10,6 +10,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.firms.FirmAuditEvents;
 import org.hito.firms.need.Need;
 import org.hito.identity.SecretToken;
 import org.hito.initiative.Initiatives;
@@ -192,7 +193,7 @@ public class FirmQuestionSender {
             return Optional.empty();
         }
         calls.begin(asked);
-        record("business.firm-to-call", asked);
+        record(FirmAuditEvents.FIRM_TO_CALL, asked);
         return Optional.of(asked);
     }
 
@@ -206,7 +207,7 @@ public class FirmQuestionSender {
         facts.put("firm", asked.firm().name());
         facts.put("initiative", initiatives.get(asked.initiative()).name());
         mail.write(to, "business.mail." + letter, facts, "/firms/" + secret);
-        record("business.firm-written-to", asked);
+        record(FirmAuditEvents.FIRM_WRITTEN_TO, asked);
         return true;
     }
 

@@ -11,6 +11,7 @@ import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
+import org.hito.firms.FirmAuditEvents;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamAccess;
@@ -87,7 +88,7 @@ class WithdrawFirmQuestion
             throw new StateConflict("problem.question-closed");
         }
         retraction.retract(question);
-        auditLog.record(AuditEntry.of(AuditStream.initiative(question.initiative()), "business.question-withdrawn")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(question.initiative()), FirmAuditEvents.QUESTION_WITHDRAWN)
                 .with("question", question.id().toString())
                 .with("firm", question.firm().name()));
         return None.NONE;

@@ -8,6 +8,7 @@ import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.firms.FirmAuditEvents;
 import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
 import org.hito.register.Register;
@@ -23,9 +24,6 @@ import org.springframework.stereotype.Component;
  */
 @Component
 class ReferralRecords implements RecordDeclaration {
-
-    static final String RECORDED = "business.need-referred";
-    static final String UPDATED = "business.referral-updated";
 
     private static final String WITH_NEED = "business_referral it JOIN business_need n ON n.id = it.need";
     private static final String PAGE = "/needs/{it.need}";
@@ -53,8 +51,8 @@ class ReferralRecords implements RecordDeclaration {
                     .code("outcome", "it.outcome", "ReferralOutcome")
                     .date("decidedOn", "it.decided_on")
                     .decimal("amount", "it.amount"))
-            .events(RECORDED, UPDATED)
-            .amendable("referral", "business.referral-corrected", "business.referral-annulled")
+            .events(FirmAuditEvents.NEED_REFERRED, FirmAuditEvents.REFERRAL_UPDATED)
+            .amendable("referral", FirmAuditEvents.REFERRAL_CORRECTED, FirmAuditEvents.REFERRAL_ANNULLED)
             .audited(Referral.class)
             .recordedBy("person");
 
@@ -67,7 +65,7 @@ class ReferralRecords implements RecordDeclaration {
                 .selecting(
                         "(SELECT o.name FROM business_need n JOIN organisation_view o ON o.id = n.organisation WHERE n.id = it.need) AS firm_name")
                 .writableBy(row -> team.permission(row.initiative()))
-                .form("refer-need", RECORDED)
+                .form("refer-need", FirmAuditEvents.NEED_REFERRED)
                 .checkedBy(ReferralRecords::datesInOrder)
                 .listedOn(PAGE)
                 .with(it -> it.shownOn(PAGE))

@@ -1,6 +1,7 @@
 package org.hito.firms.referral;
 
 import org.hito.command.CommandRoute;
+import org.hito.firms.FirmAuditEvents;
 import org.hito.firms.referral.Referral.ReferralOutcome;
 import org.hito.platform.CommunityCalendar;
 import org.hito.register.EditRecord;
@@ -22,7 +23,7 @@ public class UpdateReferral extends EditRecord<Referral> {
     private final CommunityCalendar calendar;
 
     UpdateReferral(Register<Referral> referrals, CommunityCalendar calendar) {
-        super(referrals, ReferralRecords.UPDATED);
+        super(referrals, FirmAuditEvents.REFERRAL_UPDATED);
         this.calendar = calendar;
     }
 

@@ -19,6 +19,7 @@ import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
 import org.hito.audit.ErasureTerms;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.DisplayedRecords;
 import org.hito.audit.record.EntryLinks;
@@ -33,9 +34,11 @@ import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.finance.FinanceAuditEvents;
 import org.hito.finance.receivable.ChargeChange;
 import org.hito.finance.receivable.ChargeReader;
 import org.hito.finance.receivable.Payment;
+import org.hito.firms.FirmAuditEvents;
 import org.hito.initiative.TeamAccess;
 import org.hito.register.Registers;
 import org.hito.register.RowCorrections;
@@ -62,11 +65,11 @@ class ChargeRecords implements RecordDeclaration {
     private static final List<String> GIVEN = List.of("id", "override", "line", "notes", "documents", "free", RECORDED);
 
     private static final Map<String, ChargeChange.Kind> CHANGED = Map.of(
-            "actor.charge-corrected",
+            FinanceAuditEvents.CHARGE_CORRECTED,
             ChargeChange.Kind.CORRECTED,
-            "actor.charge-written-off",
+            FinanceAuditEvents.CHARGE_WRITTEN_OFF,
             ChargeChange.Kind.WRITTEN_OFF,
-            "actor.payment-promised",
+            FinanceAuditEvents.PAYMENT_PROMISED,
             ChargeChange.Kind.PROMISED);
 
     private final AuditedRows rows;
@@ -88,14 +91,14 @@ class ChargeRecords implements RecordDeclaration {
                         .comparedBy(this::serviceComparisons)
                         .readableBy(READERS)
                         .searchable(Searchable.of("service", "cluster_service it", "it.name", "/services/{it.id}"))
-                        .events("actor.service-registered", "actor.service-retired")
-                        .amendable("service", "actor.service-corrected", "actor.service-annulled")
+                        .events(FirmAuditEvents.SERVICE_REGISTERED, FirmAuditEvents.SERVICE_RETIRED)
+                        .amendable("service", FirmAuditEvents.SERVICE_CORRECTED, FirmAuditEvents.SERVICE_ANNULLED)
                         .retainedAs(
                                 MONEY,
-                                "actor.service-registered",
-                                "actor.service-retired",
-                                "actor.service-corrected",
-                                "actor.service-annulled")
+                                FirmAuditEvents.SERVICE_REGISTERED,
+                                FirmAuditEvents.SERVICE_RETIRED,
+                                FirmAuditEvents.SERVICE_CORRECTED,
+                                FirmAuditEvents.SERVICE_ANNULLED)
                         .ownedBy("initiative")
                         .page("/services/{id}")
                         .listedOn("/initiatives/{id}/services")
@@ -108,9 +111,9 @@ class ChargeRecords implements RecordDeclaration {
                         .readableBy(READERS)
                         .notSearchable("It has no name; the search finds its service and its decision")
                         .events(
-                                "actor.service-override-asked",
-                                "actor.service-override-granted",
-                                "actor.service-override-refused")
+                                FirmAuditEvents.SERVICE_OVERRIDE_ASKED,
+                                FirmAuditEvents.SERVICE_OVERRIDE_GRANTED,
+                                FirmAuditEvents.SERVICE_OVERRIDE_REFUSED)
                         .retainedAs(MONEY)
                         .referencesOrganisation("organisation")
                         .page("/service-overrides/{id}")
@@ -138,19 +141,19 @@ class ChargeRecords implements RecordDeclaration {
                         .parts("service_charge_change", "service_payment")
                         .readableBy(TEAM)
                         .events(
-                                "actor.charge-corrected",
-                                "actor.charge-written-off",
-                                "actor.payment-promised",
-                                "actor.payment-annulled",
-                                "actor.service-paid")
+                                FinanceAuditEvents.CHARGE_CORRECTED,
+                                FinanceAuditEvents.CHARGE_WRITTEN_OFF,
+                                FinanceAuditEvents.PAYMENT_PROMISED,
+                                SharedAuditEvents.PAYMENT_ANNULLED,
+                                FinanceAuditEvents.SERVICE_PAID)
                         .with(LoggedVersions.ofReplacedRecord(
-                                Set.of("actor.service-paid"), Set.of(PAYMENT), "amount", "day", "documents"))
+                                Set.of(FinanceAuditEvents.SERVICE_PAID), Set.of(PAYMENT), "amount", "day", "documents"))
                         .with(PublishedEvents.of("payment", "/charges/{delivery}", DELIVERY, PAYMENT)
-                                .on("recorded", "actor.service-paid")
-                                .on("annulled", "actor.payment-annulled")
+                                .on("recorded", FinanceAuditEvents.SERVICE_PAID)
+                                .on("annulled", SharedAuditEvents.PAYMENT_ANNULLED)
                                 .visibleToTeam())
-                        .events(ReadRule.DELIVERY, "actor.service-delivered")
-                        .amendable(DELIVERY, "actor.delivery-corrected", "actor.delivery-annulled")
+                        .events(ReadRule.DELIVERY, FirmAuditEvents.SERVICE_DELIVERED)
+                        .amendable(DELIVERY, FirmAuditEvents.DELIVERY_CORRECTED, FirmAuditEvents.DELIVERY_ANNULLED)
                         .retainedAs(MONEY)
                         .ownedBy("(SELECT initiative FROM cluster_service WHERE id = it.service)")
                         .referencesOrganisation("organisation")
@@ -200,13 +203,13 @@ class ChargeRecords implements RecordDeclaration {
                 Annulments.comparison(
                         rows,
                         Payment.TYPE,
-                        "actor.payment-annulled",
+                        SharedAuditEvents.PAYMENT_ANNULLED,
                         "/charges/{id}",
                         DELIVERY,
                         "SELECT id, delivery AS page FROM service_payment"),
                 new Comparison(
                         CHARGE,
-                        Set.of("actor.service-delivered", "actor.charge-corrected"),
+                        Set.of(FirmAuditEvents.SERVICE_DELIVERED, FinanceAuditEvents.CHARGE_CORRECTED),
                         List.of(DELIVERY),
                         List.of("price", "currency", "payBy"),
                         LAST,
@@ -218,14 +221,14 @@ class ChargeRecords implements RecordDeclaration {
                                         + OF_SERVICE)),
                 new Comparison(
                         CHARGE,
-                        Set.of("actor.service-delivered"),
+                        Set.of(FirmAuditEvents.SERVICE_DELIVERED),
                         List.of(DELIVERY),
                         List.of("day", AUTHOR),
                         LAST,
                         of("SELECT d.id AS delivery, s.initiative, d.day, d.recorded_by AS actor" + OF_SERVICE)),
                 new Comparison(
                         CHARGE,
-                        Set.of("actor.charge-written-off", "actor.charge-corrected"),
+                        Set.of(FinanceAuditEvents.CHARGE_WRITTEN_OFF, FinanceAuditEvents.CHARGE_CORRECTED),
                         List.of(DELIVERY),
                         List.of(STATUS),
                         COPY,
@@ -235,7 +238,7 @@ class ChargeRecords implements RecordDeclaration {
                         (event, value) -> event.endsWith("-off") ? "WRITTEN_OFF" : null),
                 new Comparison(
                         CHARGE,
-                        Set.of("actor.service-delivered"),
+                        Set.of(FirmAuditEvents.SERVICE_DELIVERED),
                         List.of(DELIVERY),
                         List.of("organisation"),
                         COPY,
@@ -243,7 +246,7 @@ class ChargeRecords implements RecordDeclaration {
                         new MergedOrganisationIds(jdbc)),
                 new Comparison(
                                 CHARGE,
-                                Set.of("actor.service-delivered"),
+                                Set.of(FirmAuditEvents.SERVICE_DELIVERED),
                                 List.of(DELIVERY),
                                 GIVEN,
                                 COPY,
@@ -270,7 +273,7 @@ class ChargeRecords implements RecordDeclaration {
                         .since("amountBefore", "payByBefore", "grounds"),
                 new Comparison(
                                 PAYMENT,
-                                Set.of("actor.service-paid"),
+                                Set.of(FinanceAuditEvents.SERVICE_PAID),
                                 List.of(PAYMENT),
                                 List.of(DELIVERY, "amount", "day", "documents", RECORDED, AUTHOR),
                                 LAST,
@@ -284,7 +287,7 @@ class ChargeRecords implements RecordDeclaration {
         return List.of(
                 new Comparison(
                                 "service",
-                                Set.of("actor.service-retired"),
+                                Set.of(FirmAuditEvents.SERVICE_RETIRED),
                                 List.of("id"),
                                 List.of("retiredAt"),
                                 COPY,
@@ -296,7 +299,7 @@ class ChargeRecords implements RecordDeclaration {
                         .alwaysEntered(),
                 new Comparison(
                                 "service",
-                                Set.of("actor.service-registered"),
+                                Set.of(FirmAuditEvents.SERVICE_REGISTERED),
                                 List.of("id"),
                                 List.of("service", "line", "charging", "price", "currency", "description"),
                                 LAST,

@@ -5,6 +5,7 @@ import java.util.Map;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.firms.FirmAuditEvents;
 import org.springframework.stereotype.Component;
 
 /** Writes the audit entries about services to the history of the initiative that offers them. */
@@ -18,7 +19,7 @@ class ServiceAuditWriter {
     }
 
     void registered(ClusterService it) {
-        auditLog.record(entry("actor.service-registered", it)
+        auditLog.record(entry(FirmAuditEvents.SERVICE_REGISTERED, it)
                 .with("line", it.line().name())
                 .with("charging", it.charging().name())
                 .with("price", it.price())
@@ -27,13 +28,14 @@ class ServiceAuditWriter {
     }
 
     void retired(ClusterService it, String grounds, Instant at) {
-        auditLog.record(
-                entry("actor.service-retired", it).with("grounds", grounds).with("retiredAt", at.toString()));
+        auditLog.record(entry(FirmAuditEvents.SERVICE_RETIRED, it)
+                .with("grounds", grounds)
+                .with("retiredAt", at.toString()));
     }
 
     void delivered(ClusterService it, ServiceDelivery delivery, Map<String, String> evidence) {
         Price price = delivery.price();
-        auditLog.record(entry("actor.service-delivered", it)
+        auditLog.record(entry(FirmAuditEvents.SERVICE_DELIVERED, it)
                 .with("delivery", delivery.id().toString())
                 .with("organisation", delivery.organisation().toString())
                 .with("firm", delivery.firm())
@@ -53,7 +55,7 @@ class ServiceAuditWriter {
     }
 
     void overrideRequested(ClusterService it, ServiceDelivery earlier, String item, String grounds) {
-        auditLog.record(entry("actor.service-override-asked", it)
+        auditLog.record(entry(FirmAuditEvents.SERVICE_OVERRIDE_ASKED, it)
                 .with("organisation", earlier.organisation().toString())
                 .with("firm", earlier.firm())
                 .with("earlier", earlier.id().toString())
@@ -65,8 +67,8 @@ class ServiceAuditWriter {
         auditLog.record(AuditEntry.of(
                         AuditStream.initiative(it.initiative()),
                         status == ServiceOverride.Status.GRANTED
-                                ? "actor.service-override-granted"
-                                : "actor.service-override-refused")
+                                ? FirmAuditEvents.SERVICE_OVERRIDE_GRANTED
+                                : FirmAuditEvents.SERVICE_OVERRIDE_REFUSED)
                 .with("service", it.serviceName())
                 .with("firm", it.firm())
                 .with("item", it.item().toString()));

@@ -8,6 +8,7 @@ import org.hito.history.AuditEntryFormatter;
 import org.hito.history.AuditValueFormatter;
 import org.hito.history.InitiativeHistory.DescribedEntry;
 import org.hito.history.TaskModelVersion;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
@@ -39,8 +40,9 @@ class AuditEntryPages {
      */
     String show(DescribedEntry describedEntry, String entries, boolean audited, Model model) {
         Map<String, @Nullable Object> data = describedEntry.entry().data();
-        boolean form =
-                describedEntry.entry().event().equals("task.submitted") && data != null && data.containsKey("data");
+        boolean form = describedEntry.entry().event().equals(WorkflowAuditEvents.TASK_SUBMITTED)
+                && data != null
+                && data.containsKey("data");
         model.addAttribute("told", describedEntry);
         model.addAttribute("entries", entries);
         model.addAttribute("before", neighbourSeq(describedEntry.entry(), -1));
@@ -65,7 +67,7 @@ class AuditEntryPages {
         // data that were removed outside Hito must not be shown as hidden from this user
         model.addAttribute(
                 "cut",
-                describedEntry.entry().event().equals("task.submitted")
+                describedEntry.entry().event().equals(WorkflowAuditEvents.TASK_SUBMITTED)
                         && !form
                         && data != null
                         && data.containsKey("process"));

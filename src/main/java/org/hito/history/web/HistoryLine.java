@@ -3,7 +3,12 @@ package org.hito.history.web;
 import java.time.Instant;
 import java.util.List;
 import org.hito.audit.HistoryEntry;
+import org.hito.audit.LogAuditEvents;
+import org.hito.audit.SharedAuditEvents;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.history.InitiativeHistory.DescribedEntry;
+import org.hito.project.ProjectAuditEvents;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,18 +51,18 @@ public record HistoryLine(
 
     private static String icon(String event) {
         return switch (event) {
-            case "task.created" -> "circle-dot";
-            case "task.claimed" -> "user-check";
-            case "initiative.launched" -> "rocket";
-            case "initiative.held" -> "player-pause";
-            case "initiative.resumed" -> "player-play";
-            case "initiative.delayed" -> "alarm";
-            case "council.ballot-cast",
-                    "council.ballot-changed",
-                    "council.ballot-cast-for",
-                    "council.ballot-changed-for" -> "checkbox";
-            case "access.refused" -> "hand-stop";
-            case "audit.exported" -> "download";
+            case WorkflowAuditEvents.TASK_CREATED -> "circle-dot";
+            case WorkflowAuditEvents.TASK_CLAIMED -> "user-check";
+            case SharedAuditEvents.INITIATIVE_LAUNCHED -> "rocket";
+            case SharedAuditEvents.INITIATIVE_HELD -> "player-pause";
+            case SharedAuditEvents.INITIATIVE_RESUMED -> "player-play";
+            case SharedAuditEvents.INITIATIVE_DELAYED -> "alarm";
+            case CouncilAuditEvents.BALLOT_CAST,
+                    CouncilAuditEvents.BALLOT_CHANGED,
+                    CouncilAuditEvents.BALLOT_CAST_FOR,
+                    CouncilAuditEvents.BALLOT_CHANGED_FOR -> "checkbox";
+            case LogAuditEvents.ACCESS_REFUSED -> "hand-stop";
+            case LogAuditEvents.EXPORTED -> "download";
             default -> kindIcon(event.substring(0, Math.max(0, event.indexOf('.'))));
         };
     }
@@ -76,15 +81,20 @@ public record HistoryLine(
 
     private static String tone(String event) {
         return switch (event) {
-            case "project.spending-refused",
-                    "actor.contribution-receipt-refused",
-                    "actor.contribution-spending-refused",
-                    "initiative.held",
-                    "initiative.delayed",
-                    "council.round-lapsed",
-                    "initiative.check-not-met" -> "warm";
-            case "access.refused", "initiative.withdrawn", "initiative.closed" -> "bad";
-            case "task.created", "task.claimed", "task.given-back", "audit.read" -> "quiet";
+            case ProjectAuditEvents.SPENDING_REFUSED,
+                    SharedAuditEvents.CONTRIBUTION_RECEIPT_REFUSED,
+                    SharedAuditEvents.CONTRIBUTION_SPENDING_REFUSED,
+                    SharedAuditEvents.INITIATIVE_HELD,
+                    SharedAuditEvents.INITIATIVE_DELAYED,
+                    CouncilAuditEvents.ROUND_LAPSED,
+                    SharedAuditEvents.INITIATIVE_CHECK_NOT_MET -> "warm";
+            case LogAuditEvents.ACCESS_REFUSED,
+                    SharedAuditEvents.INITIATIVE_WITHDRAWN,
+                    SharedAuditEvents.INITIATIVE_CLOSED -> "bad";
+            case WorkflowAuditEvents.TASK_CREATED,
+                    WorkflowAuditEvents.TASK_CLAIMED,
+                    WorkflowAuditEvents.TASK_GIVEN_BACK,
+                    LogAuditEvents.READ -> "quiet";
             default -> "brand";
         };
     }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.hito.audit.HistoryEntry;
 import org.hito.history.InitiativeHistory.DescribedEntry;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -17,8 +18,6 @@ import org.springframework.stereotype.Component;
  */
 @Component
 public class HistoryLineGrouper {
-
-    private static final String CREATED = "task.created";
 
     private final MessageSource texts;
 
@@ -67,8 +66,8 @@ public class HistoryLineGrouper {
 
     /** The same step in two projects gives two lines, because each sentence names its project. */
     private static boolean same(DescribedEntry one, DescribedEntry other) {
-        return one.entry().event().equals(CREATED)
-                && other.entry().event().equals(CREATED)
+        return one.entry().event().equals(WorkflowAuditEvents.TASK_CREATED)
+                && other.entry().event().equals(WorkflowAuditEvents.TASK_CREATED)
                 && one.sentence().equals(other.sentence());
     }
 

@@ -16,6 +16,7 @@ import org.hito.audit.record.Baseline;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.RecordedBaselines;
+import org.hito.identity.IdentityAuditEvents;
 import org.hito.platform.AsOfTime;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -26,9 +27,6 @@ import org.springframework.stereotype.Component;
  */
 @Component
 class CommunityRecords implements RecordDeclaration {
-
-    /** A value that was stored although nobody changed it. */
-    private static final String STORED = "community.setting-stored";
 
     /**
      * The settings that a migration stores, or that an earlier release stored, without an audit entry. Each is logged once, at the
@@ -64,18 +62,22 @@ class CommunityRecords implements RecordDeclaration {
     }
 
     static AuditEntry stored(String setting, String value) {
-        return AuditEntry.of(AuditStream.SYSTEM, STORED).with(NAME, setting).with(VALUE, value);
+        return AuditEntry.of(AuditStream.SYSTEM, IdentityAuditEvents.COMMUNITY_SETTING_STORED)
+                .with(NAME, setting)
+                .with(VALUE, value);
     }
 
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of(KIND, "community_setting")
                 .parts("community_logo")
-                .events(CommunitySettingEditor.CHANGED, STORED)
+                .events(IdentityAuditEvents.COMMUNITY_SETTING_CHANGED, IdentityAuditEvents.COMMUNITY_SETTING_STORED)
                 .with(STORED_BY_UPGRADES.stream().map(this::baseline).toArray(Aspect[]::new))
                 .comparedBy(() -> List.of(new Comparison(
                                 KIND,
-                                Set.of(CommunitySettingEditor.CHANGED, STORED),
+                                Set.of(
+                                        IdentityAuditEvents.COMMUNITY_SETTING_CHANGED,
+                                        IdentityAuditEvents.COMMUNITY_SETTING_STORED),
                                 List.of(NAME),
                                 List.of(VALUE),
                                 match(),
@@ -104,7 +106,10 @@ class CommunityRecords implements RecordDeclaration {
 
     private Optional<String> neverLogged(String setting) {
         return jdbc.sql(NEVER_LOGGED)
-                .params(setting, CommunitySettingEditor.CHANGED, STORED)
+                .params(
+                        setting,
+                        IdentityAuditEvents.COMMUNITY_SETTING_CHANGED,
+                        IdentityAuditEvents.COMMUNITY_SETTING_STORED)
                 .query(String.class)
                 .optional();
     }

@@ -8,6 +8,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.identity.IdentityAuditEvents;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.BadInput;
@@ -22,8 +23,6 @@ import org.springframework.transaction.annotation.Transactional;
 /** Lets an administrator change community settings, and writes the old and new values to the audit log. */
 @Component
 public class CommunitySettingEditor {
-
-    public static final String CHANGED = "community.setting-changed";
 
     private static final int MAX_GROUNDS = 4_000;
 
@@ -127,7 +126,7 @@ public class CommunitySettingEditor {
         if (!before.equals(value)) {
             setting.changeable().require();
             table.put(setting.name(), new SettingTable.StoredSetting(value, by, clock.instant()));
-            AuditEntry entry = AuditEntry.of(AuditStream.SYSTEM, CHANGED)
+            AuditEntry entry = AuditEntry.of(AuditStream.SYSTEM, IdentityAuditEvents.COMMUNITY_SETTING_CHANGED)
                     .with("communitySetting", setting.name())
                     .changed("settingValue", before, value);
             auditLog.record(grounds == null ? entry : entry.with("grounds", grounds));

@@ -12,6 +12,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.HistoryQuery;
+import org.hito.identity.IdentityAuditEvents;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
@@ -87,7 +88,13 @@ public class CommunitySettingQueries {
     public List<SettingChange> changes() {
         requireReader();
         List<HistoryEntry> entries = history.page(
-                        new HistoryQuery(AuditStream.SYSTEM, null, CommunitySettingEditor.CHANGED, null, null, true),
+                        new HistoryQuery(
+                                AuditStream.SYSTEM,
+                                null,
+                                IdentityAuditEvents.COMMUNITY_SETTING_CHANGED,
+                                null,
+                                null,
+                                true),
                         null,
                         CHANGES)
                 .items();

@@ -16,6 +16,7 @@ import org.hito.audit.EraseValues;
 import org.hito.audit.ErasureTerms;
 import org.hito.audit.record.RecordTypes;
 import org.hito.audit.record.RetentionClass;
+import org.hito.identity.IdentityAuditEvents;
 import org.hito.identity.erasure.ErasablePeople.PersonIdentifiers;
 import org.hito.identity.erasure.ErasableTermSelector.Verdict;
 import org.hito.platform.CommunityCalendar;
@@ -189,7 +190,7 @@ public class Erasure {
         Verdict verdict = termSelector.of(personIdentifiers);
         String mark = ErasureTerms.MARK + calendar.today() + ": " + erasureReason.mark() + "]";
         ErasureTerms erased = erased(personIdentifiers, verdict, mark);
-        AuditEntry entry = AuditEntry.of(AuditStream.SYSTEM, "keeping.data-erased")
+        AuditEntry entry = AuditEntry.of(AuditStream.SYSTEM, IdentityAuditEvents.DATA_ERASED)
                 .with(kind, id.toString())
                 .with("ground", erasureReason.name())
                 .with("acts", verdict.acts());

@@ -17,6 +17,7 @@ import org.hito.audit.record.DisplayedRecords;
 import org.hito.audit.record.PagePath;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.identity.IdentityAuditEvents;
 import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -30,8 +31,6 @@ class RetentionHoldRecords implements RecordDeclaration {
 
     private static final String HOLD = "hold";
     private static final String GROUNDS = "grounds";
-    private static final String SET = "keeping.hold-set";
-    private static final String LIFTED = "keeping.hold-lifted";
     private static final String ALL = "/retention";
     private static final PagePath ERASURE = new PagePath("/people/{id}/erasure");
 
@@ -44,7 +43,7 @@ class RetentionHoldRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("hold", "keeping_hold")
-                .events("keeping.data-erased", "keeping.hold-lifted", "keeping.hold-set")
+                .events(IdentityAuditEvents.DATA_ERASED, IdentityAuditEvents.HOLD_LIFTED, IdentityAuditEvents.HOLD_SET)
                 .shownOn(this::summary)
                 .comparedBy(this::comparisons));
     }
@@ -53,7 +52,7 @@ class RetentionHoldRecords implements RecordDeclaration {
         return List.of(
                 new Comparison(
                                 HOLD,
-                                Set.of(SET),
+                                Set.of(IdentityAuditEvents.HOLD_SET),
                                 List.of(HOLD),
                                 List.of("person", GROUNDS, AUTHOR, "setAt"),
                                 Match.LAST,
@@ -63,7 +62,7 @@ class RetentionHoldRecords implements RecordDeclaration {
                         .since(GROUNDS, "setAt"),
                 new Comparison(
                                 HOLD,
-                                Set.of(LIFTED),
+                                Set.of(IdentityAuditEvents.HOLD_LIFTED),
                                 List.of(HOLD),
                                 List.of(GROUNDS, AUTHOR, "settledAt"),
                                 Match.LAST,

@@ -8,6 +8,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.identity.IdentityAuditEvents;
 import org.hito.identity.People;
 import org.hito.platform.BadInput;
 import org.hito.platform.NotFound;
@@ -82,7 +83,7 @@ public class RetentionHolds {
                 .param(by)
                 .param(Timestamp.from(now))
                 .update();
-        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "keeping.hold-set")
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, IdentityAuditEvents.HOLD_SET)
                 .with("hold", id.toString())
                 .with("person", about == null ? null : about.toString())
                 .with("grounds", validReason(grounds))
@@ -101,7 +102,7 @@ public class RetentionHolds {
             boolean known = all().stream().anyMatch(it -> it.id().equals(id));
             throw known ? StateConflict.harmless("problem.hold-lifted") : new NotFound("problem.hold-not-found");
         }
-        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "keeping.hold-lifted")
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, IdentityAuditEvents.HOLD_LIFTED)
                 .with("hold", id.toString())
                 .with("grounds", validReason(grounds))
                 .with("settledAt", now.toString()));

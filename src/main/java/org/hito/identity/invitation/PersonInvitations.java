@@ -13,6 +13,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.identity.AccountMail;
+import org.hito.identity.IdentityAuditEvents;
 import org.hito.identity.IdentitySettings;
 import org.hito.identity.People;
 import org.hito.identity.PeopleRegister;
@@ -36,8 +37,6 @@ import org.springframework.stereotype.Component;
  */
 @Component
 public class PersonInvitations {
-
-    private static final String EVENT = "identity.person-invited";
 
     private final InvitationTable table;
     private final InvitationRules rules;
@@ -166,7 +165,8 @@ public class PersonInvitations {
         Instant expires = clock.instant().plus(settings.invitationLifetime());
         boolean mailed = mail.enabled() && !byHand;
         table.put(id, token, by.id(), expires, mailed);
-        auditLog.record(entry(EVENT, person.displayName(), id).with("until", expires.toString()));
+        auditLog.record(entry(IdentityAuditEvents.PERSON_INVITED, person.displayName(), id)
+                .with("until", expires.toString()));
         String path = "/invitation?token=" + token;
         if (mailed) {
             mail.write(

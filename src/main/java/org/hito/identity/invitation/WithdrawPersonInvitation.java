@@ -6,6 +6,7 @@ import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
 import org.hito.command.None;
+import org.hito.identity.IdentityAuditEvents;
 import org.hito.identity.People;
 import org.hito.identity.PeopleRegister;
 import org.hito.identity.PersonId;
@@ -68,7 +69,8 @@ public class WithdrawPersonInvitation implements ButtonCommand<PersonId, None> {
         }
         table.markWithdrawn(person);
         seats.forEach(it -> it.vacate(person));
-        auditLog.record(PersonInvitations.entry("identity.invitation-withdrawn", invitation.displayName(), person));
+        auditLog.record(
+                PersonInvitations.entry(IdentityAuditEvents.INVITATION_WITHDRAWN, invitation.displayName(), person));
         register.change(person, new PeopleRegister.Change(null, null, null, false, null));
         return None.NONE;
     }

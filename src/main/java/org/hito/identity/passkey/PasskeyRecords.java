@@ -3,6 +3,7 @@ package org.hito.identity.passkey;
 import java.util.List;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.identity.IdentityAuditEvents;
 import org.springframework.stereotype.Component;
 
 /** Declares the record type (entity metadata) for passkeys. */
@@ -13,6 +14,9 @@ class PasskeyRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("passkey", "passkey")
                 .notCompared("passkeys", "Credentials are never logged. Adding and removing one is.")
-                .events("identity.passkey-added", "identity.passkey-removed", "identity.passkeys-taken"));
+                .events(
+                        IdentityAuditEvents.PASSKEY_ADDED,
+                        IdentityAuditEvents.PASSKEY_REMOVED,
+                        IdentityAuditEvents.PASSKEYS_TAKEN));
     }
 }

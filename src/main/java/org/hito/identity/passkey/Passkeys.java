@@ -7,6 +7,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.identity.IdentityAuditEvents;
 import org.hito.identity.IdentityCheck;
 import org.hito.identity.IdentityCheckSource;
 import org.hito.identity.NewCredentials;
@@ -125,7 +126,7 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
         boolean made = webAuthnCeremony.register(options, answer, checked(label), passkeyOrigin);
         if (made) {
             currentUser.as(ActingUser.person(person.id()), () -> {
-                auditLog.record(entry("identity.passkey-added", person));
+                auditLog.record(entry(IdentityAuditEvents.PASSKEY_ADDED, person));
                 credentials.announce(person.id(), "identity.passkey.letter", checked(label), PAGE);
                 return person;
             });
@@ -161,7 +162,7 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
             throw new StateConflict("problem.passkey-last");
         }
         table.remove(me.id(), id);
-        auditLog.record(entry("identity.passkey-removed", me));
+        auditLog.record(entry(IdentityAuditEvents.PASSKEY_REMOVED, me));
     }
 
     private void mustBeOffered() {

@@ -5,6 +5,7 @@ import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
 import org.hito.command.None;
+import org.hito.identity.IdentityAuditEvents;
 import org.hito.identity.People;
 import org.hito.identity.PersonId;
 import org.hito.identity.PersonView;
@@ -50,7 +51,7 @@ class ResetPasskeys implements ButtonCommand<PersonId, None> {
             throw new StateConflict("problem.passkeys-none");
         }
         table.remove(person.id(), null);
-        auditLog.record(Passkeys.entry("identity.passkeys-taken", person));
+        auditLog.record(Passkeys.entry(IdentityAuditEvents.PASSKEYS_TAKEN, person));
         return None.NONE;
     }
 }

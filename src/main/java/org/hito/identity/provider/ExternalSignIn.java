@@ -7,6 +7,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.identity.AccountProvisioning;
+import org.hito.identity.IdentityAuditEvents;
 import org.hito.identity.NewCredentials;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -102,7 +103,8 @@ public class ExternalSignIn {
         }
         if (known.isEmpty()) {
             currentUser.as(
-                    ActingUser.person(person), () -> record("identity.account-joined", person, account.provider()));
+                    ActingUser.person(person),
+                    () -> record(IdentityAuditEvents.ACCOUNT_JOINED, person, account.provider()));
             newcomers.remove(account);
             // A person who accepts an invitation is not signed in yet, and has no other credential.
             if (person.equals(currentUser.get().person())) {
@@ -123,7 +125,7 @@ public class ExternalSignIn {
 
     private UUID createPerson(VerifiedAccount account) {
         PersonView person = provisioning.open(account.username(), account.displayName(), account.email());
-        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "identity.person-came")
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, IdentityAuditEvents.PERSON_CAME)
                 .with("person", person.id().toString())
                 .with("name", person.displayName())
                 .with("username", person.username())

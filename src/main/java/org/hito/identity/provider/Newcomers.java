@@ -13,6 +13,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.identity.AccountProvisioning;
+import org.hito.identity.IdentityAuditEvents;
 import org.hito.identity.People;
 import org.hito.identity.PeopleRegister;
 import org.hito.identity.PersonView;
@@ -127,7 +128,7 @@ public class Newcomers {
                     .param("email", account.email())
                     .param("now", now)
                     .update();
-            auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "identity.newcomer-turned-away")
+            auditLog.record(AuditEntry.of(AuditStream.SYSTEM, IdentityAuditEvents.NEWCOMER_TURNED_AWAY)
                     .with("provider", identityProviders.name(account.provider())));
         }
     }
@@ -154,7 +155,7 @@ public class Newcomers {
         PersonView person = provisioning.open(account.username(), account.displayName(), account.email());
         accounts.add(person.id(), account);
         remove(account);
-        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "identity.newcomer-let-in")
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, IdentityAuditEvents.NEWCOMER_LET_IN)
                 .with("person", person.id().toString())
                 .with("name", person.displayName())
                 .with("username", person.username())

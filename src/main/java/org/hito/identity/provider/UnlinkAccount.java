@@ -13,6 +13,7 @@ import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.identity.AccountProvisioning;
+import org.hito.identity.IdentityAuditEvents;
 import org.hito.identity.OpenToFirms;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
@@ -91,7 +92,7 @@ class UnlinkAccount implements ButtonCommand<UUID, None>, SubjectLoader<UUID> {
         }
         provisioning.syncRoles(person, accounts.roles(id), Map.of());
         accounts.remove(id);
-        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "identity.account-left")
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, IdentityAuditEvents.ACCOUNT_LEFT)
                 .with("person", person.toString())
                 .with("provider", identityProviders.name(account.provider())));
         return None.NONE;

@@ -8,6 +8,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditStream;
 import org.hito.document.DocumentView;
 import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeAuditEvents;
 import org.hito.initiative.InitiativeLocks;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CurrentUser;
@@ -21,7 +22,6 @@ import org.springframework.stereotype.Component;
 public class DocumentWithdrawal implements Annullable<DocumentView> {
 
     public static final String TYPE = "document";
-    static final String WITHDRAWN = "document.withdrawn";
 
     private final ReadDocument read;
     private final Annulments annulments;
@@ -88,7 +88,8 @@ public class DocumentWithdrawal implements Annullable<DocumentView> {
 
     @Override
     public void annul(DocumentView document, String grounds) {
-        AuditEntry entry = AuditEntry.of(AuditStream.initiative(document.initiative()), WITHDRAWN)
+        AuditEntry entry = AuditEntry.of(
+                        AuditStream.initiative(document.initiative()), InitiativeAuditEvents.DOCUMENT_WITHDRAWN)
                 .with(TYPE, document.id().toString());
         annulments.add(TYPE, document.id(), grounds, null, entry);
     }

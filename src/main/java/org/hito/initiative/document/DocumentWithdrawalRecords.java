@@ -7,6 +7,7 @@ import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.initiative.InitiativeAuditEvents;
 import org.springframework.stereotype.Component;
 
 /**
@@ -26,7 +27,7 @@ class DocumentWithdrawalRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        String event = DocumentWithdrawal.WITHDRAWN;
+        String event = InitiativeAuditEvents.DOCUMENT_WITHDRAWN;
         return List.of(RecordType.withoutTable("file-withdrawal")
                 .readableBy(ReadRule.TEAM)
                 .events(event)

@@ -113,7 +113,7 @@ public class CreateWebhook implements InputCommand<None, CreateWebhook.WebhookRe
                     null,
                     null);
             table.add(webhook);
-            auditLog.record(webhook.auditEntry(WebhookRecords.CREATED)
+            auditLog.record(webhook.auditEntry(IntegrationAuditEvents.WEBHOOK_CREATED)
                     .with("eventTypes", types)
                     .with("format", format.name()));
         });

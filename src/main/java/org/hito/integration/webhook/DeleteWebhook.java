@@ -39,7 +39,7 @@ class DeleteWebhook implements ButtonCommand<Webhook, None> {
     @Override
     public None execute(Webhook webhook) {
         table.delete(webhook.id());
-        auditLog.record(webhook.auditEntry(WebhookRecords.DELETED));
+        auditLog.record(webhook.auditEntry(IntegrationAuditEvents.WEBHOOK_DELETED));
         return None.NONE;
     }
 }

@@ -85,7 +85,8 @@ public class EditWebhook implements InputCommand<Webhook, EditWebhook.WebhookCha
 
     @Override
     public ChangeLog changes(Webhook webhook) {
-        return ChangeLog.of(AuditStream.SYSTEM, WebhookRecords.CHANGED).about(webhook.id());
+        return ChangeLog.of(AuditStream.SYSTEM, IntegrationAuditEvents.WEBHOOK_CHANGED)
+                .about(webhook.id());
     }
 
     @Override
@@ -112,7 +113,7 @@ public class EditWebhook implements InputCommand<Webhook, EditWebhook.WebhookCha
         table.setNameAndTypes(id, name == null ? URI.create(origin).getHost() : name, types);
         Webhook after = table.find(id).orElseThrow();
         if (moved || !after.name().equals(before.name()) || !Set.copyOf(types).equals(Set.copyOf(before.types()))) {
-            auditLog.record(after.auditEntry(WebhookRecords.CHANGED)
+            auditLog.record(after.auditEntry(IntegrationAuditEvents.WEBHOOK_CHANGED)
                     .with("previousAddress", moved ? before.origin() : null)
                     .changed("name", before.name(), after.name())
                     .changed("eventTypes", before.types(), types));

@@ -34,7 +34,7 @@ class PauseWebhook implements ButtonCommand<Webhook, None> {
     @Override
     public None execute(Webhook webhook) {
         table.setPaused(webhook.id(), true);
-        auditLog.record(webhook.auditEntry(WebhookRecords.PAUSED));
+        auditLog.record(webhook.auditEntry(IntegrationAuditEvents.WEBHOOK_PAUSED));
         return None.NONE;
     }
 }

@@ -52,7 +52,9 @@ class RedeliverEvent
         WebhookDelivery delivery = deliveries
                 .restart(subject.webhook().id(), subject.delivery())
                 .orElseThrow(() -> new NotFound(NOT_FOUND));
-        auditLog.record(subject.webhook().auditEntry(WebhookRecords.REDELIVERED).with("count", 1));
+        auditLog.record(subject.webhook()
+                .auditEntry(IntegrationAuditEvents.WEBHOOK_REDELIVERED)
+                .with("count", 1));
         return delivery;
     }
 }

@@ -33,7 +33,8 @@ class RedeliverFailedEvents implements ButtonCommand<Webhook, None> {
     @Override
     public None execute(Webhook webhook) {
         int count = deliveries.restartFailed(webhook.id());
-        auditLog.record(webhook.auditEntry(WebhookRecords.REDELIVERED).with("count", count));
+        auditLog.record(
+                webhook.auditEntry(IntegrationAuditEvents.WEBHOOK_REDELIVERED).with("count", count));
         return None.NONE;
     }
 }

@@ -37,7 +37,7 @@ public class ReplaceWebhookSecret implements ButtonCommand<Webhook, WebhookSecre
     public WebhookSecret execute(Webhook webhook) {
         WebhookSecret secret = WebhookSecret.generate(webhook.id());
         table.setSecret(webhook.id(), cipher.encrypt(webhook.id(), secret.secret()));
-        auditLog.record(webhook.auditEntry(WebhookRecords.SECRET_REPLACED));
+        auditLog.record(webhook.auditEntry(IntegrationAuditEvents.WEBHOOK_SECRET_REPLACED));
         return secret;
     }
 }

@@ -39,7 +39,7 @@ class ResumeWebhook implements ButtonCommand<Webhook, None> {
         table.setPaused(webhook.id(), false);
         // Otherwise the pause would use up the time for retries.
         deliveries.restartFailed(webhook.id());
-        auditLog.record(webhook.auditEntry(WebhookRecords.RESUMED));
+        auditLog.record(webhook.auditEntry(IntegrationAuditEvents.WEBHOOK_RESUMED));
         return None.NONE;
     }
 }

@@ -62,7 +62,7 @@ class SendTestEvent implements ButtonCommand<Webhook, WebhookDelivery> {
         return transaction.execute(status -> {
             WebhookDelivery delivery =
                     queue.recordTest(webhooks.lock(Target.of(webhook.id())), message, webhookAttempt);
-            auditLog.record(webhook.auditEntry(WebhookRecords.TESTED));
+            auditLog.record(webhook.auditEntry(IntegrationAuditEvents.WEBHOOK_TESTED));
             return delivery;
         });
     }

@@ -108,7 +108,7 @@ class WebhookDeliveryQueue {
         } else if (webhookAttempt.gone() && !webhook.paused()) {
             LOG.warn("{} is paused, because its receiver answered 410 Gone", webhook);
             webhooks.pauseAsGone(webhook.id());
-            auditLog.record(webhook.auditEntry(WebhookRecords.GONE));
+            auditLog.record(webhook.auditEntry(IntegrationAuditEvents.WEBHOOK_GONE));
         } else if (retryAfter != null) {
             webhooks.setRetryAfter(webhook.id(), retryAfter);
         }

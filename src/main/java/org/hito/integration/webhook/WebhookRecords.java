@@ -9,20 +9,19 @@ import org.springframework.stereotype.Component;
 @Component
 class WebhookRecords implements RecordDeclaration {
 
-    static final String CREATED = "webhook.created";
-    static final String CHANGED = "webhook.changed";
-    static final String GONE = "webhook.gone";
-    static final String DELETED = "webhook.deleted";
-    static final String PAUSED = "webhook.paused";
-    static final String RESUMED = "webhook.resumed";
-    static final String SECRET_REPLACED = "webhook.secret-replaced";
-    static final String TESTED = "webhook.tested";
-    static final String REDELIVERED = "webhook.redelivered";
-
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("webhook", "integration_webhook")
-                .events(CREATED, CHANGED, GONE, DELETED, PAUSED, RESUMED, SECRET_REPLACED, TESTED, REDELIVERED)
+                .events(
+                        IntegrationAuditEvents.WEBHOOK_CREATED,
+                        IntegrationAuditEvents.WEBHOOK_CHANGED,
+                        IntegrationAuditEvents.WEBHOOK_GONE,
+                        IntegrationAuditEvents.WEBHOOK_DELETED,
+                        IntegrationAuditEvents.WEBHOOK_PAUSED,
+                        IntegrationAuditEvents.WEBHOOK_RESUMED,
+                        IntegrationAuditEvents.WEBHOOK_SECRET_REPLACED,
+                        IntegrationAuditEvents.WEBHOOK_TESTED,
+                        IntegrationAuditEvents.WEBHOOK_REDELIVERED)
                 .notCompared(
                         "webhooks",
                         "Their addresses and secrets are confidential, so the log does not hold them in full.")

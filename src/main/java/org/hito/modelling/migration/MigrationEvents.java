@@ -6,6 +6,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.modelling.auditevent.ModellingAuditEvents;
 import org.hito.modelling.release.ModelRelease;
 import org.springframework.stereotype.Component;
 
@@ -16,11 +17,6 @@ import org.springframework.stereotype.Component;
 @Component
 class MigrationEvents implements RecordDeclaration {
 
-    static final String REHEARSED = "initiative.migration-rehearsed";
-    static final String MIGRATED = "initiative.migrated";
-    static final String BULK_REHEARSED = "model.migration-rehearsed";
-    static final String BULK_STARTED = "model.migration-started";
-
     static AuditEntry entry(AuditStream stream, String event, ModelRelease release) {
         return AuditEntry.of(stream, event)
                 .with("release", release.id().toString())
@@ -30,8 +26,8 @@ class MigrationEvents implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.withoutTable("migration")
-                .events(ReadRule.TEAM, REHEARSED)
-                .events(ReadRule.READERS, MIGRATED)
-                .events(BULK_REHEARSED, BULK_STARTED));
+                .events(ReadRule.TEAM, ModellingAuditEvents.INITIATIVE_MIGRATION_REHEARSED)
+                .events(ReadRule.READERS, ModellingAuditEvents.INITIATIVE_MIGRATED)
+                .events(ModellingAuditEvents.MODEL_MIGRATION_REHEARSED, ModellingAuditEvents.MODEL_MIGRATION_STARTED));
     }
 }

@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.modelling.auditevent.ModellingAuditEvents;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.modelling.release.ReleaseStatus;
@@ -67,7 +68,9 @@ class Migrations {
             }
         }));
         transaction.executeWithoutResult(status -> auditLog.record(MigrationEvents.entry(
-                AuditStream.initiative(initiative), MigrationEvents.REHEARSED, releases.get(release))));
+                AuditStream.initiative(initiative),
+                ModellingAuditEvents.INITIATIVE_MIGRATION_REHEARSED,
+                releases.get(release))));
         return report;
     }
 
@@ -83,7 +86,8 @@ class Migrations {
         if (fingerprint != null && !fingerprint.equals(report.fingerprint())) {
             throw StateConflict.harmless("problem.migration.changed");
         }
-        auditLog.record(MigrationEvents.entry(AuditStream.initiative(initiative), MigrationEvents.MIGRATED, target)
+        auditLog.record(MigrationEvents.entry(
+                        AuditStream.initiative(initiative), ModellingAuditEvents.INITIATIVE_MIGRATED, target)
                 .with("grounds", grounds)
                 .with("skippedSteps", report.skippedSteps()));
         return report;

@@ -8,6 +8,7 @@ import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.identity.People;
 import org.hito.identity.Role;
+import org.hito.modelling.auditevent.ModellingAuditEvents;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.platform.Permission;
@@ -62,8 +63,9 @@ public class RehearseBulkMigration implements ButtonCommand<ModelRelease, BulkMi
                 initiatives,
                 people.current().id(),
                 LocaleContextHolder.getLocale());
-        auditLog.record(MigrationEvents.entry(AuditStream.SYSTEM, MigrationEvents.BULK_REHEARSED, source)
-                .with("count", initiatives.size()));
+        auditLog.record(
+                MigrationEvents.entry(AuditStream.SYSTEM, ModellingAuditEvents.MODEL_MIGRATION_REHEARSED, source)
+                        .with("count", initiatives.size()));
         return queue.progress(source.id());
     }
 }

@@ -9,6 +9,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.identity.People;
 import org.hito.identity.Role;
+import org.hito.modelling.auditevent.ModellingAuditEvents;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.platform.Permission;
@@ -74,7 +75,7 @@ public class StartBulkMigration
         if (count == 0) {
             throw StateConflict.harmless("problem.migration.not-active");
         }
-        auditLog.record(MigrationEvents.entry(AuditStream.SYSTEM, MigrationEvents.BULK_STARTED, source)
+        auditLog.record(MigrationEvents.entry(AuditStream.SYSTEM, ModellingAuditEvents.MODEL_MIGRATION_STARTED, source)
                 .with("count", count)
                 .with("grounds", grounds));
         return queue.progress(source.id());

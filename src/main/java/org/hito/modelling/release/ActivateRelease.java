@@ -9,6 +9,7 @@ import org.hito.command.Irreversible;
 import org.hito.command.Target;
 import org.hito.identity.People;
 import org.hito.identity.Role;
+import org.hito.modelling.auditevent.ModellingAuditEvents;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.engine.ModelDeployment;
@@ -78,7 +79,7 @@ public class ActivateRelease implements ButtonCommand<ModelRelease, ModelRelease
             throw new StateConflict("problem.model-release-altered");
         }
         String event = release.status() == ReleaseStatus.DRAFT
-                ? ReleaseRecords.ACTIVATED_WITHOUT_VOTE
+                ? ModellingAuditEvents.MODEL_RELEASE_ACTIVATED_WITHOUT_VOTE
                 : ReleaseStatus.ACTIVE.event();
         ModelRelease active = releases.markActive(release, clock.instant(), event);
         deployment.activate(files);

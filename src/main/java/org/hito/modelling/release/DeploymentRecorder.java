@@ -3,6 +3,7 @@ package org.hito.modelling.release;
 import java.util.Set;
 import java.util.SortedMap;
 import org.hito.audit.AuditLog;
+import org.hito.modelling.auditevent.ModellingAuditEvents;
 import org.hito.workflow.engine.Deployments;
 import org.hito.workflow.engine.ModelsDeployed;
 import org.springframework.context.event.EventListener;
@@ -34,8 +35,8 @@ class DeploymentRecorder {
             if (!known.contains(deployment.id())) {
                 ModelRelease release = releaseOf(deployment);
                 table.addDeployment(deployment.id(), release.id());
-                auditLog.record(
-                        ReleaseRecords.entry(ReleaseRecords.DEPLOYED, release).with("deployment", deployment.id()));
+                auditLog.record(ReleaseRecords.entry(ModellingAuditEvents.MODEL_RELEASE_DEPLOYED, release)
+                        .with("deployment", deployment.id()));
             }
         }
     }
@@ -48,6 +49,6 @@ class DeploymentRecorder {
                 .orElseGet(() -> releases.markActive(
                         table.superseded(hash).orElseGet(() -> table.addDraft("", null, files)),
                         deployment.at(),
-                        ReleaseRecords.ACTIVATED_AT_START));
+                        ModellingAuditEvents.MODEL_RELEASE_ACTIVATED_AT_START));
     }
 }

@@ -14,6 +14,7 @@ import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.identity.People;
 import org.hito.identity.Role;
+import org.hito.modelling.auditevent.ModellingAuditEvents;
 import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
 import org.hito.platform.InvisibleCharacters;
@@ -221,8 +222,8 @@ public class ModelReleases implements SubjectLoader<ModelRelease> {
         ModelRelease edited = draft.edited(ReleaseFiles.hash(after));
         table.replaceFiles(id, names, after);
         table.update(edited);
-        auditLog.record(
-                ReleaseRecords.entry(ReleaseRecords.EDITED, edited).with("changedFiles", String.join(", ", names)));
+        auditLog.record(ReleaseRecords.entry(ModellingAuditEvents.MODEL_RELEASE_EDITED, edited)
+                .with("changedFiles", String.join(", ", names)));
         return edited;
     }
 

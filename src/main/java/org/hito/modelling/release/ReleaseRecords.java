@@ -12,6 +12,7 @@ import org.hito.audit.Comparison.Match;
 import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.modelling.auditevent.ModellingAuditEvents;
 import org.springframework.stereotype.Component;
 
 /**
@@ -21,17 +22,15 @@ import org.springframework.stereotype.Component;
 @Component
 class ReleaseRecords implements RecordDeclaration {
 
-    static final String EDITED = "model.release-edited";
-    static final String ACTIVATED_WITHOUT_VOTE = "model.release-activated-without-vote";
-    static final String ACTIVATED_AT_START = "model.release-activated-at-start";
-    static final String DEPLOYED = "model.release-deployed";
-
     private static final String NAME = "model-release";
     private static final String PAGE = "/model-releases/{id}";
     private static final String RELEASE = "release";
     private static final Set<String> EVENTS = Stream.concat(
                     Stream.of(ReleaseStatus.values()).map(ReleaseStatus::event),
-                    Stream.of(EDITED, ACTIVATED_WITHOUT_VOTE, ACTIVATED_AT_START))
+                    Stream.of(
+                            ModellingAuditEvents.MODEL_RELEASE_EDITED,
+                            ModellingAuditEvents.MODEL_RELEASE_ACTIVATED_WITHOUT_VOTE,
+                            ModellingAuditEvents.MODEL_RELEASE_ACTIVATED_AT_START))
             .collect(Collectors.toUnmodifiableSet());
 
     private static final String ROWS =
@@ -76,7 +75,7 @@ class ReleaseRecords implements RecordDeclaration {
         return List.of(RecordType.of(NAME, "modelling_release")
                 .parts("modelling_file", "modelling_deployment")
                 .events(EVENTS.toArray(String[]::new))
-                .events(DEPLOYED)
+                .events(ModellingAuditEvents.MODEL_RELEASE_DEPLOYED)
                 .address(PAGE)
                 .titledBy("CAST(it.number AS text)")
                 .notSearchable("There are few releases, and one page lists them all.")
@@ -111,7 +110,7 @@ class ReleaseRecords implements RecordDeclaration {
                         rows.of(PAGE, RELEASE, FILE_HASHES)),
                 new Comparison(
                         NAME,
-                        Set.of(DEPLOYED),
+                        Set.of(ModellingAuditEvents.MODEL_RELEASE_DEPLOYED),
                         List.of(RELEASE, "deployment"),
                         List.of("deployment"),
                         Match.EACH,

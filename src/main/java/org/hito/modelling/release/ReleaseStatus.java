@@ -1,6 +1,7 @@
 package org.hito.modelling.release;
 
 import java.util.Set;
+import org.hito.modelling.auditevent.ModellingAuditEvents;
 
 /**
  * The life cycle of a model release (a version of the chamber's processes and forms). Only a draft's files can change.
@@ -30,15 +31,15 @@ public enum ReleaseStatus {
     /** The audit event that gives a release this status. */
     String event() {
         return switch (this) {
-            case DRAFT -> "model.release-drafted";
-            case SUBMITTED -> "model.release-submitted";
-            case APPROVED -> "model.release-approved";
-            case ACTIVE -> "model.release-activated";
-            case SUPERSEDED -> "model.release-superseded";
-            case RETURNED -> "model.release-returned";
-            case REJECTED -> "model.release-rejected";
-            case WITHDRAWN -> "model.release-withdrawn";
-            case DISCARDED -> "model.release-discarded";
+            case DRAFT -> ModellingAuditEvents.MODEL_RELEASE_DRAFTED;
+            case SUBMITTED -> ModellingAuditEvents.MODEL_RELEASE_SUBMITTED;
+            case APPROVED -> ModellingAuditEvents.MODEL_RELEASE_APPROVED;
+            case ACTIVE -> ModellingAuditEvents.MODEL_RELEASE_ACTIVATED;
+            case SUPERSEDED -> ModellingAuditEvents.MODEL_RELEASE_SUPERSEDED;
+            case RETURNED -> ModellingAuditEvents.MODEL_RELEASE_RETURNED;
+            case REJECTED -> ModellingAuditEvents.MODEL_RELEASE_REJECTED;
+            case WITHDRAWN -> ModellingAuditEvents.MODEL_RELEASE_WITHDRAWN;
+            case DISCARDED -> ModellingAuditEvents.MODEL_RELEASE_DISCARDED;
         };
     }
 }

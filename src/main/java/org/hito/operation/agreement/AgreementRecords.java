@@ -12,6 +12,7 @@ import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.operation.OperationAuditEvents;
 import org.springframework.stereotype.Component;
 
 /**
@@ -34,7 +35,7 @@ class AgreementRecords implements RecordDeclaration {
                 .parts("operation_signature")
                 .comparedBy(this::comparisons)
                 .readableBy(READERS)
-                .events("operation.agreement-signed", "operation.agreement-written")
+                .events(OperationAuditEvents.AGREEMENT_SIGNED, OperationAuditEvents.AGREEMENT_WRITTEN)
                 .retainedAs(DECISIONS)
                 .keepsOrganisation("operation_signature.organisation")
                 .listedOn("/initiatives/{id}/agreement")
@@ -46,12 +47,12 @@ class AgreementRecords implements RecordDeclaration {
     private List<Comparison> comparisons() {
         return List.of(
                 compared(
-                        "operation.agreement-written",
+                        OperationAuditEvents.AGREEMENT_WRITTEN,
                         List.of("version"),
                         List.of("text", Comparison.AUTHOR),
                         "SELECT initiative, version, text, person AS actor FROM operation_agreement"),
                 compared(
-                        "operation.agreement-signed",
+                        OperationAuditEvents.AGREEMENT_SIGNED,
                         List.of("version", "organisation"),
                         List.of("signer", "signedOn", "onPaper", Comparison.AUTHOR),
                         """

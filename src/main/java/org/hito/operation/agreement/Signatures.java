@@ -9,6 +9,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.identity.People;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 
@@ -52,7 +53,7 @@ class Signatures {
                 evidence,
                 people.current().id(),
                 clock.instant()));
-        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "operation.agreement-signed")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), OperationAuditEvents.AGREEMENT_SIGNED)
                 .with("version", text.version())
                 .with("organisation", organisation.toString())
                 .with("name", members.name(Map.of(), organisation))

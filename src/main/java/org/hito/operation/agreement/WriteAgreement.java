@@ -15,6 +15,7 @@ import org.hito.command.Redirect;
 import org.hito.identity.People;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.task.CommandForm;
@@ -77,7 +78,7 @@ class WriteAgreement implements FormCommand<Initiative, None>, ApiView<Initiativ
 
     @Override
     public ChangeLog changes(Initiative initiative) {
-        return ChangeLog.ofInitiative(initiative.id(), "operation.agreement-written");
+        return ChangeLog.ofInitiative(initiative.id(), OperationAuditEvents.AGREEMENT_WRITTEN);
     }
 
     @Override
@@ -109,7 +110,7 @@ class WriteAgreement implements FormCommand<Initiative, None>, ApiView<Initiativ
         int version = before.map(Agreement::version).orElse(0) + 1;
         agreementTable.add(
                 new Agreement(initiative, version, text, people.current().id(), clock.instant()));
-        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "operation.agreement-written")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), OperationAuditEvents.AGREEMENT_WRITTEN)
                 .with("version", version)
                 .with("text", text)
                 .reference(input.form().reference()));

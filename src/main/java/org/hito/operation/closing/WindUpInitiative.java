@@ -7,6 +7,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.council.round.InitiativeRoundUpdater;
 import org.hito.initiative.ClosureOutcome;
 import org.hito.initiative.ClosureOutcomes;
@@ -70,7 +71,7 @@ public class WindUpInitiative {
             it.withdraw(now);
             return it;
         });
-        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "operation.closed-in-order")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), SharedAuditEvents.CLOSED_IN_ORDER)
                 .with("farewell", farewell)
                 .with("closedAt", now.toString()));
         events.publishEvent(new InitiativeWoundUp(initiative));

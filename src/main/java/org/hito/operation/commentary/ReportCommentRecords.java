@@ -6,6 +6,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.initiative.InitiativeLocks;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.register.Register;
 import org.hito.register.Registers;
 import org.springframework.context.annotation.Bean;
@@ -18,8 +19,6 @@ import org.springframework.stereotype.Component;
 @Component
 class ReportCommentRecords implements RecordDeclaration {
 
-    private static final String WRITTEN = "operation.report-comment-written";
-
     private static final RecordType<ReportComment> TYPE = RecordType.simple(
                     "report-comment", "operation_report_comment", ReportComment::initiative)
             .readableBy(ReadRule.READERS)
@@ -30,8 +29,11 @@ class ReportCommentRecords implements RecordDeclaration {
                             "it.text",
                             "/initiatives/{it.initiative}/report-comments")
                     .dated("it.day"))
-            .events(WRITTEN)
-            .amendable("report-comment", "operation.report-comment-corrected", "operation.report-comment-annulled")
+            .events(OperationAuditEvents.REPORT_COMMENT_WRITTEN)
+            .amendable(
+                    "report-comment",
+                    OperationAuditEvents.REPORT_COMMENT_CORRECTED,
+                    OperationAuditEvents.REPORT_COMMENT_ANNULLED)
             .audited(ReportComment.class)
             .recordedBy("person");
 
@@ -42,7 +44,7 @@ class ReportCommentRecords implements RecordDeclaration {
                 .of(TYPE, ReportComment.class)
                 .selecting("(SELECT display_name FROM person_view WHERE id = it.person) AS author")
                 .writableBy(rules::permission)
-                .form("write-report-comment", WRITTEN)
+                .form("write-report-comment", OperationAuditEvents.REPORT_COMMENT_WRITTEN)
                 .checkedBy(rules::duplicate)
                 .with(it -> it.titledBy("left(it.text, 80)").lockedBy(row -> locks.lock(row.initiative())))
                 .pages("report-comments")

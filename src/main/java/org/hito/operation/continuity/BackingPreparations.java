@@ -11,6 +11,7 @@ import org.hito.audit.AuditStream;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamRole;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.operation.continuity.Backing.Kind;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
@@ -71,7 +72,7 @@ public class BackingPreparations {
     Backing add(UUID initiative, Kind kind, String name, LocalDate ends) {
         Backing added = new Backing(UUID.randomUUID(), initiative, kind, name, ends, null, null);
         table.store(added, currentUser.person());
-        auditLog.record(entry(added, "operation.backing-added"));
+        auditLog.record(entry(added, OperationAuditEvents.BACKING_ADDED));
         expiringBackings.openIfDue(added);
         return added;
     }
@@ -94,7 +95,7 @@ public class BackingPreparations {
     private Backing store(Backing backing, String how) {
         Backing prepared = backing.prepared(how, clock.instant());
         table.store(prepared, currentUser.person());
-        auditLog.record(entry(prepared, "operation.backing-prepared").with("prepared", how));
+        auditLog.record(entry(prepared, OperationAuditEvents.BACKING_PREPARED).with("prepared", how));
         return prepared;
     }
 

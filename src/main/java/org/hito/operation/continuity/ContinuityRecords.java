@@ -3,10 +3,12 @@ package org.hito.operation.continuity;
 import static org.hito.audit.record.ReadRule.READERS;
 
 import java.util.List;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.initiative.Initiatives;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.platform.StateConflict;
 import org.hito.register.Registers;
 import org.hito.register.RowCorrections;
@@ -29,8 +31,11 @@ class ContinuityRecords implements RecordDeclaration {
                 .searchable(Searchable.of(
                                 "backing", "operation_backing it", "it.name", "/initiatives/{it.initiative}/continuity")
                         .dated("it.ends"))
-                .events("operation.backing-added", "operation.backing-prepared", "operation.closed-in-order")
-                .annullable("backing", "operation.backing-annulled")
+                .events(
+                        OperationAuditEvents.BACKING_ADDED,
+                        OperationAuditEvents.BACKING_PREPARED,
+                        SharedAuditEvents.CLOSED_IN_ORDER)
+                .annullable("backing", OperationAuditEvents.BACKING_ANNULLED)
                 .processes(READERS, "coming-end")
                 .listedOn("/initiatives/{id}/continuity"));
     }

@@ -12,6 +12,7 @@ import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 
@@ -72,7 +73,7 @@ public class PrepareBackingEnd
 
     @Override
     public ChangeLog changes(Subject subject) {
-        return ChangeLog.ofInitiative(subject.initiative().id(), "operation.backing-prepared")
+        return ChangeLog.ofInitiative(subject.initiative().id(), OperationAuditEvents.BACKING_PREPARED)
                 .about(subject.backing().id());
     }
 

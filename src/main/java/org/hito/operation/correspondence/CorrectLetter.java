@@ -1,6 +1,7 @@
 package org.hito.operation.correspondence;
 
 import org.hito.command.CommandRoute;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.register.EditRecord;
 import org.hito.register.Register;
 import org.hito.workflow.task.CommandForm;
@@ -21,7 +22,7 @@ class CorrectLetter extends EditRecord<FiledLetter> {
     private final LetterNumbers numbers;
 
     CorrectLetter(Register<FiledLetter> letters, LetterNumbers numbers) {
-        super(letters, LetterRecords.CORRECTED, LetterRecords.ANNULLED);
+        super(letters, OperationAuditEvents.LETTER_CORRECTED, OperationAuditEvents.LETTER_ANNULLED);
         this.numbers = numbers;
     }
 
@@ -35,7 +36,7 @@ class CorrectLetter extends EditRecord<FiledLetter> {
     @Override
     protected String event(FiledLetter before, ObjectNode columns) {
         return columns.path("annulled").asBoolean(false) && !before.annulled()
-                ? LetterRecords.ANNULLED
-                : LetterRecords.CORRECTED;
+                ? OperationAuditEvents.LETTER_ANNULLED
+                : OperationAuditEvents.LETTER_CORRECTED;
     }
 }

@@ -9,6 +9,7 @@ import org.hito.audit.record.Searchable;
 import org.hito.initiative.InitiativeSection;
 import org.hito.initiative.SectionPage;
 import org.hito.initiative.TeamAccess;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.platform.list.Column;
 import org.hito.platform.list.SortKey;
 import org.hito.platform.web.ListExport;
@@ -20,10 +21,6 @@ import org.springframework.stereotype.Component;
 /** Declares the record type of an initiative's incoming and outgoing letters. */
 @Component
 class LetterRecords implements RecordDeclaration {
-
-    static final String FILED = "operation.letter-filed";
-    static final String CORRECTED = "operation.letter-corrected";
-    static final String ANNULLED = "operation.letter-annulled";
 
     static final RecordType<FiledLetter> TYPE = RecordType.simple("letter", "operation_letter", FiledLetter::initiative)
             .readableBy(ReadRule.TEAM)
@@ -43,8 +40,11 @@ class LetterRecords implements RecordDeclaration {
                     .text("party", "it.party")
                     .code("direction", "it.direction", "LetterDirection", FiledLetter.LetterDirection.values())
                     .date("date", "it.day"))
-            .events(FILED, CORRECTED, ANNULLED)
-            .amendable("letter", "operation.letter-amended", "operation.letter-removed")
+            .events(
+                    OperationAuditEvents.LETTER_FILED,
+                    OperationAuditEvents.LETTER_CORRECTED,
+                    OperationAuditEvents.LETTER_ANNULLED)
+            .amendable("letter", OperationAuditEvents.LETTER_AMENDED, OperationAuditEvents.LETTER_REMOVED)
             .audited(FiledLetter.class)
             .recordedBy("person");
 
@@ -54,7 +54,7 @@ class LetterRecords implements RecordDeclaration {
         return registers
                 .of(TYPE, FiledLetter.class)
                 .writableBy(row -> team.memberPermission(row.initiative()))
-                .form("file-letter", FILED)
+                .form("file-letter", OperationAuditEvents.LETTER_FILED)
                 .checkedBy(numbers::duplicate)
                 .with(it -> it.titledBy("it.number")
                         .lockedBy(numbers::lock)

@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Set;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.operation.OperationAuditEvents;
 import org.springframework.stereotype.Component;
 
 /**
@@ -18,12 +20,6 @@ import org.springframework.stereotype.Component;
  */
 @Component
 class AppointmentRecords implements RecordDeclaration {
-
-    private static final String ADVISERS_NAMED = "operation.advisers-named";
-    private static final String DIRECTOR_APPOINTED = "operation.director-appointed";
-    private static final String GROUPS_FOUNDED = "operation.groups-founded";
-
-    private static final String PLACED_ANEW = "initiative.standing-corrected";
 
     private final AuditedRows rows;
 
@@ -36,7 +32,10 @@ class AppointmentRecords implements RecordDeclaration {
         return List.of(RecordType.of("founding", "operation_founding")
                 .parts("operation_appointment")
                 .readableBy(READERS)
-                .events("operation.advisers-named", "operation.director-appointed", "operation.groups-founded")
+                .events(
+                        OperationAuditEvents.ADVISERS_NAMED,
+                        SharedAuditEvents.DIRECTOR_APPOINTED,
+                        OperationAuditEvents.GROUPS_FOUNDED)
                 .processes(READERS, "founding")
                 .comparedBy(this::comparisons));
     }
@@ -45,7 +44,7 @@ class AppointmentRecords implements RecordDeclaration {
         return List.of(
                 new Comparison(
                         "initiative",
-                        Set.of(DIRECTOR_APPOINTED),
+                        Set.of(SharedAuditEvents.DIRECTOR_APPOINTED),
                         List.of(),
                         List.of("person", "profile", "since", "until"),
                         Match.EACH,
@@ -56,21 +55,27 @@ class AppointmentRecords implements RecordDeclaration {
                         SELECT initiative, person, to_jsonb(profile)::text AS "profile:json", since, until FROM operation_appointment
                         """)),
                 founded(
-                        Set.of(ADVISERS_NAMED, DIRECTOR_APPOINTED, GROUPS_FOUNDED),
+                        Set.of(
+                                OperationAuditEvents.ADVISERS_NAMED,
+                                SharedAuditEvents.DIRECTOR_APPOINTED,
+                                OperationAuditEvents.GROUPS_FOUNDED),
                         List.of("founded"),
                         "done_at < opened_at + interval '1 second'"),
                 // Something that already existed when its founding was opened counts as founded at that moment.
                 founded(
-                                Set.of(ADVISERS_NAMED, DIRECTOR_APPOINTED, GROUPS_FOUNDED),
+                                Set.of(
+                                        OperationAuditEvents.ADVISERS_NAMED,
+                                        SharedAuditEvents.DIRECTOR_APPOINTED,
+                                        OperationAuditEvents.GROUPS_FOUNDED),
                                 List.of("founded"),
                                 "done_at < opened_at - interval '1 second'")
                         .alwaysEntered(),
-                founded(Founded.ADVISERS, ADVISERS_NAMED),
-                founded(Founded.DIRECTION, DIRECTOR_APPOINTED),
-                founded(Founded.GROUPS, GROUPS_FOUNDED),
-                gone(Founded.ADVISERS, ADVISERS_NAMED),
-                gone(Founded.DIRECTION, DIRECTOR_APPOINTED),
-                gone(Founded.GROUPS, GROUPS_FOUNDED));
+                founded(Founded.ADVISERS, OperationAuditEvents.ADVISERS_NAMED),
+                founded(Founded.DIRECTION, SharedAuditEvents.DIRECTOR_APPOINTED),
+                founded(Founded.GROUPS, OperationAuditEvents.GROUPS_FOUNDED),
+                gone(Founded.ADVISERS, OperationAuditEvents.ADVISERS_NAMED),
+                gone(Founded.DIRECTION, SharedAuditEvents.DIRECTOR_APPOINTED),
+                gone(Founded.GROUPS, OperationAuditEvents.GROUPS_FOUNDED));
     }
 
     /** A founding needs an audit entry, unless the thing already existed when the founding was opened. */
@@ -86,7 +91,7 @@ class AppointmentRecords implements RecordDeclaration {
     private Comparison gone(Founded thing, String event) {
         return new Comparison(
                         "initiative",
-                        Set.of(event, PLACED_ANEW),
+                        Set.of(event, SharedAuditEvents.INITIATIVE_STANDING_CORRECTED),
                         List.of(),
                         List.of("foundedAt"),
                         Match.COPY,
@@ -98,7 +103,7 @@ class AppointmentRecords implements RecordDeclaration {
                                 WHERE NOT EXISTS (SELECT 1 FROM operation_founding f WHERE f.initiative = i.id AND f.thing = '%s')
                                 """
                                         .formatted(thing)),
-                        (told, at) -> told.equals(PLACED_ANEW) ? UNTOLD : at)
+                        (told, at) -> told.equals(SharedAuditEvents.INITIATIVE_STANDING_CORRECTED) ? UNTOLD : at)
                 .since("foundedAt");
     }
 

@@ -6,12 +6,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.FirmPost;
 import org.hito.council.body.SeatAdvisers;
 import org.hito.council.body.SeatAdvisers.Adviser;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.project.group.FormWorkingGroup;
 import org.hito.project.group.FormWorkingGroupForm;
 import org.jspecify.annotations.Nullable;
@@ -86,7 +88,8 @@ public class FoundDesignedStructures {
         int held = progress.advisers(initiatives.get(initiative.id())).size();
         open.done(
                 founding,
-                OpenFoundings.entry(founding, "operation.advisers-named").with("held", held));
+                OpenFoundings.entry(founding, OperationAuditEvents.ADVISERS_NAMED)
+                        .with("held", held));
     }
 
     /** Body names must be unique, while initiatives may share a name. */
@@ -103,7 +106,7 @@ public class FoundDesignedStructures {
                 UUID.randomUUID(), founding.initiative(), director, profile, since, until, clock.instant()));
         open.done(
                 founding,
-                OpenFoundings.entry(founding, "operation.director-appointed")
+                OpenFoundings.entry(founding, SharedAuditEvents.DIRECTOR_APPOINTED)
                         .with("person", director.toString())
                         .with("profile", profile)
                         .with("since", since.toString())
@@ -115,6 +118,7 @@ public class FoundDesignedStructures {
         groups.forEach(it -> formGroup.execute(founding.initiative(), it));
         open.done(
                 founding,
-                OpenFoundings.entry(founding, "operation.groups-founded").with("number", groups.size()));
+                OpenFoundings.entry(founding, OperationAuditEvents.GROUPS_FOUNDED)
+                        .with("number", groups.size()));
     }
 }

@@ -1,6 +1,7 @@
 package org.hito.operation.goal;
 
 import org.hito.command.CommandRoute;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.register.EditRecord;
 import org.hito.register.Register;
 import org.hito.workflow.task.CommandForm;
@@ -18,7 +19,7 @@ import org.springframework.core.annotation.Order;
 class EditGoal extends EditRecord<Goal> {
 
     EditGoal(Register<Goal> goals) {
-        super(goals, GoalRecords.EDITED);
+        super(goals, OperationAuditEvents.GOAL_EDITED);
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.util.UUID;
 import org.hito.audit.AuditLog;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamAccess;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.operation.plan.ActionsContinued;
 import org.hito.platform.Cursor;
 import org.hito.platform.PageOf;
@@ -103,7 +104,7 @@ public class GoalLinks {
                 .params(UUID.randomUUID(), subject.initiative(), goal.id(), subject.id(), active)
                 .query(UUID.class)
                 .single();
-        String event = active ? GoalRecords.LINKED : GoalRecords.UNLINKED;
+        String event = active ? OperationAuditEvents.GOAL_LINKED : OperationAuditEvents.GOAL_UNLINKED;
         auditLog.record(GoalRecords.LINKS.entry(event, new GoalLink(id, subject, goal, active)));
     }
 

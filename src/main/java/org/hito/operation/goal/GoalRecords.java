@@ -8,6 +8,7 @@ import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.operation.goal.GoalLinks.GoalLink;
 import org.hito.operation.year.YearRecords;
 import org.hito.project.register.ProjectAccess;
@@ -19,13 +20,6 @@ import org.springframework.stereotype.Component;
 /** Declares the record types of regional goals and of the links to them. */
 @Component
 class GoalRecords implements RecordDeclaration {
-
-    static final String ADDED = "operation.goal-added";
-    static final String EDITED = "operation.goal-edited";
-    static final String RETIRED = "operation.goal-retired";
-    static final String RESTORED = "operation.goal-restored";
-    static final String LINKED = "operation.goal-linked";
-    static final String UNLINKED = "operation.goal-unlinked";
 
     static final RecordType<Goal> GOALS = RecordType.<Goal>communityWide("goal", "operation_goal")
             .readableBy(ReadRule.READERS)
@@ -39,8 +33,12 @@ class GoalRecords implements RecordDeclaration {
                     .withoutInitiative()
                     .visibleIf(scope -> "true"))
             .liveTable("goals")
-            .events(ADDED, EDITED, RETIRED, RESTORED)
-            .amendable("goal", "operation.goal-corrected", "operation.goal-annulled")
+            .events(
+                    OperationAuditEvents.GOAL_ADDED,
+                    OperationAuditEvents.GOAL_EDITED,
+                    OperationAuditEvents.GOAL_RETIRED,
+                    OperationAuditEvents.GOAL_RESTORED)
+            .amendable("goal", OperationAuditEvents.GOAL_CORRECTED, OperationAuditEvents.GOAL_ANNULLED)
             .audited(Goal.class);
 
     static final RecordType<GoalLink> LINKS = RecordType.<GoalLink>simple(
@@ -51,7 +49,7 @@ class GoalRecords implements RecordDeclaration {
             .address("/goal-links/{id}")
             .with(new Aspect.Title("SELECT id, name FROM operation_action WHERE id = ANY (:ids)"))
             .notSearchable("A link has no text; its goal and its subject are searchable")
-            .events(LINKED, UNLINKED)
+            .events(OperationAuditEvents.GOAL_LINKED, OperationAuditEvents.GOAL_UNLINKED)
             .refersTo("subject", "it.active")
             .identifiedBy("goalLink", GoalLink::id)
             .audited("regionalGoal", "goal", it -> it.goal().id())
@@ -83,7 +81,7 @@ class GoalRecords implements RecordDeclaration {
         return registers
                 .of(GOALS, Goal.class)
                 .writableBy(row -> goals.permission())
-                .form("define-goal", ADDED)
+                .form("define-goal", OperationAuditEvents.GOAL_ADDED)
                 .checkedBy((row, answers) -> goals.codeInUse(row.id(), answers))
                 .listedOn("/goals")
                 .with(it -> it.titledBy("it.code || ' · ' || it.title")

@@ -9,6 +9,7 @@ import org.hito.council.body.Bodies;
 import org.hito.council.body.BodyKind;
 import org.hito.council.session.SessionAccess;
 import org.hito.form.FieldError;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.platform.Ids;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
@@ -96,7 +97,11 @@ public class Goals implements SubjectLoader<Goal> {
     }
 
     Goal setRetired(Goal goal, boolean retired) {
-        return store.change(goal, retired ? GoalRecords.RETIRED : GoalRecords.RESTORED, "retired", retired);
+        return store.change(
+                goal,
+                retired ? OperationAuditEvents.GOAL_RETIRED : OperationAuditEvents.GOAL_RESTORED,
+                "retired",
+                retired);
     }
 
     /** A link that was removed stays in the history of its initiative, and so does its goal. */

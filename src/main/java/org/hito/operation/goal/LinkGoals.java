@@ -7,6 +7,7 @@ import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
 import org.hito.form.FormOption;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
@@ -48,7 +49,8 @@ public class LinkGoals implements FormCommand<GoalSubject, LinkGoals.LinkedGoals
 
     @Override
     public ChangeLog changes(GoalSubject subject) {
-        return ChangeLog.ofInitiative(subject.initiative(), GoalRecords.LINKED, GoalRecords.UNLINKED)
+        return ChangeLog.ofInitiative(
+                        subject.initiative(), OperationAuditEvents.GOAL_LINKED, OperationAuditEvents.GOAL_UNLINKED)
                 .about(subject.id());
     }
 

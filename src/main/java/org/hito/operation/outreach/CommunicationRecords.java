@@ -15,6 +15,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.initiative.TeamAccess;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.platform.CommunityCalendar;
 import org.hito.register.Register;
 import org.hito.register.Registers;
@@ -24,8 +25,6 @@ import org.springframework.stereotype.Component;
 /** Declares the record type of an initiative's communications to its audiences. */
 @Component
 class CommunicationRecords implements RecordDeclaration {
-
-    static final String RECORDED = "operation.communicated";
 
     static final RecordType<Communication> TYPE = RecordType.simple(
                     "communication", "operation_communication", Communication::initiative)
@@ -47,8 +46,11 @@ class CommunicationRecords implements RecordDeclaration {
                             "it.told",
                             "/initiatives/{it.initiative}/communications")
                     .dated("it.on_day"))
-            .events(RECORDED)
-            .amendable("communication", "operation.communication-corrected", "operation.communication-annulled")
+            .events(OperationAuditEvents.COMMUNICATED)
+            .amendable(
+                    "communication",
+                    OperationAuditEvents.COMMUNICATION_CORRECTED,
+                    OperationAuditEvents.COMMUNICATION_ANNULLED)
             .listedOn("/initiatives/{id}/communications")
             .files(PageFiles.of(
                     "/initiatives/{id}/communications",
@@ -73,7 +75,7 @@ class CommunicationRecords implements RecordDeclaration {
         return registers
                 .of(TYPE, Communication.class)
                 .writableBy(row -> team.permission(row.initiative()))
-                .form("record-communication", RECORDED, "day=on_day")
+                .form("record-communication", OperationAuditEvents.COMMUNICATED, "day=on_day")
                 .checkedBy((row, answers) -> answers.notInFuture("day", calendar))
                 .with(it -> it.titledBy("it.told"));
     }
@@ -81,7 +83,7 @@ class CommunicationRecords implements RecordDeclaration {
     private List<Comparison> comparisons() {
         return List.of(new Comparison(
                         "communication",
-                        Set.of(RECORDED),
+                        Set.of(OperationAuditEvents.COMMUNICATED),
                         List.of("id"),
                         List.of("audience", "told", "day", "reach", AUTHOR, "means", "documents", "recordedAt"),
                         Match.EACH,

@@ -6,6 +6,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
 import org.hito.command.Versioned;
 import org.hito.initiative.TeamAccess;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
@@ -53,7 +54,7 @@ public class ChangeRepresentation
 
     @Override
     public ChangeLog changes(Representation last) {
-        return ChangeLog.ofInitiative(last.initiative(), "operation.representation-changed")
+        return ChangeLog.ofInitiative(last.initiative(), OperationAuditEvents.REPRESENTATION_CHANGED)
                 .about(last.id());
     }
 

@@ -12,6 +12,7 @@ import org.hito.form.FieldError;
 import org.hito.identity.People;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.Answers;
@@ -95,7 +96,9 @@ public class RecordRepresentation implements FormCommand<Initiative, Representat
         representations.add(now);
         auditLog.record(AuditEntry.of(
                         AuditStream.initiative(initiative),
-                        before == null ? "operation.representation-recorded" : "operation.representation-changed")
+                        before == null
+                                ? OperationAuditEvents.REPRESENTATION_RECORDED
+                                : OperationAuditEvents.REPRESENTATION_CHANGED)
                 .with("representation", now.id().toString())
                 .with("topic", now.topic())
                 .with("forum", now.forum())

@@ -13,6 +13,7 @@ import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.operation.OperationAuditEvents;
 import org.springframework.stereotype.Component;
 
 /**
@@ -47,7 +48,7 @@ class RepresentationRecords implements RecordDeclaration {
                                 "/representations/{it.id}")
                         .matching("it.topic || ' ' || it.forum")
                         .noting("it.forum"))
-                .events("operation.representation-changed", "operation.representation-recorded")
+                .events(OperationAuditEvents.REPRESENTATION_CHANGED, OperationAuditEvents.REPRESENTATION_RECORDED)
                 .retainedAs(DECISIONS)
                 .ownedBy("initiative")
                 .page("/representations/{id}")
@@ -64,7 +65,9 @@ class RepresentationRecords implements RecordDeclaration {
         List<String> fields = List.of("topic", "forum", "outcome", Comparison.AUTHOR);
         return List.of(new Comparison(
                         "representation",
-                        Set.of("operation.representation-changed", "operation.representation-recorded"),
+                        Set.of(
+                                OperationAuditEvents.REPRESENTATION_CHANGED,
+                                OperationAuditEvents.REPRESENTATION_RECORDED),
                         List.of("representation"),
                         fields,
                         Match.LAST,

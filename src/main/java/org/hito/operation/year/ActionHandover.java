@@ -8,6 +8,7 @@ import org.hito.identity.PersonView;
 import org.hito.initiative.DirectorChanged;
 import org.hito.initiative.SuccessorFinder;
 import org.hito.initiative.TeamChanged;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
 import org.hito.platform.NameNormaliser;
@@ -99,7 +100,7 @@ class ActionHandover {
         for (YearAction action : owned) {
             links.withdrawIfAny(new PlannedAction(year, action));
             actions.reassign(action.id(), to);
-            auditLog.record(PlanActionAudit.about(year, PlanActionAudit.HANDED_OVER, action)
+            auditLog.record(PlanActionAudit.about(year, OperationAuditEvents.ACTION_HANDED_OVER, action)
                     .with(PlanActionAudit.OWNER, to));
         }
         return owned.stream().map(it -> "• " + it.name()).toList();

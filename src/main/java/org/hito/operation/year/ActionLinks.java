@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditLog;
 import org.hito.identity.SecretToken;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
 import org.hito.platform.ActingUser;
@@ -74,7 +75,7 @@ public class ActionLinks {
                         """)
                 .params(subject.action().id(), SecretToken.hash(secret), Timestamp.from(clock.instant()))
                 .update();
-        record(subject, "operation.action-link-made");
+        record(subject, OperationAuditEvents.ACTION_LINK_MADE);
         return secret;
     }
 
@@ -93,7 +94,7 @@ public class ActionLinks {
                         .update()
                 > 0;
         if (existed) {
-            record(subject, "operation.action-link-withdrawn");
+            record(subject, OperationAuditEvents.ACTION_LINK_WITHDRAWN);
         }
         return existed;
     }

@@ -8,6 +8,7 @@ import org.hito.form.FieldError;
 import org.hito.form.RowRule;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
 import org.hito.platform.CommunityCalendar;
@@ -84,7 +85,7 @@ public class AddAction implements FormCommand<Initiative, YearAction> {
         }
         edits.checkCost(operatingYear, BigDecimal.ZERO, PlanComparison.cost(action));
         actions.add(operatingYear.id(), position, action);
-        auditLog.record(PlanActionAudit.added(operatingYear, PlanActionAudit.ADDED, action)
+        auditLog.record(PlanActionAudit.added(operatingYear, OperationAuditEvents.ACTION_ADDED, action)
                 .with("grounds", form.grounds())
                 .with("owner", action.owner())
                 .with("date", action.end().toString())

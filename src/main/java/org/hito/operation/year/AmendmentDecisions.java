@@ -7,6 +7,7 @@ import org.hito.council.item.ItemKind;
 import org.hito.council.round.FinalDecisions;
 import org.hito.council.round.Recallable;
 import org.hito.council.rule.Outcome;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.workflow.teamwork.DirectorTodos;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -63,7 +64,7 @@ class AmendmentDecisions implements FinalDecisions, Recallable {
                     .map(YearView::goal)
                     .filter(it -> !it.equals(year.goal()))
                     .ifPresent(goal -> auditLog.record(YearAuditWriter.withState(
-                            years.change(year.id(), it -> it.amended(goal)), YearRecords.AMENDED)));
+                            years.change(year.id(), it -> it.amended(goal)), OperationAuditEvents.YEAR_AMENDED)));
             edits.changed(year);
         } else {
             todos.raise(

@@ -4,6 +4,7 @@ import org.hito.audit.AuditLog;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.round.Recallable;
+import org.hito.operation.OperationAuditEvents;
 import org.springframework.stereotype.Component;
 
 /**
@@ -36,7 +37,7 @@ class AnnualPlanRecall implements Recallable {
     public void recalled(Item item, String grounds) {
         OperatingYear operatingYear = operatingYearRepository.get(
                 documents.ofItem(item.id()).orElseThrow().year());
-        auditLog.record(YearAuditWriter.of(operatingYear, YearRecords.PLAN_RECALLED)
+        auditLog.record(YearAuditWriter.of(operatingYear, OperationAuditEvents.YEAR_PLAN_RECALLED)
                 .with("item", item.id().toString())
                 .with("grounds", grounds));
     }

@@ -5,6 +5,7 @@ import org.hito.audit.AuditLog;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.round.Recallable;
+import org.hito.operation.OperationAuditEvents;
 import org.springframework.stereotype.Component;
 
 /**
@@ -37,7 +38,7 @@ class AnnualReportRecall implements Recallable {
     public void recalled(Item item, String grounds) {
         OperatingYear operatingYear = operatingYearRepository.change(
                 documents.ofItem(item.id()).orElseThrow().year(), OperatingYear::reportRecalled);
-        auditLog.record(YearAuditWriter.of(operatingYear, YearRecords.REPORT_RECALLED)
+        auditLog.record(YearAuditWriter.of(operatingYear, OperationAuditEvents.YEAR_REPORT_RECALLED)
                 .with("item", item.id().toString())
                 .with("grounds", grounds));
     }

@@ -11,10 +11,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.audit.ChangeLog;
 import org.hito.audit.History;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundStatus;
 import org.hito.council.rule.Outcome;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
 import org.jspecify.annotations.Nullable;
@@ -108,7 +110,11 @@ class ApprovedPlans {
             return List.of();
         }
         Map<String, String> reasons = new HashMap<>();
-        logged(year, PlanActionAudit.ADDED, PlanActionAudit.DROPPED, PlanActionAudit.AMENDABLE.corrected())
+        logged(
+                        year,
+                        OperationAuditEvents.ACTION_ADDED,
+                        OperationAuditEvents.ACTION_DROPPED,
+                        PlanActionAudit.AMENDABLE.corrected())
                 .filter(it -> it.get("grounds") instanceof String grounds && !grounds.isBlank())
                 .filter(it -> it.containsKey(PlanActionAudit.COST) || it.get(PlanActionAudit.DROPPED_ON) != null)
                 .filter(it -> !(it.get(PlanActionAudit.COST) instanceof Map)
@@ -140,7 +146,7 @@ class ApprovedPlans {
                 .map(it -> it.id().toString())
                 .collect(Collectors.toSet());
         Map<UUID, BigDecimal> costs = new HashMap<>();
-        logged(year, PlanActionAudit.PLANNED)
+        logged(year, SharedAuditEvents.ACTION_PLANNED)
                 .filter(it -> known.contains(String.valueOf(it.get(PlanActionAudit.ID))))
                 .forEach(it -> costs.put(
                         UUID.fromString(String.valueOf(it.get(PlanActionAudit.ID))),

@@ -8,6 +8,7 @@ import org.hito.audit.Comparison.Reading;
 import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.results.ResultAuditEvents;
 import org.springframework.stereotype.Component;
 
 /**
@@ -31,7 +32,7 @@ class BaselineRecords implements RecordDeclaration {
     private List<Comparison> comparisons() {
         return List.of(new Comparison(
                 "starting-point",
-                Set.of("results.starting-point-frozen"),
+                Set.of(ResultAuditEvents.STARTING_POINT_FROZEN),
                 List.of("work", "indicator"),
                 List.of("baseline", "day", "source"),
                 Match.LAST,

@@ -9,6 +9,7 @@ import java.util.UUID;
 import org.hito.audit.AuditLog;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.engine.Processes;
 import org.springframework.stereotype.Component;
@@ -83,7 +84,7 @@ class BeginYear {
     }
 
     void begun(OperatingYear operatingYear) {
-        auditLog.record(YearAuditWriter.withState(operatingYear, "operation.year-begun")
+        auditLog.record(YearAuditWriter.withState(operatingYear, OperationAuditEvents.YEAR_BEGUN)
                 .with("firstQuarter", operatingYear.firstQuarter()));
         processes.start(
                 YearModel.ID,

@@ -1,6 +1,7 @@
 package org.hito.operation.year;
 
 import org.hito.audit.AuditLog;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
 import org.springframework.stereotype.Component;
@@ -37,6 +38,6 @@ class ContinuedProgress {
     private void store(OperatingYear year, YearAction action, int progress) {
         YearAction advanced = action.progressed(progress, null);
         actions.change(advanced);
-        auditLog.record(PlanActionAudit.told(year, PlanActionAudit.TOLD, action, advanced, null));
+        auditLog.record(PlanActionAudit.told(year, OperationAuditEvents.ACTION_TOLD, action, advanced, null));
     }
 }

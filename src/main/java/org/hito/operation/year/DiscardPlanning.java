@@ -8,6 +8,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.initiative.TeamAccess;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.engine.Processes;
@@ -65,7 +66,7 @@ public class DiscardPlanning implements ButtonCommand<OperatingYear, None> {
     @Override
     public None execute(OperatingYear year) {
         auditLog.record(YearAuditWriter.withState(
-                years.change(year.id(), it -> it.closed(clock.instant())), YearRecords.DISCARDED));
+                years.change(year.id(), it -> it.closed(clock.instant())), OperationAuditEvents.YEAR_DISCARDED));
         processes.end(YearModel.ID, List.of(year.id().toString()));
         return None.NONE;
     }

@@ -9,6 +9,7 @@ import org.hito.command.None;
 import org.hito.command.ReasonRequest;
 import org.hito.command.Redirect;
 import org.hito.finance.ledger.ExpenseActions;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
 import org.hito.platform.CommunityCalendar;
@@ -68,7 +69,7 @@ public class DropAction implements InputCommand<PlannedAction, ReasonRequest, No
                 ActionAccess.in(actions.of(year.id()), subject.action().id());
         edits.release(year, action.id());
         actions.drop(action.id(), calendar.today());
-        auditLog.record(PlanActionAudit.about(year, PlanActionAudit.DROPPED, action)
+        auditLog.record(PlanActionAudit.about(year, OperationAuditEvents.ACTION_DROPPED, action)
                 .with(PlanActionAudit.DROPPED_ON, calendar.today().toString())
                 .with("grounds", grounds));
         edits.changed(year);

@@ -14,6 +14,8 @@ import org.hito.annulment.batch.ImportItem;
 import org.hito.audit.Amendable;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
+import org.hito.audit.SharedAuditEvents;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
 import org.hito.platform.CommunityCalendar;
@@ -106,11 +108,12 @@ public class ImportedPlans {
         save(id, initiative, plan, running);
         OperatingYear operatingYear = operatingYearRepository.get(id);
         actions.plan(id, plan.actions());
-        auditLog.record(YearAuditWriter.withState(operatingYear, YearRecords.IMPORTED)
+        auditLog.record(YearAuditWriter.withState(operatingYear, OperationAuditEvents.YEAR_IMPORTED)
                 .with("firstQuarter", operatingYear.firstQuarter())
                 .with("decidedBy", plan.approvedBy()));
         plan.actions()
-                .forEach(it -> auditLog.record(PlanActionAudit.added(operatingYear, PlanActionAudit.PLANNED, it)));
+                .forEach(it ->
+                        auditLog.record(PlanActionAudit.added(operatingYear, SharedAuditEvents.ACTION_PLANNED, it)));
         if (running) {
             processes.startAt(
                     FIRST_REPORT, YearModel.ID, id.toString(), Map.of(YearModel.INITIATIVE, initiative.toString()));
@@ -124,7 +127,7 @@ public class ImportedPlans {
     }
 
     static AuditEntry removed(OperatingYear operatingYear) {
-        return YearAuditWriter.of(operatingYear, YearRecords.REMOVED)
+        return YearAuditWriter.of(operatingYear, OperationAuditEvents.YEAR_REMOVED)
                 .with(Amendable.RECORD, String.valueOf(operatingYear.number()));
     }
 

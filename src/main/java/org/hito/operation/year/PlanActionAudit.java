@@ -14,8 +14,10 @@ import org.hito.audit.AuditEntry;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.RecordedBaselines;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.operation.plan.YearAction;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -29,34 +31,25 @@ import org.springframework.stereotype.Component;
 class PlanActionAudit {
 
     static final String KIND = "plan-action";
-    static final String PLANNED = "operation.action-planned";
-    static final String ADDED = "operation.action-added";
-    static final String REMOVED = "operation.action-removed";
-    static final String REPORTED = "operation.action-reported";
-    static final String CARRIED_OVER = "operation.action-carried-over";
 
-    static final String DROPPED = "operation.action-dropped";
-    static final String RELEASED = "operation.action-released";
-    static final String HANDED_OVER = "operation.action-handed-over";
-    static final String TOLD = "operation.action-told";
     static final String OWNER = "actionOwner";
     static final String ID = "planAction";
     static final String COST = "actionCost";
     static final String DROPPED_ON = "actionDroppedOn";
-    static final Amendable AMENDABLE =
-            new Amendable("action", "operation_action", "operation.action-corrected", "operation.action-annulled");
+    static final Amendable AMENDABLE = new Amendable(
+            "action", "operation_action", SharedAuditEvents.ACTION_CORRECTED, OperationAuditEvents.ACTION_ANNULLED);
     private static final Set<String> EVENTS = Set.of(
-            PLANNED,
-            REMOVED,
-            REPORTED,
-            CARRIED_OVER,
-            DROPPED,
-            RELEASED,
-            HANDED_OVER,
-            ADDED,
-            "operation.action-moved",
-            TOLD,
-            "operation.action-told-by-owner");
+            SharedAuditEvents.ACTION_PLANNED,
+            SharedAuditEvents.ACTION_REMOVED,
+            SharedAuditEvents.ACTION_REPORTED,
+            SharedAuditEvents.ACTION_CARRIED_OVER,
+            OperationAuditEvents.ACTION_DROPPED,
+            OperationAuditEvents.ACTION_RELEASED,
+            OperationAuditEvents.ACTION_HANDED_OVER,
+            OperationAuditEvents.ACTION_ADDED,
+            SharedAuditEvents.ACTION_MOVED,
+            OperationAuditEvents.ACTION_TOLD,
+            OperationAuditEvents.ACTION_TOLD_BY_OWNER);
 
     /** @param column an SQL expression on the columns of the action */
     private record Field(String name, String column, Function<YearAction, @Nullable Object> value) {}
@@ -145,7 +138,7 @@ class PlanActionAudit {
         data.remove("initiative");
         data.put("action", data.get("actionName"));
         data.put("year", String.valueOf(data.get(YEAR)));
-        return new AuditEntry(row.stream(), CARRIED_OVER, data, null, Map.of());
+        return new AuditEntry(row.stream(), SharedAuditEvents.ACTION_CARRIED_OVER, data, null, Map.of());
     }
 
     /** Before the baseline, an action without an entry is no difference. */
@@ -167,6 +160,6 @@ class PlanActionAudit {
     }
 
     private static @Nullable Object read(String event, @Nullable Object value) {
-        return event.equals(REMOVED) ? Comparison.NOTHING : Reading.unlessErased(event, value);
+        return event.equals(SharedAuditEvents.ACTION_REMOVED) ? Comparison.NOTHING : Reading.unlessErased(event, value);
     }
 }

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.UUID;
 import org.hito.audit.AuditLog;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.operation.plan.ActionDependencies;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
@@ -66,7 +67,7 @@ class PlanEdits {
         for (YearAction released : ActionDependencies.releasedBy(leaving, plan)) {
             actions.change(released);
             auditLog.record(PlanActionAudit.changed(
-                    year, PlanActionAudit.RELEASED, ActionAccess.in(plan, released.id()), released));
+                    year, OperationAuditEvents.ACTION_RELEASED, ActionAccess.in(plan, released.id()), released));
         }
     }
 

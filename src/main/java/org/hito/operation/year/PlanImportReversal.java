@@ -13,6 +13,7 @@ import org.hito.annulment.batch.KeptReason;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.audit.History;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
 import org.hito.platform.CommunityCalendar;
@@ -87,7 +88,8 @@ class PlanImportReversal implements ImportReversal {
                     || plan.stream().anyMatch(it -> removal.isUsed("operation_action", Set.of(), it.id()))) {
                 kept.put(operatingYear.id(), KeptReason.USED);
             } else {
-                plan.forEach(it -> auditLog.record(PlanActionAudit.about(operatingYear, PlanActionAudit.REMOVED, it)));
+                plan.forEach(it ->
+                        auditLog.record(PlanActionAudit.about(operatingYear, SharedAuditEvents.ACTION_REMOVED, it)));
                 auditLog.record(ImportedPlans.removed(operatingYear).with("grounds", grounds));
                 if (replaced == null) {
                     removal.removeIfUnused("operation_year", PARTS, operatingYear.id());
@@ -104,7 +106,7 @@ class PlanImportReversal implements ImportReversal {
         Map<String, String> ids =
                 plan.stream().collect(Collectors.toMap(it -> it.id().toString(), it -> PlanActionAudit.ID));
         return history.about(AuditStream.initiative(operatingYear.initiative()), ids, true, null, 1).items().stream()
-                .anyMatch(it -> !it.event().equals(PlanActionAudit.PLANNED));
+                .anyMatch(it -> !it.event().equals(SharedAuditEvents.ACTION_PLANNED));
     }
 
     private void restore(OperatingYear operatingYear, int number) {

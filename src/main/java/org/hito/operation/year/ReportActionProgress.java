@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.audit.AuditLog;
 import org.hito.audit.ChangeLog;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.command.ApiView;
 import org.hito.command.CommandRoute;
 import org.hito.command.EditField;
@@ -13,6 +14,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.command.Target;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.operation.plan.ActionMove;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
@@ -124,9 +126,9 @@ public class ReportActionProgress
     public ChangeLog changes(PlannedAction subject) {
         return ChangeLog.ofInitiative(
                         subject.year().initiative(),
-                        PlanActionAudit.TOLD,
-                        "operation.action-told-by-owner",
-                        "operation.action-moved")
+                        OperationAuditEvents.ACTION_TOLD,
+                        OperationAuditEvents.ACTION_TOLD_BY_OWNER,
+                        SharedAuditEvents.ACTION_MOVED)
                 .about(subject.year().number(), subject.action().name());
     }
 
@@ -140,7 +142,7 @@ public class ReportActionProgress
         for (ActionMove move : moves(plan, ActionAccess.in(plan, id), progressReport)) {
             actions.change(move.after());
             auditLog.record(
-                    PlanActionAudit.changed(operatingYear, "operation.action-moved", move.before(), move.after())
+                    PlanActionAudit.changed(operatingYear, SharedAuditEvents.ACTION_MOVED, move.before(), move.after())
                             .changed(
                                     "end",
                                     move.before().end().toString(),
@@ -151,7 +153,7 @@ public class ReportActionProgress
                 plausibilityWarnings.raise("MOVED_WITHOUT_REASON");
             }
         }
-        store(operatingYear, id, progressReport.progress(), progressReport.note(), PlanActionAudit.TOLD);
+        store(operatingYear, id, progressReport.progress(), progressReport.note(), OperationAuditEvents.ACTION_TOLD);
         return None.NONE;
     }
 
@@ -168,7 +170,7 @@ public class ReportActionProgress
                 action.id(),
                 progress,
                 note,
-                "operation.action-told-by-owner");
+                OperationAuditEvents.ACTION_TOLD_BY_OWNER);
     }
 
     private void store(OperatingYear operatingYear, UUID id, int progress, @Nullable String note, String event) {

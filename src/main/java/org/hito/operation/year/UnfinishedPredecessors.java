@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.audit.AuditLog;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.operation.plan.ActionDependencies;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
@@ -53,12 +54,13 @@ public class UnfinishedPredecessors {
         List<YearAction> plan = actions.of(operatingYear.id());
         plan.stream()
                 .filter(it -> begun.contains(it.id()) && !awaited(plan, it.id()).isEmpty())
-                .forEach(it -> auditLog.record(YearAuditWriter.of(operatingYear, "operation.action-did-not-wait")
-                        .with("action", it.name())
-                        .with(
-                                "awaited",
-                                awaited(plan, it.id()).stream()
-                                        .map(YearAction::name)
-                                        .collect(Collectors.joining("; ")))));
+                .forEach(it ->
+                        auditLog.record(YearAuditWriter.of(operatingYear, OperationAuditEvents.ACTION_DID_NOT_WAIT)
+                                .with("action", it.name())
+                                .with(
+                                        "awaited",
+                                        awaited(plan, it.id()).stream()
+                                                .map(YearAction::name)
+                                                .collect(Collectors.joining("; ")))));
     }
 }

@@ -5,6 +5,7 @@ import java.util.stream.Collectors;
 import org.hito.audit.AuditLog;
 import org.hito.council.round.RoundClosed;
 import org.hito.council.round.RoundList;
+import org.hito.operation.OperationAuditEvents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
@@ -49,7 +50,7 @@ class YearDecisionListener {
     private void decided(UUID id, RoundClosed event) {
         OperatingYear operatingYear =
                 operatingYearRepository.change(id, it -> it.decided(event.outcome(), remarks(event), event.at()));
-        auditLog.record(YearAuditWriter.withState(operatingYear, "operation.year-decided")
+        auditLog.record(YearAuditWriter.withState(operatingYear, OperationAuditEvents.YEAR_DECIDED)
                 .with("outcome", event.outcome().name())
                 .with("item", event.item().toString()));
     }

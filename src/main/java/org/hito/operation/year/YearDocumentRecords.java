@@ -20,6 +20,7 @@ import org.hito.audit.record.DisplayedRecords;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -48,8 +49,8 @@ class YearDocumentRecords implements RecordDeclaration {
 
     /** The body that received a document, with the audit event of that submission. */
     private enum Recipient {
-        COUNCIL("item", "council.item-submitted", "council_item", "p.item IS NOT NULL OR p.request IS NULL"),
-        ADVISERS("request", "council.opinions-asked", "council_opinion_request", "p.request IS NOT NULL");
+        COUNCIL("item", CouncilAuditEvents.ITEM_SUBMITTED, "council_item", "p.item IS NOT NULL OR p.request IS NULL"),
+        ADVISERS("request", CouncilAuditEvents.OPINIONS_ASKED, "council_opinion_request", "p.request IS NOT NULL");
 
         private final String id;
         private final String event;

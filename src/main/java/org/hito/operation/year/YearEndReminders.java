@@ -18,6 +18,7 @@ import org.hito.audit.History;
 import org.hito.council.rule.Outcome;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.operation.plan.ActionsContinued;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
@@ -111,7 +112,7 @@ class YearEndReminders {
         years.lock(year.id());
         String next = String.valueOf(year.number() + 1);
         if (history.of(
-                        ChangeLog.ofInitiative(year.initiative(), YearRecords.PLANNING_REMINDED)
+                        ChangeLog.ofInitiative(year.initiative(), OperationAuditEvents.PLANNING_REMINDED)
                                 .about(next),
                         1)
                 .isEmpty()) {
@@ -120,8 +121,9 @@ class YearEndReminders {
                     PlanNextYear.REMINDER,
                     Map.of("year", next, "path", year.path()),
                     year.initiative());
-            auditLog.record(AuditEntry.of(AuditStream.initiative(year.initiative()), YearRecords.PLANNING_REMINDED)
-                    .with("year", next));
+            auditLog.record(
+                    AuditEntry.of(AuditStream.initiative(year.initiative()), OperationAuditEvents.PLANNING_REMINDED)
+                            .with("year", next));
         }
     }
 

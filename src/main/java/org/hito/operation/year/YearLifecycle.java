@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.audit.AuditLog;
+import org.hito.audit.SharedAuditEvents;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.operation.plan.ActionsContinued;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
@@ -86,8 +88,9 @@ public class YearLifecycle {
                 .toList();
         operatingYearRepository.before(operatingYear).ifPresent(it -> edits.checkNextPlan(it, plan));
         actions.plan(id, plan);
-        replaced.forEach(it -> auditLog.record(PlanActionAudit.about(operatingYear, PlanActionAudit.REMOVED, it)));
-        plan.forEach(it -> auditLog.record(PlanActionAudit.added(operatingYear, PlanActionAudit.PLANNED, it)));
+        replaced.forEach(
+                it -> auditLog.record(PlanActionAudit.about(operatingYear, SharedAuditEvents.ACTION_REMOVED, it)));
+        plan.forEach(it -> auditLog.record(PlanActionAudit.added(operatingYear, SharedAuditEvents.ACTION_PLANNED, it)));
         events.publishEvent(ActionsContinued.match(replaced.isEmpty() ? unfinished : replaced, planned));
     }
 
@@ -96,7 +99,7 @@ public class YearLifecycle {
     public void setPeriods(UUID id, int periods) {
         if (operatingYearRepository.get(id).periods() != periods) {
             OperatingYear operatingYear = operatingYearRepository.change(id, it -> it.withPeriods(periods));
-            auditLog.record(YearAuditWriter.of(operatingYear, YearRecords.PERIODS_CHANGED)
+            auditLog.record(YearAuditWriter.of(operatingYear, OperationAuditEvents.YEAR_PERIODS_CHANGED)
                     .with(YearRecords.PERIODS, periods));
         }
     }
@@ -119,8 +122,9 @@ public class YearLifecycle {
                 YearAction reported =
                         action.progressed(now.percent(), now.note()).begunBy(calendar.today());
                 actions.change(reported);
-                auditLog.record(PlanActionAudit.changed(operatingYear, PlanActionAudit.REPORTED, action, reported)
-                        .with("progress", String.valueOf(now.percent())));
+                auditLog.record(
+                        PlanActionAudit.changed(operatingYear, SharedAuditEvents.ACTION_REPORTED, action, reported)
+                                .with("progress", String.valueOf(now.percent())));
                 continued.follow(operatingYear, action, reported);
             }
             if (action.ahead() && now.percent() > 0) {
@@ -136,7 +140,7 @@ public class YearLifecycle {
     @Transactional(propagation = Propagation.MANDATORY)
     public void close(UUID id) {
         OperatingYear operatingYear = operatingYearRepository.change(id, it -> it.closed(clock.instant()));
-        auditLog.record(YearAuditWriter.withState(operatingYear, "operation.year-closed"));
+        auditLog.record(YearAuditWriter.withState(operatingYear, OperationAuditEvents.YEAR_CLOSED));
         reminders.closed(operatingYear);
         beginYear.execute(operatingYear.initiative());
     }
@@ -145,7 +149,7 @@ public class YearLifecycle {
     @Transactional(propagation = Propagation.MANDATORY)
     public OperatingYear end(UUID id) {
         OperatingYear operatingYear = operatingYearRepository.change(id, it -> it.closed(clock.instant()));
-        auditLog.record(YearAuditWriter.withState(operatingYear, "operation.year-ended"));
+        auditLog.record(YearAuditWriter.withState(operatingYear, OperationAuditEvents.YEAR_ENDED));
         return operatingYear;
     }
 }

@@ -9,6 +9,7 @@ import org.hito.initiative.InitiativeImportCorrected;
 import org.hito.initiative.InitiativeOperating;
 import org.hito.initiative.InitiativeResumed;
 import org.hito.initiative.InitiativeWithdrawn;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.workflow.engine.Processes;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
@@ -91,7 +92,7 @@ class YearLifecycleListener {
         operatingYearRepository.open(initiative).forEach(it -> {
             auditLog.record(YearAuditWriter.withState(
                     operatingYearRepository.change(it.id(), operatingYear -> operatingYear.closed(clock.instant())),
-                    "operation.year-ended"));
+                    OperationAuditEvents.YEAR_ENDED));
             processes.sendMessage("initiative.withdrawn", YearModel.ID, it.id().toString(), Map.of());
         });
     }

@@ -15,6 +15,7 @@ import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
 import org.hito.audit.HistoryEntry;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.Baseline;
 import org.hito.audit.record.DisplayedRecords;
@@ -26,6 +27,7 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.SearchScope;
 import org.hito.audit.record.Searchable;
 import org.hito.council.item.ItemVisibilitySql;
+import org.hito.operation.OperationAuditEvents;
 import org.hito.platform.Ids;
 import org.springframework.stereotype.Component;
 
@@ -36,20 +38,10 @@ import org.springframework.stereotype.Component;
 @Component
 public class YearRecords implements RecordDeclaration {
 
-    static final String PERIODS_CHANGED = "operation.year-periods-changed";
-    static final String PLAN_RECALLED = "operation.year-plan-recalled";
-    static final String REPORT_RECALLED = "operation.year-report-recalled";
-    static final String IMPORTED = "operation.year-imported";
-    static final String REMOVED = "operation.year-removed";
-    static final String DISCARDED = "operation.year-discarded";
-    static final String AMENDED = "operation.year-amended";
-    static final String PLANNING_REMINDED = "operation.planning-reminded";
     static final String PERIODS = "reportingPeriods";
 
     private static final Pattern YEAR_PAGE = Pattern.compile("/initiatives/([^/]+)/years/\\d+(/actions/[^/]+)?");
     private static final String YEAR = "year";
-    private static final String BEGUN = "operation.year-begun";
-    private static final String HELD = "initiative.held";
     private static final String REPORTED = "quartersReported";
 
     /** The fields of a year's state, as {@link YearAuditWriter#withState} logs them. */
@@ -58,7 +50,8 @@ public class YearRecords implements RecordDeclaration {
 
     /** Makes the comparisons forget a year that an import replaced, or whose import was annulled. Its number identifies it. */
     private static final Comparison.Amended REMOVALS = new Comparison.Amended(
-            List.of(Amendable.annulledOnly(ImportedPlans.TYPE, "operation_year", REMOVED)), (event, value) -> value);
+            List.of(Amendable.annulledOnly(ImportedPlans.TYPE, "operation_year", OperationAuditEvents.YEAR_REMOVED)),
+            (event, value) -> value);
 
     private final AuditedRows rows;
     private final PlanActionAudit actions;
@@ -96,32 +89,32 @@ public class YearRecords implements RecordDeclaration {
                 .amendable(PlanActionAudit.AMENDABLE)
                 .readableBy(READERS)
                 .events(
-                        PlanActionAudit.CARRIED_OVER,
-                        PlanActionAudit.PLANNED,
-                        PlanActionAudit.REMOVED,
-                        PlanActionAudit.REPORTED,
-                        "operation.action-added",
-                        "operation.action-did-not-wait",
-                        "operation.action-link-made",
-                        "operation.action-link-withdrawn",
-                        "operation.action-moved",
-                        "operation.action-told-by-owner",
-                        "operation.action-told",
-                        "operation.year-begun",
-                        "operation.year-closed",
-                        "operation.year-decided",
-                        "operation.year-ended",
-                        PlanActionAudit.DROPPED,
-                        PlanActionAudit.RELEASED,
-                        PlanActionAudit.HANDED_OVER,
-                        DISCARDED,
-                        AMENDED,
-                        PLANNING_REMINDED,
-                        IMPORTED,
-                        REMOVED,
-                        PLAN_RECALLED,
-                        REPORT_RECALLED,
-                        PERIODS_CHANGED)
+                        SharedAuditEvents.ACTION_CARRIED_OVER,
+                        SharedAuditEvents.ACTION_PLANNED,
+                        SharedAuditEvents.ACTION_REMOVED,
+                        SharedAuditEvents.ACTION_REPORTED,
+                        OperationAuditEvents.ACTION_ADDED,
+                        OperationAuditEvents.ACTION_DID_NOT_WAIT,
+                        OperationAuditEvents.ACTION_LINK_MADE,
+                        OperationAuditEvents.ACTION_LINK_WITHDRAWN,
+                        SharedAuditEvents.ACTION_MOVED,
+                        OperationAuditEvents.ACTION_TOLD_BY_OWNER,
+                        OperationAuditEvents.ACTION_TOLD,
+                        OperationAuditEvents.YEAR_BEGUN,
+                        OperationAuditEvents.YEAR_CLOSED,
+                        OperationAuditEvents.YEAR_DECIDED,
+                        OperationAuditEvents.YEAR_ENDED,
+                        OperationAuditEvents.ACTION_DROPPED,
+                        OperationAuditEvents.ACTION_RELEASED,
+                        OperationAuditEvents.ACTION_HANDED_OVER,
+                        OperationAuditEvents.YEAR_DISCARDED,
+                        OperationAuditEvents.YEAR_AMENDED,
+                        OperationAuditEvents.PLANNING_REMINDED,
+                        OperationAuditEvents.YEAR_IMPORTED,
+                        OperationAuditEvents.YEAR_REMOVED,
+                        OperationAuditEvents.YEAR_PLAN_RECALLED,
+                        OperationAuditEvents.YEAR_REPORT_RECALLED,
+                        OperationAuditEvents.YEAR_PERIODS_CHANGED)
                 .with(yearEvents())
                 .processes(READERS, "operating-year")
                 .otherLinks(YearRecords::links)
@@ -143,9 +136,9 @@ public class YearRecords implements RecordDeclaration {
 
     private static PublishedEvents yearEvents() {
         return PublishedEvents.of("year", "/initiatives/{initiative}/years/{year}", "year")
-                .on("started", "operation.year-begun")
-                .on("decided", "operation.year-decided")
-                .on("closed", "operation.year-closed")
+                .on("started", OperationAuditEvents.YEAR_BEGUN)
+                .on("decided", OperationAuditEvents.YEAR_DECIDED)
+                .on("closed", OperationAuditEvents.YEAR_CLOSED)
                 .visibleToTeam();
     }
 
@@ -168,7 +161,7 @@ public class YearRecords implements RecordDeclaration {
                 .initiative()
                 .filter(it -> year != null
                         && entry.event().startsWith("operation.year-")
-                        && !entry.event().equals(REMOVED))
+                        && !entry.event().equals(OperationAuditEvents.YEAR_REMOVED))
                 .map(it -> List.of(new Link("years", "/initiatives/" + it + "/years/" + year)))
                 .orElse(List.of());
     }
@@ -177,7 +170,7 @@ public class YearRecords implements RecordDeclaration {
         return List.of(
                 new Comparison(
                                 "operation-year",
-                                Set.of(BEGUN, IMPORTED),
+                                Set.of(OperationAuditEvents.YEAR_BEGUN, OperationAuditEvents.YEAR_IMPORTED),
                                 List.of(YEAR),
                                 List.of(YEAR, "firstQuarter"),
                                 Match.LAST,
@@ -185,7 +178,7 @@ public class YearRecords implements RecordDeclaration {
                         .since("firstQuarter"),
                 new Comparison(
                                 "operation-year",
-                                Set.of(IMPORTED),
+                                Set.of(OperationAuditEvents.YEAR_IMPORTED),
                                 List.of(YEAR),
                                 List.of("decidedBy"),
                                 Match.COPY,
@@ -195,7 +188,7 @@ public class YearRecords implements RecordDeclaration {
                 // A year has quarters unless an entry says otherwise.
                 new Comparison(
                         "operation-year",
-                        Set.of(PERIODS_CHANGED),
+                        Set.of(OperationAuditEvents.YEAR_PERIODS_CHANGED),
                         List.of(YEAR),
                         List.of(PERIODS),
                         Match.COPY,
@@ -206,13 +199,13 @@ public class YearRecords implements RecordDeclaration {
                 new Comparison(
                                 "operation-year",
                                 Set.of(
-                                        BEGUN,
-                                        IMPORTED,
-                                        DISCARDED,
-                                        AMENDED,
-                                        "operation.year-decided",
-                                        "operation.year-closed",
-                                        "operation.year-ended"),
+                                        OperationAuditEvents.YEAR_BEGUN,
+                                        OperationAuditEvents.YEAR_IMPORTED,
+                                        OperationAuditEvents.YEAR_DISCARDED,
+                                        OperationAuditEvents.YEAR_AMENDED,
+                                        OperationAuditEvents.YEAR_DECIDED,
+                                        OperationAuditEvents.YEAR_CLOSED,
+                                        OperationAuditEvents.YEAR_ENDED),
                                 List.of(YEAR),
                                 STANDING,
                                 Match.COPY,
@@ -227,7 +220,7 @@ public class YearRecords implements RecordDeclaration {
                 // The status follows from these timestamps, so no entry repeats it.
                 new Comparison(
                         "operation-year",
-                        Set.of(BEGUN, IMPORTED),
+                        Set.of(OperationAuditEvents.YEAR_BEGUN, OperationAuditEvents.YEAR_IMPORTED),
                         List.of(YEAR),
                         List.of(STATUS),
                         Match.COPY,
@@ -241,7 +234,11 @@ public class YearRecords implements RecordDeclaration {
                 // While the year is open, each report has its own entry.
                 new Comparison(
                                 "operation-year",
-                                Set.of("operation.year-closed", "operation.year-ended", IMPORTED, DISCARDED),
+                                Set.of(
+                                        OperationAuditEvents.YEAR_CLOSED,
+                                        OperationAuditEvents.YEAR_ENDED,
+                                        OperationAuditEvents.YEAR_IMPORTED,
+                                        OperationAuditEvents.YEAR_DISCARDED),
                                 List.of(YEAR),
                                 List.of(REPORTED),
                                 Match.COPY,
@@ -253,7 +250,7 @@ public class YearRecords implements RecordDeclaration {
                 // The open years are paused while their initiative is on hold.
                 new Comparison(
                         "operation-year",
-                        Set.of(HELD, "initiative.resumed"),
+                        Set.of(SharedAuditEvents.INITIATIVE_HELD, SharedAuditEvents.INITIATIVE_RESUMED),
                         List.of(),
                         List.of(STATUS),
                         Match.COPY,
@@ -261,7 +258,7 @@ public class YearRecords implements RecordDeclaration {
                                 """
                                 SELECT DISTINCT initiative, CASE WHEN rests THEN 'ON_HOLD' END AS status FROM operation_year WHERE status <> 'CLOSED' OR rests
                                 """),
-                        (event, value) -> event.equals(HELD) ? "ON_HOLD" : null));
+                        (event, value) -> event.equals(SharedAuditEvents.INITIATIVE_HELD) ? "ON_HOLD" : null));
     }
 
     private Rows years(String query) {

@@ -3,6 +3,7 @@ package org.hito.organisation.activity;
 import java.util.List;
 import java.util.UUID;
 import org.hito.audit.AuditLog;
+import org.hito.organisation.OrganisationAuditEvents;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -32,6 +33,7 @@ class ActivityTable {
                 .param(all.stream().map(OrganisationActivity::mainCode).toArray(String[]::new))
                 .param(all.stream().map(OrganisationActivity::otherCodes).toArray(String[]::new))
                 .update();
-        all.forEach(it -> auditLog.record(OrganisationActivities.TYPE.entry(OrganisationActivities.SET, it)));
+        all.forEach(
+                it -> auditLog.record(OrganisationActivities.TYPE.entry(OrganisationAuditEvents.ACTIVITIES_SET, it)));
     }
 }

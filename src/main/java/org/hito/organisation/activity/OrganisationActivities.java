@@ -9,6 +9,7 @@ import org.hito.audit.record.Aspect;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.organisation.OrganisationAuditEvents;
 import org.hito.organisation.activity.OrganisationActivity.CiiuRevision;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationLiveTable;
@@ -24,13 +25,11 @@ import org.springframework.stereotype.Component;
 @Component
 public class OrganisationActivities implements RecordDeclaration {
 
-    static final String SET = "actor.activities-set";
-
     static final RecordType<OrganisationActivity> TYPE = RecordType.<OrganisationActivity>communityWide(
                     "organisation-activity", "organisation_activity")
             .shownWithin("/actors/{id}", "id")
             .keepsOrganisation("id")
-            .events(SET)
+            .events(OrganisationAuditEvents.ACTIVITIES_SET)
             .with(new Aspect.Amended(Organisations.AMENDABLE))
             .identifiedBy("activitiesOf", OrganisationActivity::organisation)
             .audited("ciiuRevision", "revision", OrganisationActivity::revision)

@@ -10,6 +10,7 @@ import org.hito.command.Edit;
 import org.hito.form.FieldError;
 import org.hito.form.activity.ActivityClasses;
 import org.hito.form.activity.ActivityCodes;
+import org.hito.organisation.OrganisationAuditEvents;
 import org.hito.organisation.activity.OrganisationActivity.CiiuRevision;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
@@ -62,7 +63,8 @@ public class SetActivityCodes implements FormCommand<Organisation, OrganisationA
 
     @Override
     public ChangeLog changes(Organisation organisation) {
-        return ChangeLog.of(AuditStream.SYSTEM, OrganisationActivities.SET).about(organisation.id());
+        return ChangeLog.of(AuditStream.SYSTEM, OrganisationAuditEvents.ACTIVITIES_SET)
+                .about(organisation.id());
     }
 
     @Override

@@ -6,6 +6,7 @@ import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.organisation.OrganisationAuditEvents;
 import org.springframework.stereotype.Component;
 
 /** Declares the record type and audit events of organisations' contact persons. */
@@ -18,13 +19,16 @@ class ContactRecords implements RecordDeclaration {
                 .notCompared("contacts", "Personal data must be erasable, so the log holds only a hash.")
                 .searchable(search())
                 .events(
-                        "actor.consent-taken-back",
-                        "actor.consent-withdrawn",
-                        "actor.contact-erased",
-                        "actor.contact-recorded",
-                        "actor.earlier-contacts-erased")
-                .events(ReadRule.TEAM, NewsSubscribers.EXPORTED)
-                .amendable(CorrectableContacts.TYPE, CorrectableContacts.CORRECTED, CorrectableContacts.ANNULLED)
+                        OrganisationAuditEvents.CONSENT_TAKEN_BACK,
+                        OrganisationAuditEvents.CONSENT_WITHDRAWN,
+                        OrganisationAuditEvents.CONTACT_ERASED,
+                        OrganisationAuditEvents.CONTACT_RECORDED,
+                        OrganisationAuditEvents.EARLIER_CONTACTS_ERASED)
+                .events(ReadRule.TEAM, OrganisationAuditEvents.SUBSCRIBERS_EXPORTED)
+                .amendable(
+                        CorrectableContacts.TYPE,
+                        OrganisationAuditEvents.CONTACT_CORRECTED,
+                        OrganisationAuditEvents.CONTACT_ANNULLED)
                 .referencesOrganisation("organisation")
                 .address("/contacts/{id}")
                 .titledByNameOf("organisation", "organisation"));

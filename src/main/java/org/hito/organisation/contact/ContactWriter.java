@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
+import org.hito.organisation.OrganisationAuditEvents;
 import org.hito.platform.CurrentUser;
 import org.springframework.stereotype.Component;
 
@@ -28,7 +29,7 @@ class ContactWriter {
 
     Contact add(UUID organisation, ContactPerson person, GivenConsent consent, ConsentTerms terms) {
         Contact contact = table.add(organisation, person, consent, terms, currentUser.person(), clock.instant());
-        AuditEntry entry = contacts.entry("actor.contact-recorded", contact)
+        AuditEntry entry = contacts.entry(OrganisationAuditEvents.CONTACT_RECORDED, contact)
                 .with("purpose", contact.purpose().name())
                 .with("textVersion", contact.textVersion())
                 .with("obtained", contact.obtained().name())

@@ -16,6 +16,7 @@ import org.hito.form.FormSchema;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.identity.erasure.Erasure;
+import org.hito.organisation.OrganisationAuditEvents;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.CommunityCalendar;
@@ -44,8 +45,6 @@ import tools.jackson.databind.node.ObjectNode;
 class CorrectableContacts implements Correctable<Contact> {
 
     static final String TYPE = "contact";
-    static final String CORRECTED = "actor.contact-corrected";
-    static final String ANNULLED = "actor.contact-annulled";
 
     private static final String CONSENTED = "consented";
 
@@ -133,7 +132,11 @@ class CorrectableContacts implements Correctable<Contact> {
 
     @Override
     public ChangeLog changes(Contact contact) {
-        return ChangeLog.of(AuditStream.SYSTEM, CORRECTED, ANNULLED).about(contact.id());
+        return ChangeLog.of(
+                        AuditStream.SYSTEM,
+                        OrganisationAuditEvents.CONTACT_CORRECTED,
+                        OrganisationAuditEvents.CONTACT_ANNULLED)
+                .about(contact.id());
     }
 
     /** Another purpose needs another consent, so it is only shown. */
@@ -198,7 +201,7 @@ class CorrectableContacts implements Correctable<Contact> {
     private void update(Contact contact, ContactPerson person, GivenConsent consent, String grounds) {
         SealedValues values = person.seal();
         table.correct(contact.id(), consent.obtained(), consent.consentedOn(), values);
-        auditLog.record(entry(CORRECTED, contact)
+        auditLog.record(entry(OrganisationAuditEvents.CONTACT_CORRECTED, contact)
                 .changed(
                         "obtained",
                         contact.obtained().name(),
@@ -228,7 +231,8 @@ class CorrectableContacts implements Correctable<Contact> {
         if (contact.status() != Contact.Status.ERASED) {
             erasure.discard(ContactsToErase.KIND, contact.id());
         }
-        annulments.add(TYPE, contact.id(), grounds, replacement, entry(ANNULLED, contact));
+        annulments.add(
+                TYPE, contact.id(), grounds, replacement, entry(OrganisationAuditEvents.CONTACT_ANNULLED, contact));
     }
 
     private AuditEntry entry(String event, Contact contact) {

@@ -12,6 +12,7 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.identity.erasure.Erasure;
 import org.hito.identity.erasure.ErasureReason;
+import org.hito.organisation.OrganisationAuditEvents;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
@@ -88,7 +89,8 @@ public class EraseContact implements ButtonCommand<EraseContact.Request, Contact
         UUID id = request.contact().id();
         for (Contact contact : table.ofSamePerson(table.lock(id))) {
             erasure.erase(ContactsToErase.KIND, contact.id(), request.ground());
-            auditLog.record(contacts.entry("actor.contact-erased", contact).with("commitment", contact.commitment()));
+            auditLog.record(contacts.entry(OrganisationAuditEvents.CONTACT_ERASED, contact)
+                    .with("commitment", contact.commitment()));
         }
         return table.get(id);
     }

@@ -7,6 +7,7 @@ import org.hito.audit.AuditStream;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
+import org.hito.organisation.OrganisationAuditEvents;
 import org.hito.organisation.register.LegacyContacts;
 import org.hito.organisation.register.Organisation;
 import org.hito.platform.Permission;
@@ -47,7 +48,7 @@ public class EraseEarlierContacts implements ButtonCommand<Organisation, EraseEa
         if (legacyContacts.erase(organisation.id()) == 0) {
             throw StateConflict.harmless("problem.contact-erased");
         }
-        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "actor.earlier-contacts-erased")
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, OrganisationAuditEvents.EARLIER_CONTACTS_ERASED)
                 .with("organisation", organisation.id().toString())
                 .with("name", organisation.name()));
         return new Earlier(List.of());

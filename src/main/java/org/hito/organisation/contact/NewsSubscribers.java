@@ -8,6 +8,7 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
+import org.hito.organisation.OrganisationAuditEvents;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.Rows;
@@ -19,8 +20,6 @@ import org.springframework.transaction.annotation.Transactional;
 /** The contacts of an initiative's organisations who have consented to news. Like all contacts, they are for the team only. */
 @Component
 public class NewsSubscribers {
-
-    static final String EXPORTED = "actor.subscribers-exported";
 
     public record Subscriber(
             String mail, String name, String organisation, @Nullable String position, LocalDate consentedOn) {}
@@ -62,8 +61,8 @@ public class NewsSubscribers {
                 .param(initiative)
                 .query(Rows.of(Subscriber.class))
                 .list();
-        auditLog.record(
-                AuditEntry.of(AuditStream.initiative(initiative), EXPORTED).with("subscribers", subscribers.size()));
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), OrganisationAuditEvents.SUBSCRIBERS_EXPORTED)
+                .with("subscribers", subscribers.size()));
         return subscribers;
     }
 }

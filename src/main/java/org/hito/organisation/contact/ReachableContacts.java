@@ -12,6 +12,7 @@ import org.hito.audit.AuditStream;
 import org.hito.identity.AccountDeclined;
 import org.hito.identity.Addressee;
 import org.hito.identity.People;
+import org.hito.organisation.OrganisationAuditEvents;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.NameNormaliser;
 import org.springframework.context.event.EventListener;
@@ -113,7 +114,7 @@ public class ReachableContacts {
         if (contact.status() == Contact.Status.ACTIVE) {
             table.withdrawn(id, clock.instant());
             accounts.end(contact);
-            auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "actor.consent-taken-back")
+            auditLog.record(AuditEntry.of(AuditStream.SYSTEM, OrganisationAuditEvents.CONSENT_TAKEN_BACK)
                     .with("contact", id.toString())
                     .with("organisation", contact.organisation().toString())
                     .with("name", organisations.known(contact.organisation()).name()));

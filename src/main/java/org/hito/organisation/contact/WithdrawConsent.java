@@ -5,6 +5,7 @@ import org.hito.audit.AuditLog;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
+import org.hito.organisation.OrganisationAuditEvents;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 
@@ -45,7 +46,7 @@ class WithdrawConsent implements ButtonCommand<Contact, Contact> {
     public Contact execute(Contact contact) {
         table.withdrawn(contact.id(), clock.instant());
         accounts.end(contact);
-        auditLog.record(contacts.entry("actor.consent-withdrawn", contact));
+        auditLog.record(contacts.entry(OrganisationAuditEvents.CONSENT_WITHDRAWN, contact));
         return table.get(contact.id());
     }
 }

@@ -7,6 +7,7 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.audit.record.Aspect.OrganisationColumn;
 import org.hito.audit.record.RecordTypes;
+import org.hito.organisation.OrganisationAuditEvents;
 import org.hito.organisation.merge.ParticipantRemoval;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -47,7 +48,7 @@ public class MistakenContributorRemoval {
             return;
         }
         participantRemoval.remove(initiative, organisation);
-        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "actor.left-out")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), OrganisationAuditEvents.LEFT_OUT)
                 .with("organisation", organisation.toString())
                 .with("name", name.get())
                 .with("grounds", grounds));

@@ -11,6 +11,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.audit.ChangeLog;
+import org.hito.organisation.OrganisationAuditEvents;
 import org.hito.organisation.enrolment.DropEnrolment;
 import org.hito.organisation.merge.ParticipantRemoval;
 import org.hito.organisation.register.ChangeOrganisation;
@@ -119,7 +120,11 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
 
     @Override
     public ChangeLog changes(Entry entry) {
-        return ChangeLog.of(AuditStream.SYSTEM, "actor.organisation-changed", RECORDS.corrected(), RECORDS.annulled())
+        return ChangeLog.of(
+                        AuditStream.SYSTEM,
+                        OrganisationAuditEvents.ORGANISATION_CHANGED,
+                        RECORDS.corrected(),
+                        RECORDS.annulled())
                 .about(entry.id());
     }
 
@@ -181,7 +186,7 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
         enrolments.endAll(entry.id(), grounds);
         for (UUID initiative : initiatives) {
             participantRemoval.remove(initiative, entry.id());
-            auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "actor.left-out")
+            auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), OrganisationAuditEvents.LEFT_OUT)
                     .with(ORGANISATION, entry.id().toString())
                     .with("name", entry.name())
                     .with("grounds", grounds));

@@ -15,6 +15,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.initiative.TeamAccess;
+import org.hito.organisation.OrganisationAuditEvents;
 import org.hito.organisation.register.ChainLink;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Rows;
@@ -117,10 +118,11 @@ class BulkEnrolmentReversal implements ImportReversal {
                 .params(participant.initiative(), participant.organisation())
                 .param(last == null ? null : last.id())
                 .update();
-        auditLog.record(AuditEntry.of(AuditStream.initiative(participant.initiative()), "actor.left-out")
-                .with("organisation", participant.organisation().toString())
-                .with("name", participant.name())
-                .with("grounds", grounds));
+        auditLog.record(
+                AuditEntry.of(AuditStream.initiative(participant.initiative()), OrganisationAuditEvents.LEFT_OUT)
+                        .with("organisation", participant.organisation().toString())
+                        .with("name", participant.name())
+                        .with("grounds", grounds));
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.organisation.OrganisationAuditEvents;
 import org.hito.workflow.engine.Decisions.Evaluation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -24,27 +25,31 @@ class EnrolmentAuditWriter {
     }
 
     void requested(Enrolment it) {
-        auditLog.record(of(it, "actor.enrolment-requested").with("why", it.why()));
+        auditLog.record(of(it, OrganisationAuditEvents.ENROLMENT_REQUESTED).with("why", it.why()));
     }
 
     void checked(Enrolment it, Evaluation evaluation, List<String> reasons) {
-        checked(it, evaluation, reasons, reasons.isEmpty() ? "actor.firm-eligible" : "actor.firm-not-eligible");
+        checked(
+                it,
+                evaluation,
+                reasons,
+                reasons.isEmpty() ? OrganisationAuditEvents.FIRM_ELIGIBLE : OrganisationAuditEvents.FIRM_NOT_ELIGIBLE);
     }
 
     /** Logs the verdict on a firm that a form named. */
     void judged(Enrolment it, Evaluation evaluation) {
         String event =
                 switch (it.status()) {
-                    case ENROLLED -> "actor.firm-admitted";
-                    case INCOMPLETE -> "actor.firm-incomplete";
-                    case TO_DECIDE -> "actor.firm-to-decide";
-                    default -> "actor.firm-not-eligible";
+                    case ENROLLED -> OrganisationAuditEvents.FIRM_ADMITTED;
+                    case INCOMPLETE -> OrganisationAuditEvents.FIRM_INCOMPLETE;
+                    case TO_DECIDE -> OrganisationAuditEvents.FIRM_TO_DECIDE;
+                    default -> OrganisationAuditEvents.FIRM_NOT_ELIGIBLE;
                 };
         checked(it, evaluation, it.reasons(), event);
     }
 
     void kept(Enrolment it, UUID by, Instant at, String grounds) {
-        auditLog.record(decided(it, "actor.firm-kept", by, at).with("grounds", grounds));
+        auditLog.record(decided(it, OrganisationAuditEvents.FIRM_KEPT, by, at).with("grounds", grounds));
     }
 
     private void checked(Enrolment it, Evaluation evaluation, List<String> reasons, String event) {
@@ -56,7 +61,7 @@ class EnrolmentAuditWriter {
     }
 
     void identified(Enrolment it, @Nullable UUID before, UUID after, @Nullable String fit) {
-        auditLog.record(of(it, "actor.identity-declared")
+        auditLog.record(of(it, OrganisationAuditEvents.IDENTITY_DECLARED)
                 .changed("primaryInitiative", before == null ? null : before.toString(), after.toString())
                 .with("fit", fit));
     }
@@ -64,10 +69,11 @@ class EnrolmentAuditWriter {
     void ended(Enrolment it, EnrolmentStatus how, @Nullable UUID by, Instant at, @Nullable String grounds) {
         String event =
                 switch (how) {
-                    case ENROLLED -> "actor.firm-enrolled";
-                    case LEFT -> grounds == null ? "actor.firm-left-closed" : "actor.firm-left";
-                    case DECLINED -> "actor.enrolment-declined";
-                    default -> "actor.enrolment-dropped";
+                    case ENROLLED -> OrganisationAuditEvents.FIRM_ENROLLED;
+                    case LEFT ->
+                        grounds == null ? OrganisationAuditEvents.FIRM_LEFT_CLOSED : OrganisationAuditEvents.FIRM_LEFT;
+                    case DECLINED -> OrganisationAuditEvents.ENROLMENT_DECLINED;
+                    default -> OrganisationAuditEvents.ENROLMENT_DROPPED;
                 };
         auditLog.record(decided(it, event, by, at).with("grounds", grounds));
     }

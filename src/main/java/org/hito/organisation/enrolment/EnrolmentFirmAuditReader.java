@@ -8,6 +8,7 @@ import java.util.Set;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.record.MergedOrganisationIds;
+import org.hito.organisation.OrganisationAuditEvents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -20,8 +21,6 @@ final class EnrolmentFirmAuditReader implements Reading {
 
     static final String FIRM = "organisation";
 
-    private static final String ADMITTED = "actor.firm-admitted";
-
     private final JdbcClient jdbc;
     private final MergedOrganisationIds mergedOrganisationIds;
     private final Map<String, Set<String>> leftOut = new HashMap<>();
@@ -33,7 +32,9 @@ final class EnrolmentFirmAuditReader implements Reading {
 
     @Override
     public @Nullable Object of(String event, @Nullable Object firm) {
-        return firm != null && (event.equals(ADMITTED) || EnrolmentRecords.ENDED.contains(event))
+        return firm != null
+                        && (event.equals(OrganisationAuditEvents.FIRM_ADMITTED)
+                                || EnrolmentRecords.ENDED.contains(event))
                 ? mergedOrganisationIds.of(event, firm)
                 : Comparison.UNTOLD;
     }

@@ -20,6 +20,7 @@ import org.hito.audit.record.PageContent;
 import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.organisation.OrganisationAuditEvents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -29,7 +30,6 @@ import org.springframework.stereotype.Component;
 class EnrolmentRecords implements RecordDeclaration {
 
     private static final String ENROLMENT = "enrolment";
-    private static final String ASKED = "actor.enrolment-requested";
     private static final String LINK = "chainLink";
     private static final List<String> DECIDED = List.of("decidedBy", "decidedAt");
     private static final List<String> IDENTITY = List.of("primaryInitiative", "fit");
@@ -37,35 +37,35 @@ class EnrolmentRecords implements RecordDeclaration {
 
     /** The enrolment's status after each audit event; empty while the firm does not participate yet. */
     private static final Map<String, Optional<EnrolmentStatus>> STANDS = Map.ofEntries(
-            Map.entry("actor.enrolment-requested", Optional.empty()),
-            Map.entry("actor.firm-eligible", Optional.empty()),
-            Map.entry("actor.firm-not-eligible", Optional.empty()),
-            Map.entry("actor.firm-incomplete", Optional.empty()),
-            Map.entry("actor.firm-admitted", Optional.of(EnrolmentStatus.ENROLLED)),
-            Map.entry("actor.firm-kept", Optional.of(EnrolmentStatus.ENROLLED)),
-            Map.entry("actor.firm-enrolled", Optional.of(EnrolmentStatus.ENROLLED)),
-            Map.entry("actor.firm-to-decide", Optional.of(EnrolmentStatus.TO_DECIDE)),
-            Map.entry("actor.firm-left", Optional.of(EnrolmentStatus.LEFT)),
-            Map.entry("actor.firm-left-closed", Optional.of(EnrolmentStatus.LEFT)),
-            Map.entry("actor.enrolment-declined", Optional.of(EnrolmentStatus.DECLINED)),
-            Map.entry("actor.enrolment-dropped", Optional.of(EnrolmentStatus.DROPPED)));
+            Map.entry(OrganisationAuditEvents.ENROLMENT_REQUESTED, Optional.empty()),
+            Map.entry(OrganisationAuditEvents.FIRM_ELIGIBLE, Optional.empty()),
+            Map.entry(OrganisationAuditEvents.FIRM_NOT_ELIGIBLE, Optional.empty()),
+            Map.entry(OrganisationAuditEvents.FIRM_INCOMPLETE, Optional.empty()),
+            Map.entry(OrganisationAuditEvents.FIRM_ADMITTED, Optional.of(EnrolmentStatus.ENROLLED)),
+            Map.entry(OrganisationAuditEvents.FIRM_KEPT, Optional.of(EnrolmentStatus.ENROLLED)),
+            Map.entry(OrganisationAuditEvents.FIRM_ENROLLED, Optional.of(EnrolmentStatus.ENROLLED)),
+            Map.entry(OrganisationAuditEvents.FIRM_TO_DECIDE, Optional.of(EnrolmentStatus.TO_DECIDE)),
+            Map.entry(OrganisationAuditEvents.FIRM_LEFT, Optional.of(EnrolmentStatus.LEFT)),
+            Map.entry(OrganisationAuditEvents.FIRM_LEFT_CLOSED, Optional.of(EnrolmentStatus.LEFT)),
+            Map.entry(OrganisationAuditEvents.ENROLMENT_DECLINED, Optional.of(EnrolmentStatus.DECLINED)),
+            Map.entry(OrganisationAuditEvents.ENROLMENT_DROPPED, Optional.of(EnrolmentStatus.DROPPED)));
 
     /** The events of a person's decision on the firm, or of its leaving with a closed initiative. */
     static final Set<String> ENDED = Set.of(
-            "actor.firm-kept",
-            "actor.firm-enrolled",
-            "actor.firm-left",
-            "actor.firm-left-closed",
-            "actor.enrolment-declined",
-            "actor.enrolment-dropped");
+            OrganisationAuditEvents.FIRM_KEPT,
+            OrganisationAuditEvents.FIRM_ENROLLED,
+            OrganisationAuditEvents.FIRM_LEFT,
+            OrganisationAuditEvents.FIRM_LEFT_CLOSED,
+            OrganisationAuditEvents.ENROLMENT_DECLINED,
+            OrganisationAuditEvents.ENROLMENT_DROPPED);
 
     /** The events of a verdict of the rules. */
     private static final Set<String> JUDGED = Set.of(
-            "actor.firm-eligible",
-            "actor.firm-not-eligible",
-            "actor.firm-admitted",
-            "actor.firm-incomplete",
-            "actor.firm-to-decide");
+            OrganisationAuditEvents.FIRM_ELIGIBLE,
+            OrganisationAuditEvents.FIRM_NOT_ELIGIBLE,
+            OrganisationAuditEvents.FIRM_ADMITTED,
+            OrganisationAuditEvents.FIRM_INCOMPLETE,
+            OrganisationAuditEvents.FIRM_TO_DECIDE);
 
     private final AuditedRows rows;
     private final JdbcClient jdbc;
@@ -94,19 +94,19 @@ class EnrolmentRecords implements RecordDeclaration {
                 .readableBy(READERS)
                 .notSearchable("It has no name; the search finds the firm, whose page lists its enrolments")
                 .events(
-                        "actor.enrolment-declined",
-                        "actor.enrolment-dropped",
-                        "actor.enrolment-requested",
-                        "actor.firm-admitted",
-                        "actor.firm-eligible",
-                        "actor.firm-enrolled",
-                        "actor.firm-incomplete",
-                        "actor.firm-kept",
-                        "actor.firm-left-closed",
-                        "actor.firm-left",
-                        "actor.firm-not-eligible",
-                        "actor.firm-to-decide",
-                        "actor.identity-declared")
+                        OrganisationAuditEvents.ENROLMENT_DECLINED,
+                        OrganisationAuditEvents.ENROLMENT_DROPPED,
+                        OrganisationAuditEvents.ENROLMENT_REQUESTED,
+                        OrganisationAuditEvents.FIRM_ADMITTED,
+                        OrganisationAuditEvents.FIRM_ELIGIBLE,
+                        OrganisationAuditEvents.FIRM_ENROLLED,
+                        OrganisationAuditEvents.FIRM_INCOMPLETE,
+                        OrganisationAuditEvents.FIRM_KEPT,
+                        OrganisationAuditEvents.FIRM_LEFT_CLOSED,
+                        OrganisationAuditEvents.FIRM_LEFT,
+                        OrganisationAuditEvents.FIRM_NOT_ELIGIBLE,
+                        OrganisationAuditEvents.FIRM_TO_DECIDE,
+                        OrganisationAuditEvents.IDENTITY_DECLARED)
                 .with(enrolmentEvents())
                 .processes(READERS, "firm-enrolment")
                 .ownedBy("initiative")
@@ -133,8 +133,8 @@ class EnrolmentRecords implements RecordDeclaration {
 
     private static PublishedEvents enrolmentEvents() {
         return PublishedEvents.of("enrolment", "/enrolments/{enrolment}", "enrolment")
-                .on("admitted", "actor.firm-admitted", "actor.firm-enrolled")
-                .on("ended", "actor.firm-left", "actor.firm-left-closed")
+                .on("admitted", OrganisationAuditEvents.FIRM_ADMITTED, OrganisationAuditEvents.FIRM_ENROLLED)
+                .on("ended", OrganisationAuditEvents.FIRM_LEFT, OrganisationAuditEvents.FIRM_LEFT_CLOSED)
                 .visibleToTeam();
     }
 
@@ -164,7 +164,7 @@ class EnrolmentRecords implements RecordDeclaration {
                         .alwaysEntered(),
                 new Comparison(
                                 ENROLMENT,
-                                Set.of(ASKED),
+                                Set.of(OrganisationAuditEvents.ENROLMENT_REQUESTED),
                                 List.of(ENROLMENT),
                                 List.of(AUTHOR),
                                 Match.COPY,
@@ -173,7 +173,7 @@ class EnrolmentRecords implements RecordDeclaration {
                 // Naming a firm in a form needs no reason.
                 new Comparison(
                                 ENROLMENT,
-                                Set.of(ASKED),
+                                Set.of(OrganisationAuditEvents.ENROLMENT_REQUESTED),
                                 List.of(ENROLMENT),
                                 List.of("why"),
                                 Match.COPY,
@@ -210,7 +210,7 @@ class EnrolmentRecords implements RecordDeclaration {
                 links(" WHERE chain_link IS NULL", (event, link) -> link == null ? null : known(link)),
                 new Comparison(
                                 ENROLMENT,
-                                Set.of("actor.identity-declared"),
+                                Set.of(OrganisationAuditEvents.IDENTITY_DECLARED),
                                 List.of(ENROLMENT),
                                 IDENTITY,
                                 Match.COPY,
@@ -221,11 +221,11 @@ class EnrolmentRecords implements RecordDeclaration {
                 new Comparison(
                                 ENROLMENT,
                                 Set.of(
-                                        "actor.enrolment-requested",
-                                        "actor.firm-admitted",
-                                        "actor.firm-incomplete",
-                                        "actor.firm-to-decide",
-                                        "actor.firm-not-eligible"),
+                                        OrganisationAuditEvents.ENROLMENT_REQUESTED,
+                                        OrganisationAuditEvents.FIRM_ADMITTED,
+                                        OrganisationAuditEvents.FIRM_INCOMPLETE,
+                                        OrganisationAuditEvents.FIRM_TO_DECIDE,
+                                        OrganisationAuditEvents.FIRM_NOT_ELIGIBLE),
                                 List.of(ENROLMENT),
                                 List.of(REQUESTED),
                                 Match.COPY,

@@ -6,6 +6,7 @@ import static org.hito.audit.record.ReadRule.READERS;
 import java.util.List;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.organisation.OrganisationAuditEvents;
 import org.springframework.stereotype.Component;
 
 /**
@@ -23,8 +24,8 @@ class MergeRecords implements RecordDeclaration {
                         "They are computed from the register. Merges are compared.")
                 .parts("organisation_uncompared")
                 .readableBy(READERS)
-                .events("actor.left-out", "actor.merged")
-                .events(AUDITORS, "actor.organisations-merged")
+                .events(OrganisationAuditEvents.LEFT_OUT, OrganisationAuditEvents.MERGED)
+                .events(AUDITORS, OrganisationAuditEvents.ORGANISATIONS_MERGED)
                 .keepsOrganisation("one", "other", "organisation_uncompared.organisation"));
     }
 }

@@ -7,6 +7,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.organisation.OrganisationAuditEvents;
 import org.hito.organisation.enrolment.MergeEnrolments;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
@@ -51,7 +52,7 @@ public class OrganisationMerger {
         enrolments.beforeMerge(mergedId, survivorId, primary);
         Map<String, Integer> moved = moved(mergedId, survivorId);
         organisations.merged(merged, survivor, after, initiatives);
-        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "actor.organisations-merged")
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, OrganisationAuditEvents.ORGANISATIONS_MERGED)
                 .with("organisation", survivorId.toString())
                 .with("merged", mergedId.toString())
                 .with("name", merged.name())
@@ -62,7 +63,7 @@ public class OrganisationMerger {
                 .with("grounds", grounds));
         Map<UUID, String> called = table.namesByInitiative(survivorId);
         for (UUID initiative : initiatives) {
-            auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "actor.merged")
+            auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), OrganisationAuditEvents.MERGED)
                     .with("organisation", survivorId.toString())
                     .with("merged", mergedId.toString())
                     .with("name", merged.name())

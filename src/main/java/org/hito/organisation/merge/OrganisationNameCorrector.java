@@ -6,6 +6,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.organisation.OrganisationAuditEvents;
 import org.hito.organisation.register.FormerNames;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.ParticipantRegister;
@@ -90,7 +91,7 @@ public class OrganisationNameCorrector {
     private void leave(UUID initiative, UUID organisation, String grounds) {
         String name = organisations.name(organisation);
         if (participantRemoval.remove(initiative, organisation)) {
-            auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "actor.left-out")
+            auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), OrganisationAuditEvents.LEFT_OUT)
                     .with("organisation", organisation.toString())
                     .with("name", name)
                     .with("grounds", grounds));

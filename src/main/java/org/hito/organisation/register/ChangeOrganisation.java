@@ -8,6 +8,7 @@ import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
 import org.hito.command.Versioned;
+import org.hito.organisation.OrganisationAuditEvents;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.task.CommandForm;
@@ -59,7 +60,10 @@ public class ChangeOrganisation
 
     @Override
     public ChangeLog changes(Organisation organisation) {
-        return ChangeLog.of(AuditStream.SYSTEM, "actor.organisation-changed", "actor.organisations-merged")
+        return ChangeLog.of(
+                        AuditStream.SYSTEM,
+                        OrganisationAuditEvents.ORGANISATION_CHANGED,
+                        OrganisationAuditEvents.ORGANISATIONS_MERGED)
                 .about(organisation.id());
     }
 

@@ -8,6 +8,7 @@ import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.MergedOrganisationIds;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.identity.IdentityAuditEvents;
 import org.hito.platform.AsOfTime;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -52,9 +53,9 @@ class FirmAccountRecords implements RecordDeclaration {
         return new Comparison(
                         "account",
                         Set.of(
-                                "identity.person-added",
-                                "identity.firm-account-opened",
-                                "identity.firm-account-changed"),
+                                IdentityAuditEvents.PERSON_ADDED,
+                                IdentityAuditEvents.FIRM_ACCOUNT_OPENED,
+                                IdentityAuditEvents.FIRM_ACCOUNT_CHANGED),
                         List.of("person"),
                         List.of(FIRM),
                         Match.COPY,

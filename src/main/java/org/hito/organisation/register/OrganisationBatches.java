@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.organisation.OrganisationAuditEvents;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -110,7 +111,7 @@ public class OrganisationBatches {
     public void add(List<Organisation> organisations, UUID source) {
         batch.add(organisations, clock.instant());
         for (Organisation it : organisations) {
-            auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "actor.organisation-registered")
+            auditLog.record(AuditEntry.of(AuditStream.SYSTEM, OrganisationAuditEvents.ORGANISATION_REGISTERED)
                     .with("organisation", it.id().toString())
                     .with("name", it.name())
                     .with("import", source.toString())

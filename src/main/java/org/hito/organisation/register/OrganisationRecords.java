@@ -11,6 +11,7 @@ import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.ErasureTerms;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.audit.record.Aspect;
 import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.MergedOrganisationIds;
@@ -18,6 +19,7 @@ import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.organisation.OrganisationAuditEvents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -30,9 +32,6 @@ class OrganisationRecords implements RecordDeclaration {
     private static final String MERGED = "merged";
     private static final String NAME = "name";
     private static final String FACTS = "facts";
-    private static final String BOTH_MERGED = "actor.organisations-merged";
-    private static final String ACTOR_MERGED = "actor.merged";
-    private static final String LEFT_OUT = "actor.left-out";
 
     private final AuditedRows rows;
     private final JdbcClient jdbc;
@@ -63,9 +62,9 @@ class OrganisationRecords implements RecordDeclaration {
                                 .visibleIf(scope -> String.valueOf(organisations.mayRead())))
                         .parts("organisation_identity")
                         .events(
-                                "actor.organisation-changed",
-                                "actor.organisation-registered",
-                                "actor.register-exported",
+                                OrganisationAuditEvents.ORGANISATION_CHANGED,
+                                OrganisationAuditEvents.ORGANISATION_REGISTERED,
+                                OrganisationAuditEvents.REGISTER_EXPORTED,
                                 Organisations.AMENDABLE.corrected(),
                                 Organisations.AMENDABLE.annulled())
                         .with(new Aspect.Amended(Organisations.AMENDABLE))
@@ -82,7 +81,10 @@ class OrganisationRecords implements RecordDeclaration {
                                 "Its entries hold only the changes. The name and the register are compared.")
                         .readableBy(READERS)
                         .notSearchable("NameSearch adds participants to the results from ParticipantSearch")
-                        .events("actor.changed", "actor.identified", "actor.renamed")
+                        .events(
+                                OrganisationAuditEvents.CHANGED,
+                                OrganisationAuditEvents.IDENTIFIED,
+                                SharedAuditEvents.ORGANISATION_RENAMED)
                         .ownedBy("initiative")
                         .referencesOrganisation("organisation")
                         .listedOn("/initiatives/{id}/actors"));
@@ -90,9 +92,9 @@ class OrganisationRecords implements RecordDeclaration {
 
     private PublishedEvents organisationEvents() {
         return PublishedEvents.of("organisation", "/actors/{organisation}", "organisation", "merged")
-                .on("registered", "actor.organisation-registered")
-                .on("changed", "actor.organisation-changed")
-                .on("merged", "actor.organisations-merged")
+                .on("registered", OrganisationAuditEvents.ORGANISATION_REGISTERED)
+                .on("changed", OrganisationAuditEvents.ORGANISATION_CHANGED)
+                .on("merged", OrganisationAuditEvents.ORGANISATIONS_MERGED)
                 .on("annulled", Organisations.AMENDABLE.annulled())
                 .visibleIf(scope -> String.valueOf(organisations.mayRead()));
     }
@@ -101,7 +103,10 @@ class OrganisationRecords implements RecordDeclaration {
         return List.of(
                 new Comparison(
                                 ORGANISATION,
-                                Set.of("actor.organisation-registered", "actor.organisation-changed", BOTH_MERGED),
+                                Set.of(
+                                        OrganisationAuditEvents.ORGANISATION_REGISTERED,
+                                        OrganisationAuditEvents.ORGANISATION_CHANGED,
+                                        OrganisationAuditEvents.ORGANISATIONS_MERGED),
                                 List.of(ORGANISATION),
                                 List.of(NAME, FACTS),
                                 Match.COPY,
@@ -119,7 +124,7 @@ class OrganisationRecords implements RecordDeclaration {
                         .alwaysEntered(),
                 new Comparison(
                                 ORGANISATION,
-                                Set.of(BOTH_MERGED),
+                                Set.of(OrganisationAuditEvents.ORGANISATIONS_MERGED),
                                 List.of(MERGED),
                                 List.of(ORGANISATION),
                                 Match.COPY,
@@ -133,11 +138,11 @@ class OrganisationRecords implements RecordDeclaration {
                 new Comparison(
                                 ORGANISATION,
                                 Set.of(
-                                        "actor.identified",
-                                        "actor.commitment-recorded",
-                                        "actor.renamed",
-                                        ACTOR_MERGED,
-                                        LEFT_OUT),
+                                        OrganisationAuditEvents.IDENTIFIED,
+                                        OrganisationAuditEvents.COMMITMENT_RECORDED,
+                                        SharedAuditEvents.ORGANISATION_RENAMED,
+                                        OrganisationAuditEvents.MERGED,
+                                        OrganisationAuditEvents.LEFT_OUT),
                                 List.of(ORGANISATION),
                                 List.of(NAME),
                                 Match.COPY,
@@ -167,14 +172,17 @@ class OrganisationRecords implements RecordDeclaration {
 
         @Override
         public String called(String field, String event, Map<String, @Nullable Object> data) {
-            return field.equals(NAME) && event.equals(BOTH_MERGED) ? "survivor" : field;
+            return field.equals(NAME) && event.equals(OrganisationAuditEvents.ORGANISATIONS_MERGED)
+                    ? "survivor"
+                    : field;
         }
     }
 
     /** After a merge, an initiative may keep another name than the directory. Earlier versions did not log that name. */
     private static final class ParticipantNameReading implements Reading {
 
-        private static final Set<String> UNKNOWN_AFTER = Set.of(ACTOR_MERGED, LEFT_OUT);
+        private static final Set<String> UNKNOWN_AFTER =
+                Set.of(OrganisationAuditEvents.MERGED, OrganisationAuditEvents.LEFT_OUT);
 
         @Override
         public @Nullable Object of(String event, @Nullable Object name) {
@@ -183,7 +191,9 @@ class OrganisationRecords implements RecordDeclaration {
 
         @Override
         public String called(String field, String event, Map<String, @Nullable Object> data) {
-            return event.equals(LEFT_OUT) ? "" : event.equals(ACTOR_MERGED) ? "called" : field;
+            return event.equals(OrganisationAuditEvents.LEFT_OUT)
+                    ? ""
+                    : event.equals(OrganisationAuditEvents.MERGED) ? "called" : field;
         }
     }
 }

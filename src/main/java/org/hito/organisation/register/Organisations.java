@@ -14,6 +14,7 @@ import org.hito.audit.Amendable;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.form.FormOption;
@@ -25,6 +26,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeChoice;
 import org.hito.initiative.InitiativeChoices;
 import org.hito.initiative.Initiatives;
+import org.hito.organisation.OrganisationAuditEvents;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
@@ -46,7 +48,10 @@ public class Organisations implements SubjectLoader<Organisation> {
 
     /** The API name of organisations, and the audit events of their corrections and annulments. */
     public static final Amendable AMENDABLE = new Amendable(
-            "organisation", "organisation", "actor.organisation-corrected", "actor.organisation-annulled");
+            "organisation",
+            "organisation",
+            OrganisationAuditEvents.ORGANISATION_CORRECTED,
+            OrganisationAuditEvents.ORGANISATION_ANNULLED);
 
     private static final Set<Role> KEEPERS = EnumSet.of(Role.DIRECTOR, Role.PROFESSIONAL);
     private static final Set<Role> READERS = EnumSet.of(Role.DIRECTOR, Role.PROFESSIONAL, Role.SECRETARY, Role.AUDITOR);
@@ -140,7 +145,7 @@ public class Organisations implements SubjectLoader<Organisation> {
     @Transactional(propagation = Propagation.REQUIRES_NEW)
     public void logExport(String format, Map<String, String> filterParameters) {
         requireReader();
-        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "actor.register-exported")
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, OrganisationAuditEvents.REGISTER_EXPORTED)
                 .with("format", format)
                 .with("filter", filterParameters));
     }
@@ -287,7 +292,7 @@ public class Organisations implements SubjectLoader<Organisation> {
 
     Organisation add(Organisation organisation) {
         table.add(organisation, clock.instant());
-        auditLog.record(entry("actor.organisation-registered", organisation)
+        auditLog.record(entry(OrganisationAuditEvents.ORGANISATION_REGISTERED, organisation)
                 .with("facts", OrganisationTable.facts(organisation)));
         return organisation;
     }
@@ -295,7 +300,7 @@ public class Organisations implements SubjectLoader<Organisation> {
     void change(Organisation before, Organisation after) {
         if (!before.equals(after)) {
             store(before, after);
-            auditLog.record(entry("actor.organisation-changed", after)
+            auditLog.record(entry(OrganisationAuditEvents.ORGANISATION_CHANGED, after)
                     .changed("facts", OrganisationTable.facts(before), OrganisationTable.facts(after)));
         }
     }
@@ -308,7 +313,7 @@ public class Organisations implements SubjectLoader<Organisation> {
     }
 
     private void renamed(UUID initiative, String earlier, Organisation now) {
-        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "actor.renamed")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), SharedAuditEvents.ORGANISATION_RENAMED)
                 .with("organisation", now.id().toString())
                 .with("earlier", earlier)
                 .with("name", now.name()));

@@ -12,6 +12,7 @@ import java.util.function.Function;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.organisation.OrganisationAuditEvents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
@@ -97,7 +98,7 @@ public class ParticipantRegister {
             }
             if (before.remove(commitment) == null) {
                 UUID id = participantTable.add(initiative, participant.id(), commitment);
-                auditLog.record(entry(initiative, "actor.commitment-recorded", commitment.actor())
+                auditLog.record(entry(initiative, OrganisationAuditEvents.COMMITMENT_RECORDED, commitment.actor())
                         .with("commitment", id.toString())
                         .with(
                                 "organisation",
@@ -113,7 +114,7 @@ public class ParticipantRegister {
         }
         before.forEach((gone, id) -> {
             participantTable.dropCommitment(id);
-            auditLog.record(entry(initiative, "actor.commitment-dropped", gone.actor())
+            auditLog.record(entry(initiative, OrganisationAuditEvents.COMMITMENT_DROPPED, gone.actor())
                     .with("kind", gone.kind().name())
                     .with("description", gone.description()));
         });
@@ -330,13 +331,13 @@ public class ParticipantRegister {
             return false;
         }
         participantTable.update(after);
-        auditLog.record(entry(initiative, "actor.changed", after.name())
+        auditLog.record(entry(initiative, OrganisationAuditEvents.CHANGED, after.name())
                 .changed("facts", ParticipantTable.auditValues(before), ParticipantTable.auditValues(after)));
         return true;
     }
 
     private void identified(UUID initiative, UUID organisation, ClusterParticipant added) {
-        auditLog.record(entry(initiative, "actor.identified", added.name())
+        auditLog.record(entry(initiative, OrganisationAuditEvents.IDENTIFIED, added.name())
                 .with("organisation", organisation.toString())
                 .with("facts", ParticipantTable.auditValues(added)));
     }

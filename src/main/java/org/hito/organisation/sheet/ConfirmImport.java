@@ -22,6 +22,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Target;
 import org.hito.form.FieldError;
+import org.hito.organisation.OrganisationAuditEvents;
 import org.hito.organisation.contact.ConsentWay;
 import org.hito.organisation.contact.ContactPurpose;
 import org.hito.organisation.contact.GivenConsent;
@@ -265,7 +266,7 @@ public class ConfirmImport
         if (file.bad() == 0) {
             uploadStore.delete(file.file());
         }
-        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "actor.organisations-imported")
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, OrganisationAuditEvents.ORGANISATIONS_IMPORTED)
                 .with("import", file.id().toString())
                 .with("file", file.fileName())
                 .with("sha256", file.sha256())

@@ -4,6 +4,7 @@ import java.util.List;
 import org.hito.annulment.batch.ImportKind;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.organisation.OrganisationAuditEvents;
 import org.hito.organisation.register.Organisations;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
@@ -30,7 +31,7 @@ class ImportRecords implements RecordDeclaration {
                 .notCompared(
                         "uploaded lists of organisations",
                         "They are temporary. The imported organisations are compared.")
-                .events("actor.organisations-imported")
+                .events(OrganisationAuditEvents.ORGANISATIONS_IMPORTED)
                 .address("/actor-imports/{id}")
                 .titledBy("file_name"));
     }

@@ -14,6 +14,7 @@ import org.hito.audit.ErasureTerms;
 import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.project.ProjectAuditEvents;
 import org.hito.project.register.ProjectAuditWriter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -29,9 +30,6 @@ class AssessmentRecords implements RecordDeclaration {
     private static final String ANSWERS = "answers";
     private static final String REASONS = "flagReasons";
     private static final String SHA256 = "sha256";
-    private static final String FLAGGED = "project.scope-flagged";
-    private static final String CLEAR = "project.scope-clear";
-    private static final String ANSWERED = "project.flags-answered";
 
     private final AuditedRows rows;
 
@@ -45,11 +43,11 @@ class AssessmentRecords implements RecordDeclaration {
                 .parts("project_flag")
                 .readableBy(READERS)
                 .events(
-                        "project.flags-answered",
-                        "project.gate-assessed",
-                        "project.scope-clear",
-                        "project.scope-flagged")
-                .retainedAs(DECISIONS, "project_assessment", "project.gate-assessed")
+                        ProjectAuditEvents.FLAGS_ANSWERED,
+                        ProjectAuditEvents.GATE_ASSESSED,
+                        ProjectAuditEvents.SCOPE_CLEAR,
+                        ProjectAuditEvents.SCOPE_FLAGGED)
+                .retainedAs(DECISIONS, "project_assessment", ProjectAuditEvents.GATE_ASSESSED)
                 .comparedBy(() -> comparisons().stream()
                         .map(it -> it.amendedBy(ProjectAuditWriter.REMOVALS))
                         .toList()));
@@ -59,7 +57,7 @@ class AssessmentRecords implements RecordDeclaration {
         return List.of(
                 new Comparison(
                                 "assessment",
-                                Set.of("project.gate-assessed"),
+                                Set.of(ProjectAuditEvents.GATE_ASSESSED),
                                 List.of(PROJECT),
                                 List.of("gate", SHA256, "assessedAt", "number"),
                                 Match.EACH,
@@ -73,7 +71,7 @@ class AssessmentRecords implements RecordDeclaration {
                         .since(SHA256, "assessedAt"),
                 new Comparison(
                         PROJECT,
-                        Set.of(FLAGGED, CLEAR),
+                        Set.of(ProjectAuditEvents.SCOPE_FLAGGED, ProjectAuditEvents.SCOPE_CLEAR),
                         List.of(PROJECT),
                         List.of("flags"),
                         Match.COPY,
@@ -86,7 +84,7 @@ class AssessmentRecords implements RecordDeclaration {
                         (event, flags) -> List.of().equals(flags) ? null : flags),
                 new Comparison(
                                 PROJECT,
-                                Set.of(FLAGGED, CLEAR),
+                                Set.of(ProjectAuditEvents.SCOPE_FLAGGED, ProjectAuditEvents.SCOPE_CLEAR),
                                 List.of(PROJECT),
                                 List.of(REASONS),
                                 Match.COPY,
@@ -99,7 +97,10 @@ class AssessmentRecords implements RecordDeclaration {
                         .since(REASONS),
                 new Comparison(
                                 PROJECT,
-                                Set.of(FLAGGED, CLEAR, ANSWERED),
+                                Set.of(
+                                        ProjectAuditEvents.SCOPE_FLAGGED,
+                                        ProjectAuditEvents.SCOPE_CLEAR,
+                                        ProjectAuditEvents.FLAGS_ANSWERED),
                                 List.of(PROJECT),
                                 List.of(ANSWERS),
                                 Match.COPY,
@@ -115,7 +116,7 @@ class AssessmentRecords implements RecordDeclaration {
 
     /** Each new scope check starts without answers. */
     private static @Nullable Object answered(String event, @Nullable Object answers) {
-        if (!event.equals(ANSWERED)) {
+        if (!event.equals(ProjectAuditEvents.FLAGS_ANSWERED)) {
             return NOTHING;
         }
         return ErasureTerms.areMarkedIn(String.valueOf(answers)) ? UNTOLD : answers;

@@ -3,6 +3,7 @@ package org.hito.project.assessment;
 import java.util.List;
 import java.util.UUID;
 import org.hito.audit.AuditLog;
+import org.hito.project.ProjectAuditEvents;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAnswers;
 import org.hito.project.register.ProjectAuditWriter;
@@ -42,7 +43,7 @@ public class CheckScope {
         List<ScopeFlag> found = ScopeRules.flags(evaluation);
         flags.replace(id, found);
         auditLog.record(ProjectAuditWriter.of(
-                        project, found.isEmpty() ? "project.scope-clear" : "project.scope-flagged")
+                        project, found.isEmpty() ? ProjectAuditEvents.SCOPE_CLEAR : ProjectAuditEvents.SCOPE_FLAGGED)
                 .with("flags", found.stream().map(ScopeFlag::rule).toList())
                 .with("flagReasons", found.stream().map(ScopeFlag::reason).toList())
                 .with("inputs", evaluation.inputs())
@@ -57,7 +58,7 @@ public class CheckScope {
         for (int position = 0; position < givenAnswers.size(); position++) {
             flags.answer(id, position, givenAnswers.get(position));
         }
-        auditLog.record(ProjectAuditWriter.of(projects.get(id), "project.flags-answered")
+        auditLog.record(ProjectAuditWriter.of(projects.get(id), ProjectAuditEvents.FLAGS_ANSWERED)
                 .with("answers", givenAnswers));
     }
 }

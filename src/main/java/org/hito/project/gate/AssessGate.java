@@ -3,6 +3,7 @@ package org.hito.project.gate;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditLog;
+import org.hito.project.ProjectAuditEvents;
 import org.hito.project.assessment.Assessment;
 import org.hito.project.assessment.Assessments;
 import org.hito.project.assessment.GateCriteria;
@@ -63,7 +64,7 @@ public class AssessGate {
                 gateAnswers,
                 evaluation);
         Assessments.StoredAssessment storedAssessment = assessments.store(id, found);
-        auditLog.record(ProjectAuditWriter.of(project, "project.gate-assessed")
+        auditLog.record(ProjectAuditWriter.of(project, ProjectAuditEvents.GATE_ASSESSED)
                 .with("gate", project.gate().name())
                 .with("met", found.mandatoryCriteriaMet())
                 .with("unmet", found.unmet())

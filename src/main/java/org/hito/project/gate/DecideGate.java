@@ -10,6 +10,7 @@ import org.hito.audit.AuditLog;
 import org.hito.council.condition.DropObsoleteConditions;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
+import org.hito.project.ProjectAuditEvents;
 import org.hito.project.assessment.Assessment;
 import org.hito.project.assessment.Assessments;
 import org.hito.project.assessment.GateDecision;
@@ -119,8 +120,8 @@ public class DecideGate {
                 promisedBaselines.freeze(project);
             }
             if (freed) {
-                auditLog.record(
-                        ProjectAuditWriter.of(project, "project.money-freed").with("item", String.valueOf(item)));
+                auditLog.record(ProjectAuditWriter.of(project, ProjectAuditEvents.MONEY_FREED)
+                        .with("item", String.valueOf(item)));
             }
             record(
                     project,
@@ -169,7 +170,7 @@ public class DecideGate {
     private void record(Project project, GateDecision decision) {
         decisions.store(project.id(), decision);
         leftoverCash.review(project);
-        auditLog.record(ProjectAuditWriter.moved(project, "project.gate-decided")
+        auditLog.record(ProjectAuditWriter.moved(project, ProjectAuditEvents.GATE_DECIDED)
                 .with("gate", decision.gate().name())
                 .with("decision", decision.outcome().name())
                 .with("grounds", decision.grounds())

@@ -2,6 +2,7 @@ package org.hito.project.gate;
 
 import java.util.UUID;
 import org.hito.audit.AuditLog;
+import org.hito.project.ProjectAuditEvents;
 import org.hito.project.assessment.GateDecision;
 import org.hito.project.assessment.GateDecisions;
 import org.hito.project.register.Gate;
@@ -38,7 +39,7 @@ public class EnterStage {
         }
         Gate approved = latest != null && latest.outcome() == GateOutcome.GO ? latest.gate() : null;
         Project project = projects.enter(id, latest != null && reopened ? latest.gate() : gate, approved);
-        auditLog.record(ProjectAuditWriter.of(project, "project.stage-entered")
+        auditLog.record(ProjectAuditWriter.of(project, ProjectAuditEvents.STAGE_ENTERED)
                 .with("stage", project.stage().name())
                 .with("gate", project.gate().name())
                 .with("again", project.recycled()));

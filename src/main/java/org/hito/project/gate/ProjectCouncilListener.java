@@ -10,6 +10,7 @@ import org.hito.council.round.RoundAdjourned;
 import org.hito.council.round.RoundClosed;
 import org.hito.council.round.RoundResumed;
 import org.hito.council.rule.Outcome;
+import org.hito.project.ProjectAuditEvents;
 import org.hito.project.gate.DecideGate.Verdict;
 import org.hito.project.register.GateOutcome;
 import org.hito.project.register.Project;
@@ -88,7 +89,8 @@ class ProjectCouncilListener {
         sheets.ofItem(item)
                 .ifPresent(sheet -> projects.change(sheet.project(), project -> {
                     project.adjourned(held);
-                    auditLog.record(ProjectAuditWriter.moved(project, held ? "project.put-off" : "project.taken-up")
+                    auditLog.record(ProjectAuditWriter.moved(
+                                    project, held ? ProjectAuditEvents.PUT_OFF : ProjectAuditEvents.TAKEN_UP)
                             .with("item", item.toString()));
                     return project;
                 }));
@@ -101,7 +103,7 @@ class ProjectCouncilListener {
         sheets.ofItem(event.item()).ifPresent(sheet -> {
             projects.changeEvenIfInactive(sheet.project(), project -> {
                 project.stop(new SpendingStop(event.condition(), event.text()));
-                return record(project, "project.money-stopped", event.condition(), event.text());
+                return record(project, ProjectAuditEvents.MONEY_STOPPED, event.condition(), event.text());
             });
             sendGateMessage("project.money-stopped", sheet.project());
         });
@@ -114,7 +116,11 @@ class ProjectCouncilListener {
         sheets.ofItem(event.item()).ifPresent(sheet -> {
             boolean freed = projects.changeEvenIfInactive(sheet.project(), project -> {
                 boolean last = project.liftStop(event.condition());
-                record(project, last ? "project.stop-over" : "project.stop-less", event.condition(), event.text());
+                record(
+                        project,
+                        last ? ProjectAuditEvents.STOP_OVER : ProjectAuditEvents.STOP_LESS,
+                        event.condition(),
+                        event.text());
                 return last;
             });
             if (freed) {

@@ -5,6 +5,7 @@ import org.hito.audit.AuditLog;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.round.Recallable;
+import org.hito.project.ProjectAuditEvents;
 import org.hito.project.register.ProjectAuditWriter;
 import org.hito.project.register.ProjectSheets;
 import org.hito.project.register.Projects;
@@ -37,7 +38,7 @@ class ProjectSubmissionRecall implements Recallable {
     public void recalled(Item item, String grounds) {
         projects.change(sheets.ofItem(item.id()).orElseThrow().project(), project -> {
             project.adjourned(false);
-            auditLog.record(ProjectAuditWriter.moved(project, "project.submission-recalled")
+            auditLog.record(ProjectAuditWriter.moved(project, ProjectAuditEvents.SUBMISSION_RECALLED)
                     .with("item", item.id().toString())
                     .with("grounds", grounds));
             return project;

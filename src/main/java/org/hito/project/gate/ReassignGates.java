@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import org.hito.audit.AuditLog;
 import org.hito.identity.community.SettingChanged;
 import org.hito.initiative.DirectorChanged;
+import org.hito.project.ProjectAuditEvents;
 import org.hito.project.register.GateDeciders;
 import org.hito.project.register.GateDeciders.Decider;
 import org.hito.project.register.Project;
@@ -64,7 +65,7 @@ public class ReassignGates {
         Project project = projects.get(UUID.fromString(task.businessKey()));
         Decider decider = deciders.of(project);
         if (tasks.changeAudience(task, decider.keys())) {
-            auditLog.record(ProjectAuditWriter.of(project, "project.gate-passed-on")
+            auditLog.record(ProjectAuditWriter.of(project, ProjectAuditEvents.GATE_PASSED_ON)
                     .with("gate", project.gate().name())
                     .with("gateDecider", decider.rule().name()));
         }

@@ -10,6 +10,7 @@ import org.hito.command.None;
 import org.hito.command.ReasonRequest;
 import org.hito.council.condition.ReinstateConditions;
 import org.hito.platform.Permission;
+import org.hito.project.ProjectAuditEvents;
 import org.hito.project.assessment.GateDecision;
 import org.hito.project.assessment.GateDecisions;
 import org.hito.project.register.Gate;
@@ -77,7 +78,7 @@ class ReopenProject implements InputCommand<Project, ReasonRequest, None> {
             it.reopen();
             return it;
         });
-        auditLog.record(ProjectAuditWriter.moved(project, "project.reopened")
+        auditLog.record(ProjectAuditWriter.moved(project, ProjectAuditEvents.REOPENED)
                 .with("gate", project.gate().name())
                 .with("grounds", grounds));
         notifications.reopened(project);

@@ -2,6 +2,7 @@ package org.hito.project.gate;
 
 import java.util.UUID;
 import org.hito.audit.AuditLog;
+import org.hito.project.ProjectAuditEvents;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAuditWriter;
 import org.hito.project.register.ProjectStatus;
@@ -41,7 +42,7 @@ public class ResumeProject {
             it.resume();
             return it;
         });
-        auditLog.record(ProjectAuditWriter.moved(project, "project.resumed")
+        auditLog.record(ProjectAuditWriter.moved(project, ProjectAuditEvents.RESUMED)
                 .with("gate", project.gate().name())
                 .with("grounds", grounds));
     }

@@ -11,6 +11,7 @@ import org.hito.council.round.OpenItem;
 import org.hito.initiative.Initiative;
 import org.hito.organisation.register.ActorKind;
 import org.hito.platform.StateConflict;
+import org.hito.project.ProjectAuditEvents;
 import org.hito.project.document.ProjectSheetContent;
 import org.hito.project.document.ProjectSheetDraft;
 import org.hito.project.document.ProjectSheetText;
@@ -77,7 +78,7 @@ class SubmitProjectToCouncil {
                 initiative.directing(),
                 null));
         sheets.freeze(draft.asked(body, item, null, clock.instant()));
-        auditLog.record(ProjectAuditWriter.of(project, "project.before-council")
+        auditLog.record(ProjectAuditWriter.of(project, ProjectAuditEvents.BEFORE_COUNCIL)
                 .with("gate", project.gate().name())
                 .with("item", item.toString())
                 .with("sha256", draft.sha256()));

@@ -16,6 +16,7 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
+import org.hito.project.ProjectAuditEvents;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.Projects;
@@ -89,7 +90,7 @@ public class ChangeWorkingGroup
 
     @Override
     public ChangeLog changes(WorkingGroup group) {
-        return ChangeLog.ofInitiative(group.initiative(), "project.group-changed")
+        return ChangeLog.ofInitiative(group.initiative(), ProjectAuditEvents.GROUP_CHANGED)
                 .about(group.id());
     }
 
@@ -109,7 +110,7 @@ public class ChangeWorkingGroup
         mustNotVote(group, joined);
         groups.change(group);
         tasks.releaseClaims(left, "group", id);
-        auditLog.record(entry(group, "project.group-changed")
+        auditLog.record(entry(group, ProjectAuditEvents.GROUP_CHANGED)
                 .with("was", before.theme())
                 .with("joined", texts(joined))
                 .with("left", texts(left))

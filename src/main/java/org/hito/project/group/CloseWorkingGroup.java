@@ -9,6 +9,7 @@ import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.ReasonRequest;
 import org.hito.platform.Permission;
+import org.hito.project.ProjectAuditEvents;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.WorkingGroup;
 import org.hito.project.register.WorkingGroups;
@@ -46,7 +47,8 @@ class CloseWorkingGroup implements InputCommand<WorkingGroup, ReasonRequest, Non
         String grounds = check.grounds(input.grounds());
         check.validate();
         groups.close(group.id(), clock.instant());
-        auditLog.record(ChangeWorkingGroup.entry(group, "project.group-closed").with("grounds", grounds));
+        auditLog.record(
+                ChangeWorkingGroup.entry(group, ProjectAuditEvents.GROUP_CLOSED).with("grounds", grounds));
         return None.NONE;
     }
 }

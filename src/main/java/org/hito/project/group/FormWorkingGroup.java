@@ -12,6 +12,7 @@ import org.hito.command.Redirect;
 import org.hito.form.FormOption;
 import org.hito.initiative.Initiative;
 import org.hito.platform.Permission;
+import org.hito.project.ProjectAuditEvents;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.WorkingGroup;
 import org.hito.project.register.WorkingGroups;
@@ -96,7 +97,7 @@ public class FormWorkingGroup implements FormCommand<Initiative, WorkingGroup> {
     private WorkingGroup formed(UUID initiative, FormWorkingGroupForm form, @Nullable String reference) {
         WorkingGroup group = form.group(UUID.randomUUID(), initiative);
         groups.add(group, clock.instant());
-        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "project.group-formed")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), ProjectAuditEvents.GROUP_FORMED)
                 .with("group", group.id().toString())
                 .with("theme", group.theme())
                 .with("members", group.members().stream().map(UUID::toString).toList())

@@ -10,6 +10,7 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.SearchScope;
 import org.hito.audit.record.Searchable;
 import org.hito.platform.CurrentUser;
+import org.hito.project.ProjectAuditEvents;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.WorkingGroups;
 import org.hito.register.Registers;
@@ -45,10 +46,13 @@ class GroupRecords implements RecordDeclaration {
                 .readableBy(READERS)
                 .searchable(Searchable.of("group", "project_group it", "it.theme", "/groups/{it.id}")
                         .visibleIf(GroupRecords::seesGroup))
-                .events("project.group-changed", "project.group-closed", "project.group-formed")
-                .annullable("group", "project.group-annulled")
+                .events(
+                        ProjectAuditEvents.GROUP_CHANGED,
+                        ProjectAuditEvents.GROUP_CLOSED,
+                        ProjectAuditEvents.GROUP_FORMED)
+                .annullable("group", ProjectAuditEvents.GROUP_ANNULLED)
                 .with(PublishedEvents.of("group", "/records/group/{record}", "record=group")
-                        .on("corrected", "project.group-changed")
+                        .on("corrected", ProjectAuditEvents.GROUP_CHANGED)
                         .visibleToTeam())
                 .ownedBy("initiative")
                 .page("/groups/{id}")

@@ -12,6 +12,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentUser;
+import org.hito.project.ProjectAuditEvents;
 import org.hito.project.register.BudgetPart;
 import org.hito.project.register.Deliverable;
 import org.hito.project.register.EarlierGates;
@@ -80,7 +81,7 @@ public class ImportedProjects {
         EarlierGates earlier = it.earlier();
         Project project = projects.addImported(proposal, earlier, it.deliverables(), currentUser.person(), begun);
         AuditEntry entry = ProjectAuditWriter.idea(
-                        project, ProjectAuditWriter.budgeted(project, ProjectAuditWriter.IMPORTED))
+                        project, ProjectAuditWriter.budgeted(project, ProjectAuditEvents.IMPORTED))
                 .with("answers", Map.of())
                 .with("reference", project.reference())
                 .with("kind", project.idea().kind().name())
@@ -132,7 +133,7 @@ public class ImportedProjects {
             it.finishedElsewhere(noon(earlier.decidedOn()));
             return it;
         });
-        auditLog.record(ProjectAuditWriter.moved(closed, ProjectAuditWriter.FINISHED_ELSEWHERE)
+        auditLog.record(ProjectAuditWriter.moved(closed, ProjectAuditEvents.FINISHED_ELSEWHERE)
                 .with("gate", Gate.G4.name())
                 .with("decision", GateOutcome.GO.name()));
     }

@@ -17,6 +17,7 @@ import org.hito.audit.History;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.Contributions;
 import org.hito.finance.ledger.LedgerEntries;
+import org.hito.project.ProjectAuditEvents;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAuditWriter;
 import org.hito.project.register.ProjectRemoval;
@@ -109,7 +110,7 @@ class ProjectImportReversal implements CompoundImportReversal {
 
     private boolean wasCorrected(Project project) {
         return !history.of(
-                        ChangeLog.ofInitiative(project.initiative(), ProjectAuditWriter.CORRECTED)
+                        ChangeLog.ofInitiative(project.initiative(), ProjectAuditEvents.CORRECTED)
                                 .about(project.id()),
                         1)
                 .isEmpty();
@@ -121,7 +122,7 @@ class ProjectImportReversal implements CompoundImportReversal {
         if (!entries.about(id.toString()).isEmpty() || !removal.removeIfUnused("project", ProjectRemoval.PARTS, id)) {
             return false;
         }
-        auditLog.record(ProjectAuditWriter.of(project, ProjectAuditWriter.REMOVED)
+        auditLog.record(ProjectAuditWriter.of(project, ProjectAuditEvents.IMPORT_REVERSED)
                 .with(Amendable.RECORD, id.toString())
                 .with("grounds", grounds));
         return true;

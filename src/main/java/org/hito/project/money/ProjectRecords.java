@@ -22,6 +22,7 @@ import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
 import org.hito.audit.ErasureTerms;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.LoggedVersions;
 import org.hito.audit.record.PageContent;
@@ -30,10 +31,12 @@ import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.ledger.ExpenseActions;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.ledger.Spendings;
+import org.hito.project.ProjectAuditEvents;
 import org.hito.project.register.GateOutcome;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.ProjectAuditWriter;
@@ -53,7 +56,7 @@ class ProjectRecords implements RecordDeclaration {
     private static final String EXPENSE = "expense";
 
     private static final LoggedVersions EXPENSE_VERSIONS = LoggedVersions.ofReplacedRecord(
-            Set.of("project.money-spent"),
+            Set.of(SharedAuditEvents.PROJECT_MONEY_SPENT),
             Set.of(EXPENSE),
             "amount",
             "spentOn",
@@ -86,28 +89,28 @@ class ProjectRecords implements RecordDeclaration {
 
     /** The audit events that record the project's current budget. */
     private static final Set<String> BUDGETED = Set.of(
-            ProjectAuditWriter.IMPORTED,
-            "project.proposed",
-            "project.idea-revised",
-            "project.screened",
-            "project.formulated",
-            "project.progress-reported",
-            "project.results-reported",
-            "project.gate-decided");
+            ProjectAuditEvents.IMPORTED,
+            ProjectAuditEvents.PROPOSED,
+            ProjectAuditEvents.IDEA_REVISED,
+            ProjectAuditEvents.SCREENED,
+            ProjectAuditEvents.FORMULATED,
+            ProjectAuditEvents.PROGRESS_REPORTED,
+            ProjectAuditEvents.RESULTS_REPORTED,
+            ProjectAuditEvents.GATE_DECIDED);
 
     /** Those of them that also record form answers about the criteria. */
     private static final Set<String> TOLD = Set.of(
-            ProjectAuditWriter.IMPORTED,
-            "project.proposed",
-            "project.idea-revised",
-            "project.screened",
-            "project.formulated",
-            "project.progress-reported",
-            "project.results-reported");
+            ProjectAuditEvents.IMPORTED,
+            ProjectAuditEvents.PROPOSED,
+            ProjectAuditEvents.IDEA_REVISED,
+            ProjectAuditEvents.SCREENED,
+            ProjectAuditEvents.FORMULATED,
+            ProjectAuditEvents.PROGRESS_REPORTED,
+            ProjectAuditEvents.RESULTS_REPORTED);
 
-    private static final Set<String> BEGUN = Set.of("project.proposed", ProjectAuditWriter.IMPORTED);
+    private static final Set<String> BEGUN = Set.of(ProjectAuditEvents.PROPOSED, ProjectAuditEvents.IMPORTED);
     private static final Set<String> DESCRIBED =
-            Set.of("project.proposed", "project.idea-revised", ProjectAuditWriter.IMPORTED);
+            Set.of(ProjectAuditEvents.PROPOSED, ProjectAuditEvents.IDEA_REVISED, ProjectAuditEvents.IMPORTED);
     private static final List<String> EARLIER = List.of("earlierGate", "decided", "decidedBy", "minutes");
 
     private static final String SHARED_EXPENSES = "SELECT * FROM project_spending WHERE contribution IS NULL";
@@ -141,15 +144,15 @@ class ProjectRecords implements RecordDeclaration {
     private static final String KILL = GateOutcome.KILL.name();
 
     private static final Set<String> MOVING = Set.of(
-            ProjectAuditWriter.FINISHED_ELSEWHERE,
-            "project.gate-decided",
-            "project.reopened",
-            "project.resumed",
-            "project.taken-up",
-            "project.submission-recalled",
-            "project.put-off",
-            "project.handed-over",
-            "project.ended-with-initiative");
+            ProjectAuditEvents.FINISHED_ELSEWHERE,
+            ProjectAuditEvents.GATE_DECIDED,
+            ProjectAuditEvents.REOPENED,
+            ProjectAuditEvents.RESUMED,
+            ProjectAuditEvents.TAKEN_UP,
+            ProjectAuditEvents.SUBMISSION_RECALLED,
+            ProjectAuditEvents.PUT_OFF,
+            ProjectAuditEvents.HANDED_OVER,
+            ProjectAuditEvents.ENDED_WITH_INITIATIVE);
 
     /** Maps each gate decision, and each event that changes the status without one, to the resulting state. */
     private static final Map<String, String> MOVED = Map.ofEntries(
@@ -157,14 +160,14 @@ class ProjectRecords implements RecordDeclaration {
             Map.entry("RECYCLE", GO),
             Map.entry("HOLD", HOLD),
             Map.entry("KILL", KILL),
-            Map.entry(ProjectAuditWriter.FINISHED_ELSEWHERE, GO),
-            Map.entry("project.reopened", GO),
-            Map.entry("project.resumed", GO),
-            Map.entry("project.taken-up", GO),
-            Map.entry("project.submission-recalled", GO),
-            Map.entry("project.put-off", HOLD),
-            Map.entry("project.handed-over", KILL),
-            Map.entry("project.ended-with-initiative", KILL));
+            Map.entry(ProjectAuditEvents.FINISHED_ELSEWHERE, GO),
+            Map.entry(ProjectAuditEvents.REOPENED, GO),
+            Map.entry(ProjectAuditEvents.RESUMED, GO),
+            Map.entry(ProjectAuditEvents.TAKEN_UP, GO),
+            Map.entry(ProjectAuditEvents.SUBMISSION_RECALLED, GO),
+            Map.entry(ProjectAuditEvents.PUT_OFF, HOLD),
+            Map.entry(ProjectAuditEvents.HANDED_OVER, KILL),
+            Map.entry(ProjectAuditEvents.ENDED_WITH_INITIATIVE, KILL));
 
     private final AuditedRows rows;
     private final ProjectAccess access;
@@ -180,7 +183,7 @@ class ProjectRecords implements RecordDeclaration {
                 RecordType.of("gate", "project_decision")
                         .comparedAs("gate")
                         .readableBy(READERS)
-                        .events("project.gate-decided", "project.gate-passed-on")
+                        .events(ProjectAuditEvents.GATE_DECIDED, ProjectAuditEvents.GATE_PASSED_ON)
                         .with(gateEvents())
                         .processes(READERS, "project-gate")
                         .retainedAs(DECISIONS),
@@ -189,7 +192,7 @@ class ProjectRecords implements RecordDeclaration {
                         .comparedBy(() -> List.of(Annulments.comparison(
                                         rows,
                                         LedgerEntry.TYPE,
-                                        "project.expense-annulled",
+                                        SharedAuditEvents.PROJECT_EXPENSE_ANNULLED,
                                         "/projects/{id}",
                                         PROJECT,
                                         "SELECT id, project AS page FROM project_spending WHERE contribution IS NULL")
@@ -212,7 +215,10 @@ class ProjectRecords implements RecordDeclaration {
                                 .toList())
                         .parts("project_contribution")
                         .readableBy(TEAM)
-                        .events("project.expense-annulled", "project.money-spent", "project.spending-refused")
+                        .events(
+                                SharedAuditEvents.PROJECT_EXPENSE_ANNULLED,
+                                SharedAuditEvents.PROJECT_MONEY_SPENT,
+                                ProjectAuditEvents.SPENDING_REFUSED)
                         .with(expenseEvents())
                         .with(EXPENSE_VERSIONS)
                         .retainedAs(MONEY)
@@ -241,29 +247,29 @@ class ProjectRecords implements RecordDeclaration {
                                 .noting("o.name")
                                 .visibleIf(scope -> scope.worksIn("it.initiative")))
                         .events(
-                                ProjectAuditWriter.FINISHED_ELSEWHERE,
-                                ProjectAuditWriter.IMPORTED,
-                                ProjectAuditWriter.REMOVED,
-                                "project.before-council",
-                                "project.ended-with-initiative",
-                                "project.formulated",
-                                "project.handed-over",
-                                "project.idea-revised",
-                                "project.money-freed",
-                                "project.money-stopped",
-                                "project.progress-reported",
-                                "project.proposed",
-                                "project.put-off",
-                                "project.reopened",
-                                "project.results-reported",
-                                "project.resumed",
-                                "project.screened",
-                                "project.stage-entered",
-                                "project.stop-less",
-                                "project.stop-over",
-                                "project.submission-recalled",
-                                "project.taken-up")
-                        .amendable("project", ProjectAuditWriter.CORRECTED, ProjectAuditWriter.ANNULLED)
+                                ProjectAuditEvents.FINISHED_ELSEWHERE,
+                                ProjectAuditEvents.IMPORTED,
+                                ProjectAuditEvents.IMPORT_REVERSED,
+                                ProjectAuditEvents.BEFORE_COUNCIL,
+                                ProjectAuditEvents.ENDED_WITH_INITIATIVE,
+                                ProjectAuditEvents.FORMULATED,
+                                ProjectAuditEvents.HANDED_OVER,
+                                ProjectAuditEvents.IDEA_REVISED,
+                                ProjectAuditEvents.MONEY_FREED,
+                                ProjectAuditEvents.MONEY_STOPPED,
+                                ProjectAuditEvents.PROGRESS_REPORTED,
+                                ProjectAuditEvents.PROPOSED,
+                                ProjectAuditEvents.PUT_OFF,
+                                ProjectAuditEvents.REOPENED,
+                                ProjectAuditEvents.RESULTS_REPORTED,
+                                ProjectAuditEvents.RESUMED,
+                                ProjectAuditEvents.SCREENED,
+                                ProjectAuditEvents.STAGE_ENTERED,
+                                ProjectAuditEvents.STOP_LESS,
+                                ProjectAuditEvents.STOP_OVER,
+                                ProjectAuditEvents.SUBMISSION_RECALLED,
+                                ProjectAuditEvents.TAKEN_UP)
+                        .amendable("project", ProjectAuditEvents.CORRECTED, ProjectAuditEvents.ANNULLED)
                         .with(projectEvents())
                         .processes(READERS, "project-gating", "project-stage")
                         .ownedBy("initiative")
@@ -287,25 +293,25 @@ class ProjectRecords implements RecordDeclaration {
 
     private PublishedEvents gateEvents() {
         return PublishedEvents.of("gate", "/projects/{project}", "project", "gate")
-                .onValue("passed", "project.gate-decided", "decision", GateOutcome.GO)
-                .onValue("paused", "project.gate-decided", "decision", GateOutcome.HOLD)
-                .onValue("returned", "project.gate-decided", "decision", GateOutcome.RECYCLE)
-                .onValue("rejected", "project.gate-decided", "decision", GateOutcome.KILL)
+                .onValue("passed", ProjectAuditEvents.GATE_DECIDED, "decision", GateOutcome.GO)
+                .onValue("paused", ProjectAuditEvents.GATE_DECIDED, "decision", GateOutcome.HOLD)
+                .onValue("returned", ProjectAuditEvents.GATE_DECIDED, "decision", GateOutcome.RECYCLE)
+                .onValue("rejected", ProjectAuditEvents.GATE_DECIDED, "decision", GateOutcome.KILL)
                 .visibleIf(scope -> access.searchCondition(scope, PublishedEvents.RECORD));
     }
 
     private static PublishedEvents expenseEvents() {
         return PublishedEvents.of("project", "/projects/{project}", "project", "expense")
-                .on("expense-recorded", "project.money-spent")
-                .on("expense-annulled", "project.expense-annulled")
+                .on("expense-recorded", SharedAuditEvents.PROJECT_MONEY_SPENT)
+                .on("expense-annulled", SharedAuditEvents.PROJECT_EXPENSE_ANNULLED)
                 .visibleToTeam();
     }
 
     private PublishedEvents projectEvents() {
         return PublishedEvents.of("project", "/projects/{project}", "project")
-                .on("proposed", "project.proposed")
-                .on("progress-reported", "project.progress-reported")
-                .on("results-reported", "project.results-reported")
+                .on("proposed", ProjectAuditEvents.PROPOSED)
+                .on("progress-reported", ProjectAuditEvents.PROGRESS_REPORTED)
+                .on("results-reported", ProjectAuditEvents.RESULTS_REPORTED)
                 .visibleIf(scope -> access.searchCondition(scope, PublishedEvents.RECORD));
     }
 
@@ -313,7 +319,7 @@ class ProjectRecords implements RecordDeclaration {
         return List.of(
                 new Comparison(
                                 "gate",
-                                Set.of("project.gate-decided"),
+                                Set.of(ProjectAuditEvents.GATE_DECIDED),
                                 List.of(PROJECT),
                                 List.of(
                                         "gate",
@@ -340,14 +346,14 @@ class ProjectRecords implements RecordDeclaration {
                         .since("decidedAt", "decidedBy", "gateRule", "beforeGate"),
                 new Comparison(
                         PROJECT,
-                        Set.of("project.stage-entered", ProjectAuditWriter.IMPORTED),
+                        Set.of(ProjectAuditEvents.STAGE_ENTERED, ProjectAuditEvents.IMPORTED),
                         List.of(PROJECT),
                         List.of("gate"),
                         LAST,
                         of("SELECT id AS project, initiative, gate FROM project")),
                 new Comparison(
                         PROJECT,
-                        Set.of("project.gate-decided", ProjectAuditWriter.FINISHED_ELSEWHERE),
+                        Set.of(ProjectAuditEvents.GATE_DECIDED, ProjectAuditEvents.FINISHED_ELSEWHERE),
                         List.of(PROJECT, "gate"),
                         List.of("decision"),
                         COPY,
@@ -464,7 +470,7 @@ class ProjectRecords implements RecordDeclaration {
                         .since("proposedAt", GROUP),
                 new Comparison(
                                 PROJECT,
-                                Set.of(ProjectAuditWriter.IMPORTED),
+                                Set.of(ProjectAuditEvents.IMPORTED),
                                 List.of(PROJECT),
                                 EARLIER,
                                 COPY,
@@ -477,7 +483,7 @@ class ProjectRecords implements RecordDeclaration {
                         .since(EARLIER.toArray(String[]::new)),
                 new Comparison(
                                 PROJECT,
-                                Set.of("project.formulated"),
+                                Set.of(ProjectAuditEvents.FORMULATED),
                                 List.of(PROJECT),
                                 List.of("promised"),
                                 COPY,
@@ -492,7 +498,7 @@ class ProjectRecords implements RecordDeclaration {
                         .since("promised"),
                 new Comparison(
                         SHEET,
-                        Set.of("project.before-council"),
+                        Set.of(ProjectAuditEvents.BEFORE_COUNCIL),
                         List.of(PROJECT, "item"),
                         List.of("sha256", BODY, NUMBER),
                         EACH,
@@ -500,7 +506,7 @@ class ProjectRecords implements RecordDeclaration {
                 // The sheet is the only evidence that advisers receive.
                 new Comparison(
                         SHEET,
-                        Set.of("council.opinions-asked"),
+                        Set.of(CouncilAuditEvents.OPINIONS_ASKED),
                         List.of(PROJECT, "request"),
                         List.of(EVIDENCE, BODY, NUMBER),
                         COPY,
@@ -534,7 +540,7 @@ class ProjectRecords implements RecordDeclaration {
         return List.of(
                 new Comparison(
                                 SPENDING,
-                                Set.of("project.money-spent"),
+                                Set.of(SharedAuditEvents.PROJECT_MONEY_SPENT),
                                 List.of(PROJECT),
                                 List.of(
                                         "amount",
@@ -562,7 +568,7 @@ class ProjectRecords implements RecordDeclaration {
                         .listedBy(EXPENSE),
                 new Comparison(
                                 SPENDING,
-                                Set.of("actor.contribution-spent"),
+                                Set.of(SharedAuditEvents.CONTRIBUTION_SPENT),
                                 List.of("contribution"),
                                 List.of(
                                         PROJECT,

@@ -16,6 +16,7 @@ import org.hito.initiative.TeamAccess;
 import org.hito.platform.BadInput;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
+import org.hito.project.ProjectAuditEvents;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.ProjectAuditWriter;
@@ -121,7 +122,7 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
         return rejectionLogger.runAndLogRejection(
                 () -> spend(project.id(), input),
                 input.raw(),
-                () -> ProjectAuditWriter.of(project, "project.spending-refused"));
+                () -> ProjectAuditWriter.of(project, ProjectAuditEvents.SPENDING_REFUSED));
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.util.UUID;
 import org.hito.audit.AuditLog;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.StateConflict;
+import org.hito.project.ProjectAuditEvents;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAnswers;
 import org.hito.project.register.ProjectAuditWriter;
@@ -54,14 +55,15 @@ class ProposeProject {
         }
         Project project = projects.add(proposal, currentUser.person());
         answers.put(project.id(), gateAnswers);
-        auditLog.record(ProjectAuditWriter.idea(project, ProjectAuditWriter.budgeted(project, "project.proposed"))
-                .with("answers", answers.of(project.id()))
-                .with("reference", project.reference())
-                .with("kind", project.idea().kind().name())
-                .with("proposedAt", project.proposedAt().toString())
-                .with("workingGroup", group == null ? null : group.toString())
-                .with("data", data)
-                .reference(form.reference()));
+        auditLog.record(
+                ProjectAuditWriter.idea(project, ProjectAuditWriter.budgeted(project, ProjectAuditEvents.PROPOSED))
+                        .with("answers", answers.of(project.id()))
+                        .with("reference", project.reference())
+                        .with("kind", project.idea().kind().name())
+                        .with("proposedAt", project.proposedAt().toString())
+                        .with("workingGroup", group == null ? null : group.toString())
+                        .with("data", data)
+                        .reference(form.reference()));
         String key = project.id().toString();
         processes.start(
                 ProjectModels.GATING,

@@ -10,24 +10,19 @@ import org.hito.audit.Amendable;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Comparison;
+import org.hito.project.ProjectAuditEvents;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the audit entries about a project. They carry its id and name and go to its initiative's audit log. */
 public final class ProjectAuditWriter {
 
     public static final String RELEASED_AT = "releasedAt";
-    public static final String IMPORTED = "project.imported";
-    public static final String FINISHED_ELSEWHERE = "project.finished-elsewhere";
-    public static final String REMOVED = "project.import-reversed";
-
-    public static final String CORRECTED = "project.corrected";
-    public static final String ANNULLED = "project.annulled";
 
     /** Makes a comparison expect no rows of a project that was annulled, alone or with its import. */
     public static final Comparison.Amended REMOVALS = new Comparison.Amended(
             List.of(
-                    Amendable.annulledOnly("project", "project", REMOVED),
-                    Amendable.annulledOnly("project", "project", ANNULLED)),
+                    Amendable.annulledOnly("project", "project", ProjectAuditEvents.IMPORT_REVERSED),
+                    Amendable.annulledOnly("project", "project", ProjectAuditEvents.ANNULLED)),
             (event, value) -> value);
 
     private ProjectAuditWriter() {}

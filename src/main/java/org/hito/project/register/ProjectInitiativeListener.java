@@ -9,6 +9,7 @@ import org.hito.initiative.ClosureOutcomes;
 import org.hito.initiative.InitiativeClosed;
 import org.hito.initiative.InitiativeHeld;
 import org.hito.initiative.InitiativeResumed;
+import org.hito.project.ProjectAuditEvents;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.task.TaskOperations;
 import org.springframework.context.event.EventListener;
@@ -68,9 +69,9 @@ class ProjectInitiativeListener {
             ClosureOutcome how = outcomes.of(event.initiative(), id);
             auditLog.record(
                     how != null && how.fate() == ClosureOutcome.Fate.HANDED_OVER
-                            ? ProjectAuditWriter.moved(project, "project.handed-over")
+                            ? ProjectAuditWriter.moved(project, ProjectAuditEvents.HANDED_OVER)
                                     .with("keeper", how.keeper())
-                            : ProjectAuditWriter.moved(project, "project.ended-with-initiative"));
+                            : ProjectAuditWriter.moved(project, ProjectAuditEvents.ENDED_WITH_INITIATIVE));
             processes.sendMessage("initiative.withdrawn", ProjectModels.GATING, id.toString(), Map.of());
         }
     }

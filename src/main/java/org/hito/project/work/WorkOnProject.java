@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
+import org.hito.project.ProjectAuditEvents;
 import org.hito.project.money.ProjectFunding;
 import org.hito.project.register.BudgetPart;
 import org.hito.project.register.Deliverable;
@@ -45,30 +46,30 @@ public class WorkOnProject {
     @Transactional(propagation = Propagation.MANDATORY)
     public void revise(UUID id, Function<Idea, Idea> revised, List<ExpectedResult> results, List<BudgetPart> parts) {
         AuditEntry entry =
-                changed(id, "project.idea-revised", it -> it.revise(revised.apply(it.idea()), results, parts));
+                changed(id, ProjectAuditEvents.IDEA_REVISED, it -> it.revise(revised.apply(it.idea()), results, parts));
         auditLog.record(ProjectAuditWriter.idea(projects.get(id), entry));
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
     public void screened(UUID id) {
-        done(id, "project.screened", it -> {});
+        done(id, ProjectAuditEvents.SCREENED, it -> {});
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
     public void formulate(UUID id, Formulation settled) {
-        auditLog.record(changed(id, "project.formulated", it -> it.formulate(settled))
+        auditLog.record(changed(id, ProjectAuditEvents.FORMULATED, it -> it.formulate(settled))
                 .with("promised", ProjectAuditWriter.promises(settled.contributions())));
         funding.register(projects.get(id));
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
     public void progress(UUID id, List<Progress> reported) {
-        done(id, "project.progress-reported", it -> it.progress(reported));
+        done(id, ProjectAuditEvents.PROGRESS_REPORTED, it -> it.progress(reported));
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
     public void measure(UUID id, List<Measured> reported) {
-        done(id, "project.results-reported", it -> it.measure(reported));
+        done(id, ProjectAuditEvents.RESULTS_REPORTED, it -> it.measure(reported));
     }
 
     /** Stores the answers about criteria and scope, by form field key. */

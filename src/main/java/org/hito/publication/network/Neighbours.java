@@ -13,6 +13,7 @@ import org.hito.identity.Role;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
+import org.hito.publication.PublicationAuditEvents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -75,7 +76,7 @@ public class Neighbours {
             if (!table.add(id, address, by, clock.instant())) {
                 throw StateConflict.harmless("problem.community-known");
             }
-            auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "publication.community-named")
+            auditLog.record(AuditEntry.of(AuditStream.SYSTEM, PublicationAuditEvents.COMMUNITY_NAMED)
                     .with("address", address));
         });
         // Outside the transaction, so that no database connection waits for a remote server.
@@ -87,7 +88,7 @@ public class Neighbours {
         transaction.executeWithoutResult(status -> {
             Neighbour it = table.find(id).orElseThrow(() -> new NotFound("problem.community-not-found"));
             table.remove(id);
-            auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "publication.community-removed")
+            auditLog.record(AuditEntry.of(AuditStream.SYSTEM, PublicationAuditEvents.COMMUNITY_REMOVED)
                     .with("address", it.address()));
         });
     }

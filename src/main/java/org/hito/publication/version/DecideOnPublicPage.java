@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.StateConflict;
@@ -47,7 +48,7 @@ public class DecideOnPublicPage {
         table.published(it.initiative())
                 .ifPresent(before -> table.updateStatus(before.id(), VersionStatus.REPLACED, null, now, null));
         table.updateStatus(id, VersionStatus.PUBLISHED, currentUser.person(), now, null);
-        auditLog.record("publication.published", it, now);
+        auditLog.record(SharedAuditEvents.PUBLICATION_PUBLISHED, it, now);
         notifyDirector("publication.published", it, "/public/initiatives/" + it.initiative());
     }
 

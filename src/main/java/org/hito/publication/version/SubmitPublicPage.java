@@ -3,6 +3,7 @@ package org.hito.publication.version;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Map;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.initiative.InitiativeAccess;
@@ -72,7 +73,7 @@ public class SubmitPublicPage implements ButtonCommand<PageVersion, PageVersion>
     public PageVersion execute(PageVersion it) {
         Instant now = clock.instant();
         table.updateStatus(it.id(), VersionStatus.TO_APPROVE, null, now, null);
-        auditLog.record("publication.submitted", it, now);
+        auditLog.record(SharedAuditEvents.PUBLICATION_SUBMITTED, it, now);
         processes.start(
                 PROCESS,
                 it.id().toString(),

@@ -5,6 +5,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.platform.Sha256;
+import org.hito.publication.PublicationAuditEvents;
 import org.springframework.stereotype.Component;
 
 /** Writes the status changes of a public page's version to the initiative's audit log, each with the page's hash. */
@@ -22,7 +23,7 @@ class VersionAuditWriter {
     }
 
     void returned(PageVersion it, String remark, Instant at) {
-        auditLog.record(entry("publication.returned", it, at).with("grounds", remark));
+        auditLog.record(entry(PublicationAuditEvents.RETURNED, it, at).with("grounds", remark));
     }
 
     private static AuditEntry entry(String event, PageVersion it, Instant at) {

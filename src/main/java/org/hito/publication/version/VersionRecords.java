@@ -10,10 +10,12 @@ import java.util.Set;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Rows;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.publication.PublicationAuditEvents;
 import org.springframework.stereotype.Component;
 
 /** Declares the record type for the versions of an initiative's public page. */
@@ -29,13 +31,13 @@ class VersionRecords implements RecordDeclaration {
      * replacement.
      */
     private static final Map<String, VersionStatus> STANDS = Map.of(
-            "publication.submitted",
+            SharedAuditEvents.PUBLICATION_SUBMITTED,
             VersionStatus.TO_APPROVE,
-            "publication.published",
+            SharedAuditEvents.PUBLICATION_PUBLISHED,
             VersionStatus.PUBLISHED,
-            "publication.returned",
+            PublicationAuditEvents.RETURNED,
             VersionStatus.RETURNED,
-            "publication.withdrawn",
+            SharedAuditEvents.PUBLICATION_WITHDRAWN,
             VersionStatus.WITHDRAWN);
 
     private final AuditedRows rows;
@@ -62,10 +64,10 @@ class VersionRecords implements RecordDeclaration {
                 .readableBy(READERS)
                 .notSearchable("A version has no name, and repeats data of its initiative")
                 .events(
-                        "publication.published",
-                        "publication.returned",
-                        "publication.submitted",
-                        "publication.withdrawn")
+                        SharedAuditEvents.PUBLICATION_PUBLISHED,
+                        PublicationAuditEvents.RETURNED,
+                        SharedAuditEvents.PUBLICATION_SUBMITTED,
+                        SharedAuditEvents.PUBLICATION_WITHDRAWN)
                 .processes(READERS, "page-approval")
                 .listedOn("/initiatives/{id}/publications")
                 .comparedBy(this::comparisons));
@@ -119,7 +121,7 @@ class VersionRecords implements RecordDeclaration {
                         .alwaysEntered(),
                 new Comparison(
                                 "publication",
-                                Set.of("publication.returned"),
+                                Set.of(PublicationAuditEvents.RETURNED),
                                 List.of("id"),
                                 List.of("grounds"),
                                 Match.COPY,
@@ -129,7 +131,7 @@ class VersionRecords implements RecordDeclaration {
                 // An initiative's last page is marked as ended right after the initiative is closed.
                 new Comparison(
                                 "publication",
-                                Set.of("operation.closed-in-order"),
+                                Set.of(SharedAuditEvents.CLOSED_IN_ORDER),
                                 List.of(),
                                 List.of("closedAt"),
                                 Match.COPY,

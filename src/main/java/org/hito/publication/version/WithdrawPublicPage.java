@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
@@ -120,7 +121,7 @@ class WithdrawPublicPage implements ButtonCommand<PageVersion, PageVersion> {
     private void withdraw(PageVersion it, @Nullable UUID by) {
         Instant now = clock.instant();
         table.updateStatus(it.id(), VersionStatus.WITHDRAWN, by, now, null);
-        auditLog.record("publication.withdrawn", it, now);
+        auditLog.record(SharedAuditEvents.PUBLICATION_WITHDRAWN, it, now);
         if (it.status() == VersionStatus.TO_APPROVE) {
             processes.sendMessage(WITHDRAWN, SubmitPublicPage.PROCESS, it.id().toString(), Map.of());
         }

@@ -5,6 +5,7 @@ import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.results.ResultAuditEvents;
 import org.springframework.stereotype.Component;
 
 /**
@@ -14,10 +15,6 @@ import org.springframework.stereotype.Component;
 @Component
 class BusinessBaseRecords implements RecordDeclaration {
 
-    static final String DEFINED = "results.cluster-codes-defined";
-    static final String LOADED = "results.extract-loaded";
-    static final String COMPARED = "results.extract-compared";
-    static final String WITHDRAWN = "results.extract-withdrawn";
     static final String DIGEST =
             "encode(sha256(convert_to(nits::text || cancelled::text || coalesce(lapsed::text, ''), 'UTF8')), 'hex')";
 
@@ -27,7 +24,7 @@ class BusinessBaseRecords implements RecordDeclaration {
             .readableBy(ReadRule.READERS)
             .shownWithin(BusinessBases.PAGE, "initiative")
             .liveTable("cluster-codes")
-            .events(DEFINED)
+            .events(ResultAuditEvents.CLUSTER_CODES_DEFINED)
             .identifiedBy("clusterScope", ClusterScope::initiative)
             .audited("baseCodes", "codes", ClusterScope::codes)
             .audited("baseChambers", "chambers", ClusterScope::chambers);
@@ -45,7 +42,10 @@ class BusinessBaseRecords implements RecordDeclaration {
                             "/initiatives/{it.initiative}/business-base")
                     .dated("it.as_of"))
             .liveTable("business-base", "NOT it.withdrawn")
-            .events(LOADED, COMPARED, WITHDRAWN)
+            .events(
+                    ResultAuditEvents.EXTRACT_LOADED,
+                    ResultAuditEvents.EXTRACT_COMPARED,
+                    ResultAuditEvents.EXTRACT_WITHDRAWN)
             .identifiedBy("registerExtract", RegisterExtract::id)
             .audited("baseNumber", "number", RegisterExtract::number)
             .audited("baseAsOf", "as_of", RegisterExtract::asOf)

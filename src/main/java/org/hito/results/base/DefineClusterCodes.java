@@ -15,6 +15,7 @@ import org.hito.form.activity.ActivityCodes;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
+import org.hito.results.ResultAuditEvents;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
@@ -57,7 +58,7 @@ public class DefineClusterCodes implements FormCommand<Initiative, ClusterScope>
 
     @Override
     public ChangeLog changes(Initiative initiative) {
-        return ChangeLog.ofInitiative(initiative.id(), BusinessBaseRecords.DEFINED);
+        return ChangeLog.ofInitiative(initiative.id(), ResultAuditEvents.CLUSTER_CODES_DEFINED);
     }
 
     @Override
@@ -85,7 +86,7 @@ public class DefineClusterCodes implements FormCommand<Initiative, ClusterScope>
                         """)
                 .paramSource(scope)
                 .update();
-        auditLog.record(BusinessBaseRecords.SCOPE.entry(BusinessBaseRecords.DEFINED, scope));
+        auditLog.record(BusinessBaseRecords.SCOPE.entry(ResultAuditEvents.CLUSTER_CODES_DEFINED, scope));
         return scope;
     }
 

@@ -10,6 +10,7 @@ import java.util.UUID;
 import org.hito.audit.AuditLog;
 import org.hito.initiative.InitiativeLocks;
 import org.hito.platform.Rows;
+import org.hito.results.ResultAuditEvents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -92,7 +93,7 @@ class ExtractTable {
                 .param(count.lapsed())
                 .query(ROW)
                 .single();
-        auditLog.record(BusinessBaseRecords.EXTRACT.entry(BusinessBaseRecords.LOADED, added));
+        auditLog.record(BusinessBaseRecords.EXTRACT.entry(ResultAuditEvents.EXTRACT_LOADED, added));
         compareAround(added);
     }
 
@@ -103,7 +104,7 @@ class ExtractTable {
                 .param(extract.id())
                 .query(ROW)
                 .single();
-        auditLog.record(BusinessBaseRecords.EXTRACT.entry(BusinessBaseRecords.WITHDRAWN, withdrawn));
+        auditLog.record(BusinessBaseRecords.EXTRACT.entry(ResultAuditEvents.EXTRACT_WITHDRAWN, withdrawn));
         compareAround(withdrawn);
         return withdrawn;
     }
@@ -139,6 +140,6 @@ class ExtractTable {
                 .param(extract.id())
                 .query(ROW)
                 .single();
-        auditLog.record(BusinessBaseRecords.EXTRACT.entry(BusinessBaseRecords.COMPARED, compared));
+        auditLog.record(BusinessBaseRecords.EXTRACT.entry(ResultAuditEvents.EXTRACT_COMPARED, compared));
     }
 }

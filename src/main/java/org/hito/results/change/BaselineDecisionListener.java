@@ -13,6 +13,7 @@ import org.hito.council.item.SupersededDecisions;
 import org.hito.council.round.Recallable;
 import org.hito.council.round.RoundClosed;
 import org.hito.council.rule.Outcome;
+import org.hito.results.ResultAuditEvents;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
 import org.hito.workflow.task.InAppNotifications;
@@ -74,7 +75,7 @@ class BaselineDecisionListener implements Recallable {
         if (adopted) {
             indicators.startSeries(indicator, it.baseline(), it.targets());
         }
-        String event = adopted ? "results.baseline-change-adopted" : "results.baseline-change-refused";
+        String event = adopted ? ResultAuditEvents.BASELINE_CHANGE_ADOPTED : ResultAuditEvents.BASELINE_CHANGE_REFUSED;
         AuditEntry entry = AuditEntry.of(AuditStream.initiative(indicator.initiative()), event)
                 .with("id", indicator.id().toString())
                 .with("indicator", indicator.name())
@@ -101,12 +102,12 @@ class BaselineDecisionListener implements Recallable {
         BaselineChange it = changes.ofItem(item.id()).orElseThrow();
         Indicator indicator = indicators.locked(it.indicator());
         changes.decide(it.id(), BaselineChange.Status.REFUSED);
-        auditLog.record(
-                AuditEntry.of(AuditStream.initiative(indicator.initiative()), "results.baseline-change-recalled")
-                        .with("id", indicator.id().toString())
-                        .with("indicator", indicator.name())
-                        .with("baseline", it.baseline().value())
-                        .with("day", it.baseline().on().toString())
-                        .with("grounds", grounds));
+        auditLog.record(AuditEntry.of(
+                        AuditStream.initiative(indicator.initiative()), ResultAuditEvents.BASELINE_CHANGE_RECALLED)
+                .with("id", indicator.id().toString())
+                .with("indicator", indicator.name())
+                .with("baseline", it.baseline().value())
+                .with("day", it.baseline().on().toString())
+                .with("grounds", grounds));
     }
 }

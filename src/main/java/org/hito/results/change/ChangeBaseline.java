@@ -18,6 +18,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
+import org.hito.results.ResultAuditEvents;
 import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.TargetDateValidator;
@@ -114,17 +115,18 @@ public class ChangeBaseline implements FormCommand<Indicator, None> {
                 BaselineChange.Status.PENDING);
         Instant now = clock.instant();
         changes.add(requested, currentUser.person(), now);
-        auditLog.record(AuditEntry.of(AuditStream.initiative(indicator.initiative()), "results.baseline-change-asked")
-                .with("id", id.toString())
-                .with("indicator", indicator.name())
-                .with("baseline", requested.baseline().value())
-                .with("day", requested.baseline().on().toString())
-                .with("source", requested.baseline().source())
-                .with("targets", question.targets(form.targets()))
-                .with("allTargets", requested.auditTargets())
-                .with("item", item.toString())
-                .with("grounds", requested.grounds())
-                .with("askedAt", now.toString()));
+        auditLog.record(
+                AuditEntry.of(AuditStream.initiative(indicator.initiative()), ResultAuditEvents.BASELINE_CHANGE_ASKED)
+                        .with("id", id.toString())
+                        .with("indicator", indicator.name())
+                        .with("baseline", requested.baseline().value())
+                        .with("day", requested.baseline().on().toString())
+                        .with("source", requested.baseline().source())
+                        .with("targets", question.targets(form.targets()))
+                        .with("allTargets", requested.auditTargets())
+                        .with("item", item.toString())
+                        .with("grounds", requested.grounds())
+                        .with("askedAt", now.toString()));
         return None.NONE;
     }
 

@@ -14,6 +14,7 @@ import org.hito.audit.ChangeLog;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
 import org.hito.platform.Ids;
+import org.hito.results.ResultAuditEvents;
 import org.hito.results.indicator.Indicator;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
@@ -25,14 +26,8 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 public class IndicatorChanges {
 
-    static final String CORRECTION_ASKED = "results.indicator-correction-asked";
-    static final String ANNULMENT_ASKED = "results.indicator-annulment-asked";
-    static final String ADOPTED = "results.indicator-change-adopted";
-    static final String REFUSED = "results.indicator-change-refused";
-    static final String NOT_APPLIED = "results.indicator-change-not-applied";
-    static final String RECALLED = "results.indicator-change-recalled";
-
-    private static final List<String> ASKED = List.of(CORRECTION_ASKED, ANNULMENT_ASKED);
+    private static final List<String> ASKED =
+            List.of(ResultAuditEvents.INDICATOR_CORRECTION_ASKED, ResultAuditEvents.INDICATOR_ANNULMENT_ASKED);
     private static final String ITEM = "item";
     private static final String CHANGE = "change";
 
@@ -55,7 +50,13 @@ public class IndicatorChanges {
             return Optional.empty();
         }
         ChangeLog log = ChangeLog.ofInitiative(
-                indicator.initiative(), CORRECTION_ASKED, ANNULMENT_ASKED, ADOPTED, REFUSED, NOT_APPLIED, RECALLED);
+                indicator.initiative(),
+                ResultAuditEvents.INDICATOR_CORRECTION_ASKED,
+                ResultAuditEvents.INDICATOR_ANNULMENT_ASKED,
+                ResultAuditEvents.INDICATOR_CHANGE_ADOPTED,
+                ResultAuditEvents.INDICATOR_CHANGE_REFUSED,
+                ResultAuditEvents.INDICATOR_CHANGE_NOT_APPLIED,
+                ResultAuditEvents.INDICATOR_CHANGE_RECALLED);
         Set<String> ended = new HashSet<>();
         for (HistoryEntry entry : history.of(log.about(indicator.id()), LATEST)) {
             String item = String.valueOf(Objects.requireNonNull(entry.data()).get(ITEM));
@@ -75,12 +76,22 @@ public class IndicatorChanges {
     }
 
     boolean isAdopted(UUID initiative, UUID item) {
-        return history.find(AuditStream.initiative(initiative), ADOPTED, ITEM, item.toString())
+        return history.find(
+                        AuditStream.initiative(initiative),
+                        ResultAuditEvents.INDICATOR_CHANGE_ADOPTED,
+                        ITEM,
+                        item.toString())
                 .isPresent();
     }
 
     void add(UUID initiative, UUID item, IndicatorChange change) {
-        auditLog.record(entry(change.annuls() ? ANNULMENT_ASKED : CORRECTION_ASKED, initiative, item, change)
+        auditLog.record(entry(
+                        change.annuls()
+                                ? ResultAuditEvents.INDICATOR_ANNULMENT_ASKED
+                                : ResultAuditEvents.INDICATOR_CORRECTION_ASKED,
+                        initiative,
+                        item,
+                        change)
                 .with("grounds", change.grounds())
                 .with(CHANGE, json.readValue(json.writeValueAsString(change), Map.class)));
     }

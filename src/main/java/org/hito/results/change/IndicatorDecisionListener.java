@@ -14,6 +14,7 @@ import org.hito.council.rule.Outcome;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
 import org.hito.register.RowCorrections;
+import org.hito.results.ResultAuditEvents;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
 import org.hito.workflow.task.InAppNotifications;
@@ -84,8 +85,8 @@ class IndicatorDecisionListener implements Recallable {
         boolean approved = outcome == Outcome.APPROVED || outcome == Outcome.APPROVED_WITH_CONDITIONS;
         boolean prevented = approved && change.annuls() && rowCorrections.isUsed(change.id());
         String event = prevented
-                ? IndicatorChanges.NOT_APPLIED
-                : approved ? IndicatorChanges.ADOPTED : IndicatorChanges.REFUSED;
+                ? ResultAuditEvents.INDICATOR_CHANGE_NOT_APPLIED
+                : approved ? ResultAuditEvents.INDICATOR_CHANGE_ADOPTED : ResultAuditEvents.INDICATOR_CHANGE_REFUSED;
         auditLog.record(IndicatorChanges.entry(event, initiative, item, change));
         if (approved && !prevented) {
             // The change is logged under the person who requested it, not the one who cast the last ballot.
@@ -125,7 +126,8 @@ class IndicatorDecisionListener implements Recallable {
     public void recalled(Item item, String grounds) {
         UUID initiative = Objects.requireNonNull(item.initiative());
         IndicatorChange change = changes.ofItem(initiative, item.id()).orElseThrow();
-        auditLog.record(IndicatorChanges.entry(IndicatorChanges.RECALLED, initiative, item.id(), change)
-                .with("grounds", grounds));
+        auditLog.record(
+                IndicatorChanges.entry(ResultAuditEvents.INDICATOR_CHANGE_RECALLED, initiative, item.id(), change)
+                        .with("grounds", grounds));
     }
 }

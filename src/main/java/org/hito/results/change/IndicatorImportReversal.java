@@ -10,6 +10,7 @@ import org.hito.annulment.batch.ImportedRecordAnnuller;
 import org.hito.annulment.batch.KeptReason;
 import org.hito.audit.ChangeLog;
 import org.hito.audit.History;
+import org.hito.results.ResultAuditEvents;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
 import org.hito.results.measurement.FirmValues;
@@ -52,9 +53,9 @@ class IndicatorImportReversal implements ImportReversal {
             UUID id = indicators.locked(indicator.id()).id();
             ChangeLog changes = ChangeLog.ofInitiative(
                             indicator.initiative(),
-                            "results.targets-added",
-                            "results.baseline-frozen",
-                            "results.baseline-change-asked")
+                            ResultAuditEvents.TARGETS_ADDED,
+                            ResultAuditEvents.BASELINE_FROZEN,
+                            ResultAuditEvents.BASELINE_CHANGE_ASKED)
                     .about(id);
             if (!measurements.of(id).isEmpty() || firmValues.exist(id)) {
                 kept.put(id, KeptReason.USED);

@@ -18,6 +18,7 @@ import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
 import org.hito.platform.web.Amounts;
 import org.hito.platform.web.DateFormatter;
+import org.hito.results.ResultAuditEvents;
 import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.IndicatorSubject;
@@ -92,7 +93,7 @@ public class DesignEvaluation
     @Override
     public ChangeLog changes(Initiative initiative) {
         return ChangeLog.ofInitiative(
-                initiative.id(), "results.evaluation-designed", "results.evaluation-design-changed");
+                initiative.id(), ResultAuditEvents.EVALUATION_DESIGNED, ResultAuditEvents.EVALUATION_DESIGN_CHANGED);
     }
 
     @Override
@@ -160,7 +161,9 @@ public class DesignEvaluation
         designs.add(now);
         auditLog.record(AuditEntry.of(
                         AuditStream.initiative(initiative),
-                        before == 0 ? "results.evaluation-designed" : "results.evaluation-design-changed")
+                        before == 0
+                                ? ResultAuditEvents.EVALUATION_DESIGNED
+                                : ResultAuditEvents.EVALUATION_DESIGN_CHANGED)
                 .with("data", input.data())
                 .reference(input.form().reference())
                 .evidence(input.evidence()));

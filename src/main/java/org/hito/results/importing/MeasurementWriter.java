@@ -16,6 +16,7 @@ import org.hito.audit.AuditStream;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Sha256;
+import org.hito.results.ResultAuditEvents;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.measurement.FirmValue;
 import org.hito.results.measurement.FirmValues;
@@ -116,7 +117,7 @@ class MeasurementWriter {
                 values.stream()
                         .map(it -> ImportItem.created(FirmValues.TYPE, it.id()))
                         .toList());
-        auditLog.record(AuditEntry.of(AuditStream.initiative(indicator.initiative()), "results.firms-measured")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(indicator.initiative()), ResultAuditEvents.FIRMS_MEASURED)
                 .with("id", indicator.id().toString())
                 .with("indicator", indicator.name())
                 .with("count", (int)

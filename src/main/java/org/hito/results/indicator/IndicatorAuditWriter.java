@@ -7,6 +7,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.results.ResultAuditEvents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -21,7 +22,7 @@ class IndicatorAuditWriter {
     }
 
     void defined(Indicator it) {
-        auditLog.record(with(entry("results.indicator-defined", it), it.baseline())
+        auditLog.record(with(entry(ResultAuditEvents.INDICATOR_DEFINED, it), it.baseline())
                 .with("subject", it.subject().name())
                 .with("unit", it.unit())
                 .with("area", it.area().name())
@@ -39,7 +40,7 @@ class IndicatorAuditWriter {
     void targetsAdded(Indicator it, List<Target> targets) {
         List<Map<String, Object>> all = new ArrayList<>(auditData(it.running().targets()));
         all.addAll(auditData(targets));
-        auditLog.record(entry("results.targets-added", it)
+        auditLog.record(entry(ResultAuditEvents.TARGETS_ADDED, it)
                 .with("targets", auditData(targets))
                 .with("allTargets", all)
                 .with("count", targets.size()));
@@ -53,13 +54,13 @@ class IndicatorAuditWriter {
     }
 
     void reassigned(Indicator it, UUID responsible) {
-        auditLog.record(entry("results.indicator-reassigned", it)
+        auditLog.record(entry(ResultAuditEvents.INDICATOR_REASSIGNED, it)
                 .with("unit", it.unit())
                 .with("responsible", responsible.toString()));
     }
 
     void frozen(Indicator it, Baseline baseline) {
-        auditLog.record(with(entry("results.baseline-frozen", it), baseline));
+        auditLog.record(with(entry(ResultAuditEvents.BASELINE_FROZEN, it), baseline));
     }
 
     private static AuditEntry with(AuditEntry entry, @Nullable Baseline baseline) {

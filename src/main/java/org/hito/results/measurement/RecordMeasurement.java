@@ -11,6 +11,7 @@ import org.hito.annulment.batch.ImportItem;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.command.CommandRoute;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
@@ -18,6 +19,7 @@ import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
+import org.hito.results.ResultAuditEvents;
 import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
@@ -185,8 +187,8 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
     private static AuditEntry auditEntry(Indicator indicator, @Nullable Measurement wrong) {
         AuditStream initiative = AuditStream.initiative(indicator.initiative());
         return wrong == null
-                ? AuditEntry.of(initiative, "results.measured")
-                : AuditEntry.of(initiative, "results.measurement-corrected")
+                ? AuditEntry.of(initiative, ResultAuditEvents.MEASURED)
+                : AuditEntry.of(initiative, SharedAuditEvents.RESULTS_MEASUREMENT_CORRECTED)
                         .with("was", wrong.value())
                         .with("before", wrong.on().toString());
     }

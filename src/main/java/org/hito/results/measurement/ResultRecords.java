@@ -14,6 +14,7 @@ import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
 import org.hito.audit.ErasureTerms;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.EntryLinks;
 import org.hito.audit.record.PageContent;
@@ -22,6 +23,7 @@ import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.results.ResultAuditEvents;
 import org.hito.results.indicator.Indicators;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -37,12 +39,12 @@ class ResultRecords implements RecordDeclaration {
     private static final String PROPOSED_TARGETS = "proposedTargets";
     private static final String ASKED_AT = "askedAt";
     private static final String SOURCE = "source";
-    private static final String ADOPTED = "results.baseline-change-adopted";
-    private static final String REFUSED = "results.baseline-change-refused";
-    private static final String RECALLED = "results.baseline-change-recalled";
 
     /** The audit events that give an indicator a new baseline. */
-    private static final Set<String> BEGUN = Set.of("results.indicator-defined", "results.baseline-frozen", ADOPTED);
+    private static final Set<String> BEGUN = Set.of(
+            ResultAuditEvents.INDICATOR_DEFINED,
+            ResultAuditEvents.BASELINE_FROZEN,
+            ResultAuditEvents.BASELINE_CHANGE_ADOPTED);
 
     private static final List<String> DEFINED =
             List.of("subject", "area", "level", "direction", "frequency", "valuesFrom", "definedAt");
@@ -75,33 +77,33 @@ class ResultRecords implements RecordDeclaration {
                 .parts("results_measurement", "results_firm_value")
                 .readableBy(READERS)
                 .events(
-                        "results.baseline-change-adopted",
-                        "results.baseline-change-asked",
-                        "results.baseline-change-refused",
-                        "results.baseline-frozen",
-                        "results.evaluation-design-changed",
-                        "results.evaluation-designed",
-                        "results.firms-measured",
-                        RECALLED,
-                        "results.indicator-annulment-asked",
-                        "results.indicator-change-adopted",
-                        "results.indicator-change-not-applied",
-                        "results.indicator-change-recalled",
-                        "results.indicator-change-refused",
-                        "results.indicator-correction-asked",
-                        "results.indicator-defined",
-                        "results.indicator-reassigned",
-                        "results.measured",
-                        "results.measurement-corrected",
-                        "results.starting-point-frozen",
-                        "results.targets-added")
+                        ResultAuditEvents.BASELINE_CHANGE_ADOPTED,
+                        ResultAuditEvents.BASELINE_CHANGE_ASKED,
+                        ResultAuditEvents.BASELINE_CHANGE_REFUSED,
+                        ResultAuditEvents.BASELINE_FROZEN,
+                        ResultAuditEvents.EVALUATION_DESIGN_CHANGED,
+                        ResultAuditEvents.EVALUATION_DESIGNED,
+                        ResultAuditEvents.FIRMS_MEASURED,
+                        ResultAuditEvents.BASELINE_CHANGE_RECALLED,
+                        ResultAuditEvents.INDICATOR_ANNULMENT_ASKED,
+                        ResultAuditEvents.INDICATOR_CHANGE_ADOPTED,
+                        ResultAuditEvents.INDICATOR_CHANGE_NOT_APPLIED,
+                        ResultAuditEvents.INDICATOR_CHANGE_RECALLED,
+                        ResultAuditEvents.INDICATOR_CHANGE_REFUSED,
+                        ResultAuditEvents.INDICATOR_CORRECTION_ASKED,
+                        ResultAuditEvents.INDICATOR_DEFINED,
+                        ResultAuditEvents.INDICATOR_REASSIGNED,
+                        ResultAuditEvents.MEASURED,
+                        SharedAuditEvents.RESULTS_MEASUREMENT_CORRECTED,
+                        ResultAuditEvents.STARTING_POINT_FROZEN,
+                        ResultAuditEvents.TARGETS_ADDED)
                 .with(indicatorEvents(), measurementEvents())
-                .amendable(INDICATOR, "results.indicator-corrected", "results.indicator-annulled")
+                .amendable(INDICATOR, ResultAuditEvents.INDICATOR_CORRECTED, ResultAuditEvents.INDICATOR_ANNULLED)
                 .amendable(new Amendable(
                         MEASUREMENT,
                         "results_measurement",
-                        "results.measurement-amended",
-                        "results.measurement-annulled"))
+                        ResultAuditEvents.MEASUREMENT_AMENDED,
+                        ResultAuditEvents.MEASUREMENT_ANNULLED))
                 .processes(READERS, "indicator-measurement")
                 .ownedBy("initiative")
                 .referencesOrganisation("results_firm_value.organisation")
@@ -117,19 +119,19 @@ class ResultRecords implements RecordDeclaration {
 
     private static PublishedEvents indicatorEvents() {
         return PublishedEvents.of("indicator", "/indicators/{indicator}", "indicator=id")
-                .on("defined", "results.indicator-defined");
+                .on("defined", ResultAuditEvents.INDICATOR_DEFINED);
     }
 
     private static PublishedEvents measurementEvents() {
         return PublishedEvents.of("indicator", "/indicators/{indicator}", "indicator=about", "measurement=id")
-                .on("measured", "results.measured", "results.measurement-corrected");
+                .on("measured", ResultAuditEvents.MEASURED, SharedAuditEvents.RESULTS_MEASUREMENT_CORRECTED);
     }
 
     private List<Comparison> comparisons() {
         return List.of(
                 new Comparison(
                                 INDICATOR,
-                                Set.of("results.indicator-defined", "results.indicator-reassigned"),
+                                Set.of(ResultAuditEvents.INDICATOR_DEFINED, ResultAuditEvents.INDICATOR_REASSIGNED),
                                 List.of(ID),
                                 List.of(INDICATOR, "unit", "responsible"),
                                 Match.LAST,
@@ -140,7 +142,7 @@ class ResultRecords implements RecordDeclaration {
                         .since("responsible"),
                 new Comparison(
                                 INDICATOR,
-                                Set.of("results.indicator-defined"),
+                                Set.of(ResultAuditEvents.INDICATOR_DEFINED),
                                 List.of(ID),
                                 DEFINED,
                                 Match.COPY,
@@ -154,7 +156,7 @@ class ResultRecords implements RecordDeclaration {
                         .since(DEFINED.toArray(String[]::new)),
                 new Comparison(
                         INDICATOR,
-                        Set.of("results.baseline-change-asked"),
+                        Set.of(ResultAuditEvents.BASELINE_CHANGE_ASKED),
                         List.of(ID, "item"),
                         List.of("baseline", "day", "source", "grounds", AUTHOR),
                         Match.LAST,
@@ -167,7 +169,7 @@ class ResultRecords implements RecordDeclaration {
                         Reading::unlessErased),
                 new Comparison(
                                 INDICATOR,
-                                Set.of("results.baseline-change-asked"),
+                                Set.of(ResultAuditEvents.BASELINE_CHANGE_ASKED),
                                 List.of(ID, "item"),
                                 List.of(PROPOSED_TARGETS, ASKED_AT),
                                 Match.COPY,
@@ -181,7 +183,10 @@ class ResultRecords implements RecordDeclaration {
                 // Each new decision of the council adds another entry.
                 new Comparison(
                         INDICATOR,
-                        Set.of(ADOPTED, REFUSED, RECALLED),
+                        Set.of(
+                                ResultAuditEvents.BASELINE_CHANGE_ADOPTED,
+                                ResultAuditEvents.BASELINE_CHANGE_REFUSED,
+                                ResultAuditEvents.BASELINE_CHANGE_RECALLED),
                         List.of(ID),
                         List.of(STATUS, "baseline", "day"),
                         Match.SOME,
@@ -190,7 +195,9 @@ class ResultRecords implements RecordDeclaration {
                                 SELECT i.id, i.id AS about, i.initiative, c.status, c.baseline, c.baseline_on AS day
                                 FROM results_indicator i JOIN results_baseline_change c ON c.indicator = i.id WHERE c.status <> 'PENDING'
                                 """),
-                        (event, value) -> !event.equals(value) ? value : event.equals(ADOPTED) ? "ADOPTED" : "REFUSED"),
+                        (event, value) -> !event.equals(value)
+                                ? value
+                                : event.equals(ResultAuditEvents.BASELINE_CHANGE_ADOPTED) ? "ADOPTED" : "REFUSED"),
                 new Comparison(
                         INDICATOR,
                         BEGUN,
@@ -217,7 +224,8 @@ class ResultRecords implements RecordDeclaration {
                                         WHERE s.number = (SELECT max(l.number) FROM results_series l WHERE l.indicator = i.id)
                                         """),
                                 (event, source) ->
-                                        source == null && event.equals(ADOPTED) || ErasureTerms.areMarkedIn(source)
+                                        source == null && event.equals(ResultAuditEvents.BASELINE_CHANGE_ADOPTED)
+                                                        || ErasureTerms.areMarkedIn(source)
                                                 ? UNTOLD
                                                 : source)
                         .since(SOURCE),
@@ -239,9 +247,9 @@ class ResultRecords implements RecordDeclaration {
                 new Comparison(
                                 INDICATOR,
                                 Set.of(
-                                        "results.indicator-defined",
-                                        "results.targets-added",
-                                        "results.baseline-change-adopted"),
+                                        ResultAuditEvents.INDICATOR_DEFINED,
+                                        ResultAuditEvents.TARGETS_ADDED,
+                                        ResultAuditEvents.BASELINE_CHANGE_ADOPTED),
                                 List.of(ID),
                                 List.of(ALL_TARGETS),
                                 Match.COPY,
@@ -256,7 +264,7 @@ class ResultRecords implements RecordDeclaration {
                         .since(ALL_TARGETS),
                 new Comparison(
                         "evaluation",
-                        Set.of("results.evaluation-designed", "results.evaluation-design-changed"),
+                        Set.of(ResultAuditEvents.EVALUATION_DESIGNED, ResultAuditEvents.EVALUATION_DESIGN_CHANGED),
                         List.of(),
                         List.of(AUTHOR),
                         Match.EACH,
@@ -266,7 +274,7 @@ class ResultRecords implements RecordDeclaration {
                                 "SELECT initiative, person AS actor FROM results_design ORDER BY initiative, version")),
                 new Comparison(
                                 MEASUREMENT,
-                                Set.of("results.measured", "results.measurement-corrected"),
+                                Set.of(ResultAuditEvents.MEASURED, SharedAuditEvents.RESULTS_MEASUREMENT_CORRECTED),
                                 List.of("about", ID),
                                 List.of("value", "day", "source", "documents", AUTHOR),
                                 Match.LAST,

@@ -10,6 +10,7 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.platform.NameNormaliser;
 import org.hito.platform.Rows;
+import org.hito.results.ResultAuditEvents;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -75,7 +76,7 @@ public class StartingPoints {
                             + " VALUES (?, ?, ?, ?, ?, ?)")
                     .params(work, position, it.indicator(), it.value(), it.on(), it.source())
                     .update();
-            auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "results.starting-point-frozen")
+            auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), ResultAuditEvents.STARTING_POINT_FROZEN)
                     .with("work", work.toString())
                     .with("indicator", it.indicator())
                     .with("baseline", it.value())

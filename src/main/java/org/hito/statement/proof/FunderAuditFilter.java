@@ -8,6 +8,8 @@ import java.util.function.Predicate;
 import org.hito.annulment.Annulments;
 import org.hito.audit.AuditedValue;
 import org.hito.audit.HistoryEntry;
+import org.hito.audit.SharedAuditEvents;
+import org.hito.finance.FinanceAuditEvents;
 import org.hito.finance.statement.LineKind;
 import org.hito.finance.statement.StatementAccount;
 import org.hito.finance.statement.StatementEntry;
@@ -66,18 +68,20 @@ final class FunderAuditFilter {
             return false;
         }
         return switch (entry.event()) {
-            case "actor.contribution-recorded",
-                    "actor.contribution-changed",
-                    "actor.contribution-corrected",
-                    "actor.contribution-rescheduled",
-                    "actor.contribution-written-off",
-                    "actor.contribution-write-off-annulled",
-                    "actor.contribution-movement-annulled" -> isOwn(data) && namesOnlyFunder(data);
-            case "actor.contribution-received", "actor.contribution-refunded", "actor.contribution-spent" ->
+            case FinanceAuditEvents.CONTRIBUTION_RECORDED,
+                    FinanceAuditEvents.CONTRIBUTION_CHANGED,
+                    FinanceAuditEvents.CONTRIBUTION_CORRECTED,
+                    SharedAuditEvents.CONTRIBUTION_RESCHEDULED,
+                    FinanceAuditEvents.CONTRIBUTION_WRITTEN_OFF,
+                    FinanceAuditEvents.CONTRIBUTION_WRITE_OFF_ANNULLED,
+                    SharedAuditEvents.CONTRIBUTION_MOVEMENT_ANNULLED -> isOwn(data) && namesOnlyFunder(data);
+            case FinanceAuditEvents.CONTRIBUTION_RECEIVED,
+                    FinanceAuditEvents.CONTRIBUTION_REFUNDED,
+                    SharedAuditEvents.CONTRIBUTION_SPENT ->
                 isOwn(data)
                         && namesOnlyFunder(data)
                         && (lastDay == null || text(data, "day").compareTo(lastDay.toString()) <= 0);
-            case "project.money-spent" -> hasShare(data);
+            case SharedAuditEvents.PROJECT_MONEY_SPENT -> hasShare(data);
             default -> false;
         };
     }

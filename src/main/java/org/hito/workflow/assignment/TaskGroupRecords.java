@@ -6,15 +6,12 @@ import org.hito.audit.Comparison;
 import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.springframework.stereotype.Component;
 
 /** Declares the record type for the user groups to which the chamber can assign tasks. */
 @Component
 class TaskGroupRecords implements RecordDeclaration {
-
-    static final String CREATED = "task.group-created";
-    static final String CHANGED = "task.group-changed";
-    static final String DELETED = "task.group-deleted";
 
     private static final String NAME = "task-group";
 
@@ -27,7 +24,10 @@ class TaskGroupRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of(NAME, "inbox_group")
-                .events(CREATED, CHANGED, DELETED)
+                .events(
+                        WorkflowAuditEvents.TASK_GROUP_CREATED,
+                        WorkflowAuditEvents.TASK_GROUP_CHANGED,
+                        WorkflowAuditEvents.TASK_GROUP_DELETED)
                 .page("/task-groups/{id}")
                 .page("/task-groups")
                 .titledBy("name")
@@ -38,7 +38,10 @@ class TaskGroupRecords implements RecordDeclaration {
     private List<Comparison> comparisons() {
         return List.of(new Comparison(
                 NAME,
-                Set.of(CREATED, CHANGED, DELETED),
+                Set.of(
+                        WorkflowAuditEvents.TASK_GROUP_CREATED,
+                        WorkflowAuditEvents.TASK_GROUP_CHANGED,
+                        WorkflowAuditEvents.TASK_GROUP_DELETED),
                 List.of("taskGroup"),
                 List.of("groupKey", "groupName", "members", "groupDeleted"),
                 Comparison.Match.LAST,

@@ -8,6 +8,7 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -51,19 +52,19 @@ public class TaskGroups {
     }
 
     public void add(TaskGroup group) {
-        save(group, TaskGroupRecords.CREATED);
+        save(group, WorkflowAuditEvents.TASK_GROUP_CREATED);
     }
 
     public void change(TaskGroup group) {
-        save(group, TaskGroupRecords.CHANGED);
+        save(group, WorkflowAuditEvents.TASK_GROUP_CHANGED);
     }
 
     public void delete(TaskGroup group) {
-        save(group, TaskGroupRecords.DELETED);
+        save(group, WorkflowAuditEvents.TASK_GROUP_DELETED);
     }
 
     private void save(TaskGroup group, String event) {
-        boolean deleted = event.equals(TaskGroupRecords.DELETED);
+        boolean deleted = event.equals(WorkflowAuditEvents.TASK_GROUP_DELETED);
         jdbc.sql(
                         """
                         INSERT INTO inbox_group (id, key, name, members, deleted) VALUES (?, ?, ?, ?, ?)

@@ -25,6 +25,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordLookup;
 import org.hito.audit.record.RecordType;
 import org.hito.platform.Ids;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -66,7 +67,7 @@ class AnswerRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("answer", "inbox_entry")
-                .events(ReadRule.FORM, "task.corrected")
+                .events(ReadRule.FORM, WorkflowAuditEvents.TASK_CORRECTED)
                 .files(PageFiles.onPage(
                         "/initiatives/{id}/diagram/{process}/steps/{element}",
                         "SELECT data FROM inbox_entry WHERE initiative = CAST(:id AS uuid) AND element = :element"))
@@ -91,7 +92,7 @@ class AnswerRecords implements RecordDeclaration {
                 // elsewhere.
                 new Comparison(
                                 ANSWER,
-                                Set.of("task.submitted"),
+                                Set.of(WorkflowAuditEvents.TASK_SUBMITTED),
                                 List.of(TASK),
                                 List.of(FORM, DATA, AUTHOR, SUBMITTED_AT),
                                 Match.EACH,
@@ -105,7 +106,7 @@ class AnswerRecords implements RecordDeclaration {
                         .since(DATA, SUBMITTED_AT),
                 new Comparison(
                                 ANSWER,
-                                Set.of("task.corrected"),
+                                Set.of(WorkflowAuditEvents.TASK_CORRECTED),
                                 List.of(TASK),
                                 List.of(FORM, GROUNDS, DATA, AUTHOR, SUBMITTED_AT),
                                 Match.EACH,

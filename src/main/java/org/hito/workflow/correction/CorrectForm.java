@@ -15,6 +15,7 @@ import org.hito.audit.AuditStream;
 import org.hito.platform.BadInput;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.StateConflict;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.logic.ProcessAnswers;
 import org.hito.workflow.task.FormEntries;
@@ -134,17 +135,18 @@ public class CorrectForm {
         UUID person = currentUser.person();
         Instant now = later(before.at());
         entries.correct(before, preparedForm.form(), after, grounds, person, now);
-        auditLog.record(AuditEntry.of(AuditStream.initiativeOrSystem(before.initiative()), "task.corrected")
-                .with("task", before.task())
-                .with("process", before.process())
-                .with("element", task.row().element())
-                .with("definition", before.element())
-                .with("form", before.form())
-                .with("grounds", grounds)
-                .with("data", changes)
-                .with("submittedAt", now.toString())
-                .reference(preparedForm.form().reference())
-                .evidence(accepted.evidence()));
+        auditLog.record(
+                AuditEntry.of(AuditStream.initiativeOrSystem(before.initiative()), WorkflowAuditEvents.TASK_CORRECTED)
+                        .with("task", before.task())
+                        .with("process", before.process())
+                        .with("element", task.row().element())
+                        .with("definition", before.element())
+                        .with("form", before.form())
+                        .with("grounds", grounds)
+                        .with("data", changes)
+                        .with("submittedAt", now.toString())
+                        .reference(preparedForm.form().reference())
+                        .evidence(accepted.evidence()));
         return task.row().processDefinition();
     }
 

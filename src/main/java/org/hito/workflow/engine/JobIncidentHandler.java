@@ -6,6 +6,7 @@ import org.camunda.bpm.engine.runtime.Incident;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -26,7 +27,7 @@ class JobIncidentHandler extends DefaultIncidentHandler {
     public Incident handleIncident(IncidentContext context, String message) {
         LOG.error("{} has failed for the last time and waits at /incidents: {}", context.getActivityId(), message);
         auditLog.getObject()
-                .record(AuditEntry.of(AuditStream.SYSTEM, "job.stuck")
+                .record(AuditEntry.of(AuditStream.SYSTEM, WorkflowAuditEvents.JOB_STUCK)
                         .with("element", context.getActivityId())
                         .with("job", context.getConfiguration()));
         return super.handleIncident(context, message);

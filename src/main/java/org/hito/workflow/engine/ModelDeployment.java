@@ -21,6 +21,7 @@ import org.hito.form.UnsupportedFormSchemaException;
 import org.hito.platform.Sha256;
 import org.hito.platform.StateConflict;
 import org.hito.platform.startup.StartupRefused;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.region.RegionModels;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -114,7 +115,7 @@ public class ModelDeployment implements SmartLifecycle {
         models.forEach((name, content) -> deployment.addInputStream(name, new ByteArrayInputStream(content)));
         transaction.executeWithoutResult(status -> {
             String id = deployment.deploy().getId();
-            auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "model.deployed")
+            auditLog.record(AuditEntry.of(AuditStream.SYSTEM, WorkflowAuditEvents.MODEL_DEPLOYED)
                     .with("count", models.size())
                     .with("sha256", hash));
             sealed.seal(id);

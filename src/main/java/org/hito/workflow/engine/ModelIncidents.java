@@ -14,6 +14,7 @@ import org.hito.platform.ActingUser;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Rows;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -198,7 +199,10 @@ public class ModelIncidents {
                 .param("detail", failure.modelPart())
                 .param("since", Timestamp.from(clock.instant()))
                 .query((row, n) -> AuditEntry.of(
-                                AuditStream.SYSTEM, failure.kind().isOwnError() ? "upkeep.step-failed" : "model.failed")
+                                AuditStream.SYSTEM,
+                                failure.kind().isOwnError()
+                                        ? WorkflowAuditEvents.STEP_FAILED
+                                        : WorkflowAuditEvents.MODEL_FAILED)
                         .with("element", row.getString("element"))
                         .with("initiative", row.getString("initiative"))
                         .reference(row.getString("model")))

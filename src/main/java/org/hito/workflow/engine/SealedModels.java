@@ -17,6 +17,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,8 +37,6 @@ import tools.jackson.databind.json.JsonMapper;
 class SealedModels implements RecordDeclaration {
 
     private static final Logger LOG = LoggerFactory.getLogger(SealedModels.class);
-
-    static final String SEALED = "model.sealed";
 
     private static final String MODEL = "model";
     private static final String MODELS = "models";
@@ -83,7 +82,12 @@ class SealedModels implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.withoutTable("model")
-                .events("job.stuck", "model.deployed", "model.failed", "model.sealed", "upkeep.step-failed")
+                .events(
+                        WorkflowAuditEvents.JOB_STUCK,
+                        WorkflowAuditEvents.MODEL_DEPLOYED,
+                        WorkflowAuditEvents.MODEL_FAILED,
+                        WorkflowAuditEvents.MODEL_SEALED,
+                        WorkflowAuditEvents.STEP_FAILED)
                 .checkedBy(this::others));
     }
 
@@ -99,7 +103,7 @@ class SealedModels implements RecordDeclaration {
     /** Seals a deployment of the running transaction, whose audit entry cannot be read before the commit. */
     void seal(String deployment) {
         Map<String, String> models = currentHashes(null, deployment).getOrDefault(deployment, Map.of());
-        auditLog.record(AuditEntry.of(AuditStream.MODELS, SEALED)
+        auditLog.record(AuditEntry.of(AuditStream.MODELS, WorkflowAuditEvents.MODEL_SEALED)
                 .with("count", models.size())
                 .with(DEPLOYMENT, deployment)
                 .with(MODELS, models));
@@ -183,7 +187,7 @@ class SealedModels implements RecordDeclaration {
     private Sealed sealed(@Nullable String requested) {
         Map<String, LoggedHash> models = new TreeMap<>();
         List<String> deployments = new ArrayList<>();
-        readEntries(AuditStream.MODELS, SEALED, (seq, data) -> {
+        readEntries(AuditStream.MODELS, WorkflowAuditEvents.MODEL_SEALED, (seq, data) -> {
             deployments.add(data.path(DEPLOYMENT).asString(""));
             data.path(MODELS).properties().forEach(it -> {
                 if (requested == null || requested.equals(it.getKey())) {
@@ -202,7 +206,7 @@ class SealedModels implements RecordDeclaration {
     /** Returns the logged hashes of all whole deployments. */
     private Map<String, LoggedHash> together() {
         Map<String, LoggedHash> all = new HashMap<>();
-        readEntries(AuditStream.SYSTEM, "model.deployed", (seq, data) -> {
+        readEntries(AuditStream.SYSTEM, WorkflowAuditEvents.MODEL_DEPLOYED, (seq, data) -> {
             String sha256 = data.path(SHA256).asString("");
             all.put(sha256, new LoggedHash(sha256, seq, ""));
         });

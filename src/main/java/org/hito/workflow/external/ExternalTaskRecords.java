@@ -6,6 +6,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.region.ExternalStep;
 import org.springframework.stereotype.Component;
 
@@ -13,15 +14,15 @@ import org.springframework.stereotype.Component;
 @Component
 class ExternalTaskRecords implements RecordDeclaration {
 
-    static final String FETCHED = "external-task.fetched";
-    static final String COMPLETED = "external-task.completed";
-    static final String REJECTED = "external-task.rejected";
-    static final String FAILED = "external-task.failed";
-
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.withoutTable("external-task").events(ReadRule.TEAM, FETCHED, COMPLETED, REJECTED, FAILED));
+        return List.of(RecordType.withoutTable("external-task")
+                .events(
+                        ReadRule.TEAM,
+                        WorkflowAuditEvents.EXTERNAL_TASK_FETCHED,
+                        WorkflowAuditEvents.EXTERNAL_TASK_COMPLETED,
+                        WorkflowAuditEvents.EXTERNAL_TASK_REJECTED,
+                        WorkflowAuditEvents.EXTERNAL_TASK_FAILED));
     }
 
     static AuditEntry entry(String event, ExternalTaskRow task, ExternalStep step) {

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.camunda.bpm.engine.ExternalTaskService;
 import org.hito.audit.AuditLog;
 import org.hito.platform.CommunityCalendar;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.logic.ProcessAnswers;
 import org.hito.workflow.logic.WorkerInputs;
 import org.hito.workflow.region.ExternalStep;
@@ -92,7 +93,7 @@ class TaskFetcher {
         // A worker that keeps fetching without finishing neither postpones the incident nor floods the audit log.
         if (!task.fetched()) {
             table.restartTimeout(task.id(), until, true);
-            auditLog.record(ExternalTaskRecords.entry(ExternalTaskRecords.FETCHED, task, step));
+            auditLog.record(ExternalTaskRecords.entry(WorkflowAuditEvents.EXTERNAL_TASK_FETCHED, task, step));
         }
         return Optional.of(new LockedExternalTask(
                 task.id(),

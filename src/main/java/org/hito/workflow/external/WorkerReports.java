@@ -13,6 +13,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotFound;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.logic.ProcessAnswers;
 import org.hito.workflow.region.ExternalStep;
@@ -93,7 +94,7 @@ class WorkerReports {
                 task,
                 null,
                 WorkerResults.sent(report.variables(), report.localVariables()),
-                entry(ExternalTaskRecords.COMPLETED, task));
+                entry(WorkflowAuditEvents.EXTERNAL_TASK_COMPLETED, task));
     }
 
     public void bpmnError(String id, ExternalTaskBpmnError report) {
@@ -106,7 +107,7 @@ class WorkerReports {
                     task,
                     code,
                     sent,
-                    entry(ExternalTaskRecords.REJECTED, task)
+                    entry(WorkflowAuditEvents.EXTERNAL_TASK_REJECTED, task)
                             .with("errorCode", code)
                             .with("errorMessage", message));
         } else {
@@ -145,7 +146,7 @@ class WorkerReports {
             table.restartTimeout(id, clock.instant().plusMillis(duration), true);
         }
         if (!task.fetched()) {
-            auditLog.record(entry(ExternalTaskRecords.FETCHED, task));
+            auditLog.record(entry(WorkflowAuditEvents.EXTERNAL_TASK_FETCHED, task));
         }
     }
 
@@ -182,7 +183,7 @@ class WorkerReports {
         // A worker that never counts its retries down starts no new attempt, so the task still times out.
         if (task.retries() == null || retries < task.retries()) {
             table.restartTimeout(task.id(), clock.instant().plusMillis(delay), false);
-            auditLog.record(entry(ExternalTaskRecords.FAILED, task)
+            auditLog.record(entry(WorkflowAuditEvents.EXTERNAL_TASK_FAILED, task)
                     .with("errorMessage", message)
                     .with("retries", retries));
         }

@@ -11,6 +11,7 @@ import org.hito.command.Versioned;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.Permission;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.assignment.Assignees;
 import org.hito.workflow.assignment.TaskGroup;
 import org.hito.workflow.assignment.TaskGroups;
@@ -62,7 +63,8 @@ public class ChangeTaskGroup implements FormCommand<TaskGroup, TaskGroup>, Versi
 
     @Override
     public ChangeLog changes(TaskGroup group) {
-        return ChangeLog.of(AuditStream.SYSTEM, "task.group-changed").about(group.id());
+        return ChangeLog.of(AuditStream.SYSTEM, WorkflowAuditEvents.TASK_GROUP_CHANGED)
+                .about(group.id());
     }
 
     @Override

@@ -6,6 +6,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditLog.EngineRow;
 import org.hito.audit.AuditStream;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -64,7 +65,7 @@ class HistoryBaseline implements SmartLifecycle {
     /** Of several instances that start at once, one does it. */
     private void recordOnce() {
         jdbc.sql("SELECT pg_advisory_xact_lock(hashtext(?))")
-                .param(LoggedHistory.BASELINE)
+                .param(WorkflowAuditEvents.AUDIT_EARLIER_STEPS_RECORDED)
                 .query((row, n) -> n)
                 .list();
         if (!logged.isEmpty()) {
@@ -82,8 +83,8 @@ class HistoryBaseline implements SmartLifecycle {
     private void record(List<EngineRow> rows) {
         for (int i = 0; i < rows.size(); i += ROWS_PER_ENTRY) {
             List<EngineRow> some = rows.subList(i, Math.min(i + ROWS_PER_ENTRY, rows.size()));
-            auditLog.record(
-                    AuditEntry.of(AuditStream.SYSTEM, LoggedHistory.BASELINE).with("count", some.size()));
+            auditLog.record(AuditEntry.of(AuditStream.SYSTEM, WorkflowAuditEvents.AUDIT_EARLIER_STEPS_RECORDED)
+                    .with("count", some.size()));
             some.forEach(history::attach);
         }
     }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.hito.audit.AuditLog.EngineRow;
 import org.hito.audit.AuditStream;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;
@@ -20,9 +21,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** Reads what the audit log has recorded of the engine's history. */
 @Component
 class LoggedHistory {
-
-    /** Event of the entries that hold the rows which existed before this was recorded. */
-    static final String BASELINE = "audit.earlier-steps-recorded";
 
     /** The condition of the index {@code audit_entry_engine_roots}. */
     private static final String HAS_ROWS = "strpos(leaf, '\"engine\":[') > 0";
@@ -41,7 +39,7 @@ class LoggedHistory {
     /** When the rows of an earlier version were recorded; empty if there were none. */
     Optional<Instant> baseline() {
         return jdbc.sql("SELECT at FROM audit_entry WHERE stream = ? AND event = ? ORDER BY seq LIMIT 1")
-                .params(AuditStream.SYSTEM.name(), BASELINE)
+                .params(AuditStream.SYSTEM.name(), WorkflowAuditEvents.AUDIT_EARLIER_STEPS_RECORDED)
                 .query((row, n) -> row.getTimestamp(1).toInstant())
                 .optional();
     }

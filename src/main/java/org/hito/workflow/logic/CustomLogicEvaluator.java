@@ -9,6 +9,7 @@ import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.engine.Decisions;
 import org.hito.workflow.region.CustomVariables;
 import org.hito.workflow.region.CustomVariables.Kind;
@@ -93,7 +94,7 @@ class CustomLogicEvaluator {
                         scope.map(TaskScope::initiative)
                                 .map(AuditStream::initiative)
                                 .orElse(AuditStream.SYSTEM),
-                        "process.table-evaluated")
+                        WorkflowAuditEvents.PROCESS_TABLE_EVALUATED)
                 .with("process", execution.getProcessDefinition().getKey())
                 .with("element", task.id())
                 .with(

@@ -4,6 +4,7 @@ import java.util.List;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.springframework.stereotype.Component;
 
 /**
@@ -15,6 +16,7 @@ class LogicRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(RecordType.withoutTable("table-result").events(ReadRule.FORM, "process.table-evaluated"));
+        return List.of(RecordType.withoutTable("table-result")
+                .events(ReadRule.FORM, WorkflowAuditEvents.PROCESS_TABLE_EVALUATED));
     }
 }

@@ -21,6 +21,7 @@ import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.engine.Processes.ProcessNode;
 import org.hito.workflow.region.TaskAssignment;
@@ -43,8 +44,6 @@ import org.springframework.http.HttpStatus;
         notice = "reviews.asked-again")
 public class AskReviewAgain
         implements ButtonCommand<AskReviewAgain.Review, None>, SubjectLoader<AskReviewAgain.Review> {
-
-    static final String ASKED = "task.asked-again";
 
     /** @param entry the answers with which the review's task was completed */
     public record Review(FormEntry entry, Initiative initiative) {}
@@ -145,7 +144,7 @@ public class AskReviewAgain
         ProcessNode instance = running(entry).orElseThrow();
         UserTask step = step(instance, entry).orElseThrow();
         UUID initiative = review.initiative().id();
-        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), ASKED)
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), WorkflowAuditEvents.TASK_ASKED_AGAIN)
                 .with("task", entry.task())
                 .with("process", instance.definition())
                 .with("element", step.getId()));

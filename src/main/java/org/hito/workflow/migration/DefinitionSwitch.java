@@ -17,6 +17,7 @@ import org.camunda.bpm.engine.migration.MigrationPlanBuilder;
 import org.camunda.bpm.model.bpmn.instance.TimerEventDefinition;
 import org.hito.audit.AuditLog;
 import org.hito.platform.Rows;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.StuckJobs;
 import org.hito.workflow.history.HistoryValues;
@@ -138,7 +139,7 @@ class DefinitionSwitch {
                         version,
                         Timestamp.from(row.at()))
                 .update();
-        auditLog.record(MigrationRecords.INSTANCE.entry(MigrationRecords.MIGRATED, row));
+        auditLog.record(MigrationRecords.INSTANCE.entry(WorkflowAuditEvents.INITIATIVE_PROCESS_MIGRATED, row));
         history.attach(HistoryValues.migrated(instance.root(), instance.id(), instance.latest(), version));
     }
 }

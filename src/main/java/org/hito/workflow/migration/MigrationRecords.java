@@ -6,14 +6,12 @@ import java.util.UUID;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.springframework.stereotype.Component;
 
 /** Declares the record types for migrations of process instances and for the new steps that were waived in them. */
 @Component
 class MigrationRecords implements RecordDeclaration {
-
-    static final String MIGRATED = "initiative.process-migrated";
-    static final String WAIVED = "initiative.step-waived";
 
     record InstanceMigrated(UUID id, RunningInstance instance, String name, int version, Instant at) {}
 
@@ -22,7 +20,7 @@ class MigrationRecords implements RecordDeclaration {
                             .initiative())
             .readableBy(ReadRule.TEAM)
             .listedOn("/initiatives/{id}/diagram/times")
-            .events(MIGRATED)
+            .events(WorkflowAuditEvents.INITIATIVE_PROCESS_MIGRATED)
             .identifiedBy("migration", InstanceMigrated::id)
             .audited("processInstance", "process", it -> it.instance().id())
             .audited("previousDefinition", "source", it -> it.instance().definition())
@@ -35,7 +33,7 @@ class MigrationRecords implements RecordDeclaration {
                     "step-waiver", "inbox_waiver", StepWaiver::initiative)
             .readableBy(ReadRule.READERS)
             .listedOn("/initiatives/{id}/migration")
-            .events(WAIVED)
+            .events(WorkflowAuditEvents.INITIATIVE_STEP_WAIVED)
             .identifiedBy("stepWaiver", StepWaiver::id)
             .audited("element", "element", StepWaiver::element)
             .audited("name", "step", StepWaiver::step)
@@ -48,7 +46,7 @@ class MigrationRecords implements RecordDeclaration {
         return List.of(
                 RecordType.withoutTable("review-renewal")
                         .readableBy(ReadRule.TEAM)
-                        .events(AskReviewAgain.ASKED),
+                        .events(WorkflowAuditEvents.TASK_ASKED_AGAIN),
                 INSTANCE,
                 WAIVER);
     }

@@ -10,6 +10,7 @@ import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.hito.audit.AuditLog;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.task.WaivedSteps;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -74,6 +75,6 @@ public class StepWaivers implements WaivedSteps {
                         """)
                 .params(it.id(), initiative, it.element(), it.step(), grounds, Timestamp.from(it.at()), businessKey)
                 .update();
-        auditLog.record(MigrationRecords.WAIVER.entry(MigrationRecords.WAIVED, it));
+        auditLog.record(MigrationRecords.WAIVER.entry(WorkflowAuditEvents.INITIATIVE_STEP_WAIVED, it));
     }
 }

@@ -10,6 +10,7 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.StateConflict;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.engine.TaskAssignments;
 import org.jspecify.annotations.Nullable;
@@ -90,7 +91,7 @@ public class CompleteTask {
     static AuditEntry entry(
             TaskRow row, TaskForms.PreparedForm preparedForm, FormSubmission.Accepted accepted, Instant now) {
         AuditStream stream = AuditStream.initiativeOrSystem(row.initiative());
-        AuditEntry entry = AuditEntry.of(stream, "task.submitted")
+        AuditEntry entry = AuditEntry.of(stream, WorkflowAuditEvents.TASK_SUBMITTED)
                 .with("task", row.id())
                 .with("process", row.process())
                 .with("element", row.element())

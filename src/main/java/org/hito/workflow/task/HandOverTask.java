@@ -14,6 +14,7 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
@@ -25,8 +26,6 @@ import org.springframework.transaction.annotation.Transactional;
  */
 @Component
 public class HandOverTask {
-
-    static final String HANDED_OVER = "task.handed-over";
 
     /** A person who may do the task. */
     @Schema(name = "TaskColleague")
@@ -86,7 +85,8 @@ public class HandOverTask {
         UUID colleague = chosen.orElseThrow().id();
         table.release(id, people.current().id());
         table.assign(id, colleague);
-        auditLog.record(TaskRecords.entry(task.row(), HANDED_OVER).with("person", colleague.toString()));
+        auditLog.record(TaskRecords.entry(task.row(), WorkflowAuditEvents.TASK_HANDED_OVER)
+                .with("person", colleague.toString()));
         notify(task.row(), colleague);
     }
 
@@ -113,7 +113,7 @@ public class HandOverTask {
         List<String> recipient = List.of(Audience.key(Audience.NAMED, colleague));
         inAppNotifications.put(
                 recipient,
-                HANDED_OVER,
+                WorkflowAuditEvents.TASK_HANDED_OVER,
                 Map.of("sender", people.current().displayName(), "title", names.of(row), "path", "/tasks/" + row.id()),
                 row.initiative());
         events.publishEvent(new TaskHandedOver(

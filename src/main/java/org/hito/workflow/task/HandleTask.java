@@ -9,6 +9,7 @@ import org.hito.command.EntityTags;
 import org.hito.command.Target;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.StateConflict;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -76,7 +77,7 @@ public class HandleTask {
         if (!table.assign(id, currentUser.person())) {
             throw new StateConflict("problem.task-taken");
         }
-        auditLog.record(TaskRecords.entry(row, "task.claimed"));
+        auditLog.record(TaskRecords.entry(row, WorkflowAuditEvents.TASK_CLAIMED));
     }
 
     @Transactional
@@ -85,7 +86,7 @@ public class HandleTask {
         if (!table.release(id, currentUser.person())) {
             throw StateConflict.harmless("problem.task-not-yours");
         }
-        auditLog.record(TaskRecords.entry(row, "task.given-back"));
+        auditLog.record(TaskRecords.entry(row, WorkflowAuditEvents.TASK_GIVEN_BACK));
     }
 
     /** Saves a draft from the REST API. Types are checked, completeness is not. */

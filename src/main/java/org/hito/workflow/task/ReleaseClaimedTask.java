@@ -19,6 +19,7 @@ import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.springframework.http.HttpStatus;
 
 /** Lets a director give a task that an absent colleague has claimed back to its other holders. */
@@ -32,8 +33,6 @@ import org.springframework.http.HttpStatus;
 public class ReleaseClaimedTask
         implements InputCommand<ReleaseClaimedTask.Claim, ReasonRequest, None>,
                 SubjectLoader<ReleaseClaimedTask.Claim> {
-
-    static final String RELEASED = "task.released";
 
     /** A task of an initiative, whoever holds it. */
     public record Claim(TaskRow task, Initiative initiative) {}
@@ -128,13 +127,13 @@ public class ReleaseClaimedTask
         TaskRow task = claim.task();
         UUID absent = Objects.requireNonNull(task.assignee());
         table.release(task.id(), absent);
-        auditLog.record(TaskRecords.entry(task, RELEASED)
+        auditLog.record(TaskRecords.entry(task, WorkflowAuditEvents.TASK_RELEASED)
                 .with("person", absent.toString())
                 .with("grounds", grounds));
         projection.announce(task, otherHolders(task, audience(task)));
         inAppNotifications.put(
                 List.of(Audience.key(Audience.NAMED, absent)),
-                RELEASED,
+                WorkflowAuditEvents.TASK_RELEASED,
                 Map.of("title", names.of(task), "path", "/tasks/" + task.id()),
                 task.initiative());
         return None.NONE;

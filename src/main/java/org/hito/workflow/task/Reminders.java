@@ -13,6 +13,7 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.region.ReminderTask;
 import org.hito.workflow.region.TaskAssignment;
@@ -100,7 +101,7 @@ public class Reminders {
                     recipients(reminder, scope),
                     insiders ? "/initiatives/" + initiative : "/inbox"));
         }
-        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), TaskRecords.REMINDED)
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), WorkflowAuditEvents.TASK_REMINDER_SENT)
                 .with("process", process)
                 .with("element", element)
                 .reference(process + ":" + models.version(definition)));
@@ -118,12 +119,12 @@ public class Reminders {
                 "text", text(reminder.definition(), reminder.element()),
                 "element", reminder.element(),
                 "path", reminder.path());
-        inAppNotifications.withdraw(TaskRecords.REMINDED, reminder.initiative(), args);
+        inAppNotifications.withdraw(WorkflowAuditEvents.TASK_REMINDER_SENT, reminder.initiative(), args);
         inAppNotifications.put(
                 reminder.recipients().stream()
                         .map(it -> Audience.key(Audience.NAMED, it))
                         .toList(),
-                TaskRecords.REMINDED,
+                WorkflowAuditEvents.TASK_REMINDER_SENT,
                 Map.copyOf(args),
                 reminder.initiative());
         events.publishEvent(reminder);

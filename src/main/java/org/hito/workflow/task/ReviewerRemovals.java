@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.audit.ChangeLog;
 import org.hito.audit.History;
-import org.hito.initiative.TeamMembership;
+import org.hito.initiative.InitiativeAuditEvents;
 import org.hito.initiative.TeamRole;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -47,11 +47,12 @@ class ReviewerRemovals {
                 .findFirst()
                 .map(it -> it.at().minus(COOLING_OFF))
                 .orElse(Instant.MIN);
-        Stream<UUID> logged = history.of(ChangeLog.ofInitiative(initiative, TeamMembership.LEFT), MAX_ENTRIES).stream()
-                .filter(it -> it.at().isAfter(since)
-                        && it.data() != null
-                        && roles.contains(String.valueOf(it.data().get("role"))))
-                .flatMap(it -> Stream.ofNullable(it.actor()));
+        Stream<UUID> logged =
+                history.of(ChangeLog.ofInitiative(initiative, InitiativeAuditEvents.TEAM_LEFT), MAX_ENTRIES).stream()
+                        .filter(it -> it.at().isAfter(since)
+                                && it.data() != null
+                                && roles.contains(String.valueOf(it.data().get("role"))))
+                        .flatMap(it -> Stream.ofNullable(it.actor()));
         return Stream.concat(
                         logged,
                         Stream.ofNullable(pending)

@@ -17,6 +17,7 @@ import org.camunda.bpm.engine.impl.pvm.process.ActivityImpl;
 import org.camunda.bpm.engine.task.Task;
 import org.hito.audit.AuditLog;
 import org.hito.platform.WorkingDays;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.engine.TaskAssignments;
 import org.hito.workflow.engine.TaskWatcher;
 import org.hito.workflow.region.TaskAssignment;
@@ -118,10 +119,10 @@ public class TaskProjection implements TaskWatcher {
             table.markPerMember(row.id());
             member.ifPresent(it -> table.reassignTo(row.id(), it));
         }
-        auditLog.record(TaskRecords.entry(row, "task.created")
+        auditLog.record(TaskRecords.entry(row, WorkflowAuditEvents.TASK_CREATED)
                 .reference(process + ":" + execution.getProcessDefinition().getVersion()));
         if (route.routing() == TaskRow.Routing.FALLBACK) {
-            auditLog.record(TaskRecords.entry(row, TaskRecords.FELL_BACK));
+            auditLog.record(TaskRecords.entry(row, WorkflowAuditEvents.TASK_SENT_TO_DIRECTOR));
         }
         announce(row, route.audience());
         unavailable.check(row);
@@ -206,7 +207,10 @@ public class TaskProjection implements TaskWatcher {
         Set<UUID> notified = router.holders(previous);
         table.changeAudience(row.id(), audience, holders);
         auditLog.record(TaskRecords.entry(
-                row, row.routing() == TaskRow.Routing.FALLBACK ? TaskRecords.FELL_BACK : TaskRecords.REASSIGNED));
+                row,
+                row.routing() == TaskRow.Routing.FALLBACK
+                        ? WorkflowAuditEvents.TASK_SENT_TO_DIRECTOR
+                        : WorkflowAuditEvents.TASK_REASSIGNED));
         List<String> added = holders.stream()
                 .filter(it -> !notified.contains(it))
                 .map(it -> Audience.key(Audience.NAMED, it))

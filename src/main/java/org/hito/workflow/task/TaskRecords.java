@@ -11,15 +11,12 @@ import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.identity.People;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.springframework.stereotype.Component;
 
 /** Declares the record type and audit events of process tasks. */
 @Component
 class TaskRecords implements RecordDeclaration {
-
-    static final String REASSIGNED = "task.reassigned";
-    static final String FELL_BACK = "task.sent-to-director";
-    static final String REMINDED = "task.reminder-sent";
 
     /** The draft, and what was last submitted in the same form. */
     private static final String FILES =
@@ -52,19 +49,25 @@ class TaskRecords implements RecordDeclaration {
                                 "They are work planning. Who completed a step, and when, is compared.")
                         .liveTable(TaskLiveTable.of(table, names, captions, audience, people))
                         .readableBy(READERS)
-                        .events("task.claimed", "task.created", "task.given-back", REASSIGNED, FELL_BACK, REMINDED)
+                        .events(
+                                WorkflowAuditEvents.TASK_CLAIMED,
+                                WorkflowAuditEvents.TASK_CREATED,
+                                WorkflowAuditEvents.TASK_GIVEN_BACK,
+                                WorkflowAuditEvents.TASK_REASSIGNED,
+                                WorkflowAuditEvents.TASK_SENT_TO_DIRECTOR,
+                                WorkflowAuditEvents.TASK_REMINDER_SENT)
                         .with(taskEvents())
-                        .events(FORM, "task.submitted")
+                        .events(FORM, WorkflowAuditEvents.TASK_SUBMITTED)
                         .address("/tasks/{id}")
                         .files(PageFiles.onPage("/tasks/{task}", FILES)
                                 .ofInitiative("SELECT initiative FROM inbox_task WHERE id = :task")),
-                RecordType.withoutTable("process-history").events("audit.earlier-steps-recorded"));
+                RecordType.withoutTable("process-history").events(WorkflowAuditEvents.AUDIT_EARLIER_STEPS_RECORDED));
     }
 
     private static PublishedEvents taskEvents() {
         return PublishedEvents.of("task", "/tasks/{task}", "task")
-                .on("created", "task.created")
-                .on("completed", "task.submitted")
+                .on("created", WorkflowAuditEvents.TASK_CREATED)
+                .on("completed", WorkflowAuditEvents.TASK_SUBMITTED)
                 .visibleToTeam();
     }
 

@@ -18,6 +18,7 @@ import org.hito.document.Documents;
 import org.hito.form.FieldError;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
@@ -90,7 +91,7 @@ public class AddComment implements InputCommand<CommentSubject, AddComment.TeamC
         TeamComment comment = table.add(
                 subject, text, mentioned, List.copyOf(evidence.keySet()), currentUser.person(), clock.instant());
         auditLog.record(TeamworkRecords.COMMENTS
-                .entry(TeamworkRecords.COMMENTED, comment)
+                .entry(WorkflowAuditEvents.TASK_COMMENT_ADDED, comment)
                 .evidence(evidence));
         colleagues.send("comment.mentioned", subject.initiative(), mentioned, subject.title(), subject.thread());
         return comment;

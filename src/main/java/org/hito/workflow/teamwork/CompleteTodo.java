@@ -6,6 +6,7 @@ import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Redirect;
 import org.hito.platform.Permission;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.task.InAppNotifications;
 
 /** Marks a to-do as done and notifies its creator. A repeating to-do is followed by its next occurrence. */
@@ -48,7 +49,7 @@ public class CompleteTodo implements ButtonCommand<Todo, Todo> {
     @Override
     public Todo execute(Todo before) {
         Todo todo = table.setDone(before.id(), true);
-        auditLog.record(TeamworkRecords.TODOS.entry(TeamworkRecords.COMPLETED, todo));
+        auditLog.record(TeamworkRecords.TODOS.entry(WorkflowAuditEvents.TASK_TODO_COMPLETED, todo));
         inAppNotifications.withdraw(todo.path());
         colleagues.send("todo.completed", todo.initiative(), Set.of(todo.createdBy()), todo.title(), todo.path());
         writer.addNext(before);

@@ -9,6 +9,7 @@ import org.hito.audit.AuditLog;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.WorkingDays;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.task.InAppNotifications;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -72,7 +73,8 @@ public class DirectorTodos {
     public void setDone(String key, boolean done) {
         table.find(id(key)).filter(it -> it.done() != done).ifPresent(it -> {
             auditLog.record(TeamworkRecords.TODOS.entry(
-                    done ? TeamworkRecords.COMPLETED : TeamworkRecords.REOPENED, table.setDone(it.id(), done)));
+                    done ? WorkflowAuditEvents.TASK_TODO_COMPLETED : WorkflowAuditEvents.TASK_TODO_REOPENED,
+                    table.setDone(it.id(), done)));
             notifications.withdraw(it.path());
         });
     }

@@ -7,6 +7,7 @@ import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
 import org.hito.platform.Permission;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
@@ -52,7 +53,8 @@ class EditTodo implements FormCommand<Todo, Todo>, Edit<Todo> {
 
     @Override
     public ChangeLog changes(Todo todo) {
-        return ChangeLog.ofInitiative(todo.initiative(), TeamworkRecords.EDITED).about(todo.id());
+        return ChangeLog.ofInitiative(todo.initiative(), WorkflowAuditEvents.TASK_TODO_EDITED)
+                .about(todo.id());
     }
 
     @Override
@@ -81,7 +83,7 @@ class EditTodo implements FormCommand<Todo, Todo>, Edit<Todo> {
         EditTodoForm form = input.validate(EditTodoForm.class);
         Recurrence repeats = form.repeats() == null ? before.repeats() : Recurrence.ofOption(form.repeats());
         Todo todo = table.edit(before.id(), form, repeats);
-        auditLog.record(TeamworkRecords.TODOS.entry(TeamworkRecords.EDITED, todo));
+        auditLog.record(TeamworkRecords.TODOS.entry(WorkflowAuditEvents.TASK_TODO_EDITED, todo));
         if (!todo.assignee().equals(before.assignee())) {
             inAppNotifications.withdraw(todo.path());
             colleagues.send("todo.assigned", todo.initiative(), Set.of(todo.assignee()), todo.title(), todo.path());

@@ -6,6 +6,7 @@ import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.task.InAppNotifications;
 
 /** Returns a completed to-do to its assignee. */
@@ -45,7 +46,7 @@ public class ReopenTodo implements ButtonCommand<Todo, Todo> {
     @Override
     public Todo execute(Todo before) {
         Todo todo = table.setDone(before.id(), false);
-        auditLog.record(TeamworkRecords.TODOS.entry(TeamworkRecords.REOPENED, todo));
+        auditLog.record(TeamworkRecords.TODOS.entry(WorkflowAuditEvents.TASK_TODO_REOPENED, todo));
         inAppNotifications.withdraw(todo.path());
         colleagues.send("todo.assigned", todo.initiative(), Set.of(todo.assignee()), todo.title(), todo.path());
         return todo;

@@ -15,6 +15,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.SuccessorFinder;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamChanged;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.task.InAppNotifications;
 import org.hito.workflow.task.TaskOperations;
 import org.jspecify.annotations.Nullable;
@@ -94,7 +95,7 @@ class TeamHandover {
     private void reassignTodos(UUID initiative, @Nullable UUID preferred) {
         successorFinder.in(initiative, preferred, role -> true).ifPresent(handover -> {
             for (Todo todo : todos.reassign(initiative, handover.remaining(), handover.person())) {
-                auditLog.record(TeamworkRecords.TODOS.entry(TeamworkRecords.EDITED, todo));
+                auditLog.record(TeamworkRecords.TODOS.entry(WorkflowAuditEvents.TASK_TODO_EDITED, todo));
                 inAppNotifications.withdraw(todo.path());
             }
         });

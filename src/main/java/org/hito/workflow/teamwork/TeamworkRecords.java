@@ -5,17 +5,12 @@ import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.springframework.stereotype.Component;
 
 /** Declares the record types of a team's to-dos and comments. */
 @Component
 class TeamworkRecords implements RecordDeclaration {
-
-    static final String ADDED = "task.todo-added";
-    static final String EDITED = "task.todo-edited";
-    static final String COMPLETED = "task.todo-completed";
-    static final String REOPENED = "task.todo-reopened";
-    static final String COMMENTED = "task.comment-added";
 
     static final RecordType<Todo> TODOS = RecordType.simple("todo", "inbox_todo", Todo::initiative)
             .readableBy(ReadRule.TEAM)
@@ -26,8 +21,12 @@ class TeamworkRecords implements RecordDeclaration {
             .searchable(Searchable.of("todo", "inbox_todo it", "it.title", "/todos/{it.id}")
                     .matching("it.title || ' ' || it.details")
                     .dated("it.due"))
-            .events(ADDED, EDITED, COMPLETED, REOPENED)
-            .amendable("todo", "task.todo-corrected", "task.todo-annulled")
+            .events(
+                    WorkflowAuditEvents.TASK_TODO_ADDED,
+                    WorkflowAuditEvents.TASK_TODO_EDITED,
+                    WorkflowAuditEvents.TASK_TODO_COMPLETED,
+                    WorkflowAuditEvents.TASK_TODO_REOPENED)
+            .amendable("todo", WorkflowAuditEvents.TASK_TODO_CORRECTED, WorkflowAuditEvents.TASK_TODO_ANNULLED)
             .identifiedBy("todo", Todo::id)
             .audited("todoTitle", "title", Todo::title)
             .audited("todoDetails", "details", Todo::details)
@@ -46,8 +45,8 @@ class TeamworkRecords implements RecordDeclaration {
             .searchable(Searchable.of(
                             "team-comment", "inbox_comment it", "it.text", "/comments/{it.subject_kind}/{it.subject}")
                     .noting("it.subject_title"))
-            .events(COMMENTED)
-            .amendable("comment", "task.comment-corrected", "task.comment-annulled")
+            .events(WorkflowAuditEvents.TASK_COMMENT_ADDED)
+            .amendable("comment", WorkflowAuditEvents.TASK_COMMENT_CORRECTED, WorkflowAuditEvents.TASK_COMMENT_ANNULLED)
             .refersTo("subject", "true")
             .identifiedBy("teamComment", TeamComment::id)
             .audited("commentedKind", "subject_kind", TeamComment::subjectKind)

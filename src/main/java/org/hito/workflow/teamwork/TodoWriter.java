@@ -7,6 +7,7 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.HistoryEntry;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentUser;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -35,10 +36,13 @@ public class TodoWriter {
     /** If this audit entry added a follow-up that still exists, moves it to another organisation. */
     public void moveFollowUp(HistoryEntry entry, UUID organisation) {
         Map<String, @Nullable Object> data = entry.data();
-        if (entry.event().equals(TeamworkRecords.ADDED) && data != null && data.get("organisation") != null) {
+        if (entry.event().equals(WorkflowAuditEvents.TASK_TODO_ADDED)
+                && data != null
+                && data.get("organisation") != null) {
             table.find(UUID.fromString(String.valueOf(data.get("todo"))))
                     .map(it -> table.moveTo(it.id(), organisation))
-                    .ifPresent(it -> auditLog.record(TeamworkRecords.TODOS.entry(TeamworkRecords.EDITED, it)));
+                    .ifPresent(it ->
+                            auditLog.record(TeamworkRecords.TODOS.entry(WorkflowAuditEvents.TASK_TODO_EDITED, it)));
         }
     }
 
@@ -62,7 +66,7 @@ public class TodoWriter {
 
     Todo add(UUID id, NewTodo values) {
         Todo todo = table.add(id, values);
-        auditLog.record(TeamworkRecords.TODOS.entry(TeamworkRecords.ADDED, todo));
+        auditLog.record(TeamworkRecords.TODOS.entry(WorkflowAuditEvents.TASK_TODO_ADDED, todo));
         return todo;
     }
 }

@@ -95,7 +95,7 @@ class RecordAlarmsTest {
 
         assertThat(api("/api/audit/alarms?state=STANDING")).doesNotContain(initiative.toString());
         assertThat(api("/api/audit/alarms")).contains("RECORD_DIFFERS", initiative.toString());
-        assertThat(api("/api/audit/search?words=falso")).contains(RecordAlarms.FOUND);
+        assertThat(api("/api/audit/search?words=falso")).contains("audit.difference-found");
         assertThat(page(auditor, "/audit/system")).contains("Hito encontró un registro");
         assertThat(page(admin, "/audit/alarms")).contains(name).doesNotContain("Nombre falso");
         assertThat(page(auditor, "/")).contains("se encontró «Nombre falso»");

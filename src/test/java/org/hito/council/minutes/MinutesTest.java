@@ -194,10 +194,10 @@ class MinutesTest {
                 .contains("El acta está firmada y no admite cambios.")
                 .contains("«" + STATEMENT + "» Firmó el")
                 .contains("Último punto de control firmado (UTC) " + signed.checkpoint())
-                .contains(entry(council, MinutesAuditWriter.DRAFTED).hash());
+                .contains(entry(council, "council.minutes-drafted").hash());
         assertThat(events(council))
                 .containsExactly(
-                        MinutesAuditWriter.DRAFTED,
+                        "council.minutes-drafted",
                         "council.minutes-approved",
                         "council.minutes-signed",
                         "council.minutes-signed",

@@ -100,7 +100,7 @@ class RecallAfterReturnTest {
         Predicate<HistoryEntry> disclosed = fixture.as(member, () -> readable.fullyReadableTest(stage.initiative()));
 
         assertThat(disclosed)
-                .rejects(history.entry(stream, history.last(stream, MilestoneRecords.RECALLED))
+                .rejects(history.entry(stream, history.last(stream, "initiative.milestone-recalled"))
                         .orElseThrow());
     }
 

@@ -264,7 +264,7 @@ class ChamberStepsIT extends ReleaseTestBase {
         Stage stage = start(new ChangedProcess(PHASE).reminder(FIRST, "R3/P1W", "remindDelegate", ""));
         assertThat(fireTimers(stage, "Timer")).containsExactly(7L, 14L, 21L);
         assertThat(creation.auditEvents(stage))
-                .filteredOn(TaskRecords.REMINDED::equals)
+                .filteredOn("task.reminder-sent"::equals)
                 .hasSize(3);
         assertThat(page(stage.director(), "/inbox")).containsOnlyOnce("Falta su respuesta.");
         assertThat(page(stage.director(), "/initiatives/" + stage.initiative() + "/history"))
@@ -298,7 +298,7 @@ class ChamberStepsIT extends ReleaseTestBase {
         assertThat(fireTimers(stage, "Timer")).containsExactly(3L);
         assertThat(creation.auditEvents(stage))
                 .doesNotContain("initiative.delayed")
-                .filteredOn(TaskRecords.REMINDED::equals)
+                .filteredOn("task.reminder-sent"::equals)
                 .hasSize(2);
     }
 

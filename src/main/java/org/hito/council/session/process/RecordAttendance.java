@@ -12,6 +12,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.command.Target;
+import org.hito.council.CouncilAuditEvents;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionContext;
 import org.hito.council.session.SessionStatus;
@@ -85,10 +86,10 @@ public class RecordAttendance
     public ChangeLog changes(SessionContext context) {
         return ChangeLog.of(
                         AuditStream.body(context.session().body()),
-                        "council.session-opened",
-                        "council.session-joined",
-                        "council.session-represented",
-                        "council.session-left")
+                        CouncilAuditEvents.SESSION_OPENED,
+                        CouncilAuditEvents.SESSION_JOINED,
+                        CouncilAuditEvents.SESSION_REPRESENTED,
+                        CouncilAuditEvents.SESSION_LEFT)
                 .about(context.session().id());
     }
 

@@ -11,6 +11,7 @@ import org.hito.command.EditLock;
 import org.hito.command.FormVersion;
 import org.hito.command.FormVersions;
 import org.hito.command.Target;
+import org.hito.identity.IdentityAuditEvents;
 import org.hito.identity.community.CommunitySettingEditor;
 import org.hito.platform.BadInput;
 import org.springframework.stereotype.Component;
@@ -59,7 +60,7 @@ class SettingsForm {
                             opened,
                             fields,
                             MultiValueMap.fromSingleValue(changed),
-                            ChangeLog.of(AuditStream.SYSTEM, CommunitySettingEditor.CHANGED)
+                            ChangeLog.of(AuditStream.SYSTEM, IdentityAuditEvents.COMMUNITY_SETTING_CHANGED)
                                     .about(contested.name()),
                             "/community"));
         });
