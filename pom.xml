@@ -504,8 +504,8 @@
         <artifactId>spring-boot-maven-plugin</artifactId>
         <configuration>
           <mainClass>org.hito.HitoApplication</mainClass>
-          <!-- spring-boot:run uses only the C1 compiler, for which the default code cache is small -->
-          <jvmArguments>-XX:ReservedCodeCacheSize=128m</jvmArguments>
+          <!-- spring-boot:run uses only the C1 compiler, for which the default code cache is small. The rest shortens the start -->
+          <jvmArguments>-XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC -Xms768m -XX:MetaspaceSize=400m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</jvmArguments>
         </configuration>
       </plugin>
       <plugin>
@@ -633,6 +633,12 @@
       </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <compilerArgs>
+            <!-- otherwise the JVM generates code for each string concatenation when it first runs -->
+            <arg>-XDstringConcat=inline</arg>
+          </compilerArgs>
+        </configuration>
         <executions>
           <execution>
             <!-- One phase later than usual: spring-boot:run builds up to test-compile, and should not wait for the tests -->
