@@ -25,6 +25,8 @@
   <properties>
     <java.version>17</java.version>
     <maven.compiler.proc>none</maven.compiler.proc>
+    <!-- inside Maven, javac uses a slower name table and Maven's garbage collector -->
+    <maven.compiler.fork>true</maven.compiler.fork>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- newer than Spring Boot's own, for its security fixes -->
     <tomcat.version>11.0.29</tomcat.version>
@@ -637,6 +639,11 @@
           <compilerArgs>
             <!-- otherwise the JVM generates code for each string concatenation when it first runs -->
             <arg>-XDstringConcat=inline</arg>
+            <arg>-J-XX:TieredStopAtLevel=1</arg>
+            <arg>-J-XX:+UseParallelGC</arg>
+            <arg>-J-Xms1g</arg>
+            <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+            <arg>-J-XX:+UseTransparentHugePages</arg>
           </compilerArgs>
         </configuration>
         <executions>
@@ -784,6 +791,7 @@
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
+              <fork>false</fork>
               <compilerArgs>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>

@@ -33,6 +33,8 @@ final class SlowestPage {
     /** The aim does not apply to downloads and previews. */
     private static final Pattern EXEMPT = Pattern.compile("\\.json|/erasure$");
 
+    private static final Pattern LIST_VARIANT = Pattern.compile("[?&](sort|after|totals|at)=");
+
     private static final String AT = "?at=";
 
     /** Pages that are also opened as of six months ago. */
@@ -116,7 +118,7 @@ final class SlowestPage {
     private void crawl(String reader, Links links) throws Exception {
         List<String> filtered = new ArrayList<>();
         links.follow(reader, path -> {
-            Optional<String> page = EXEMPT.matcher(path).find() ? Optional.empty() : visit(reader, path);
+            Optional<String> page = isLeftOut(reader, path) ? Optional.empty() : visit(reader, path);
             page.stream()
                     .flatMap(it -> Filters.on(path, it))
                     .filter(it -> !FILTERS_APART.matcher(it).find() && filtersTried.add(Links.kind(it)))
@@ -128,12 +130,21 @@ final class SlowestPage {
         }
     }
 
+    /** Links combine the parameters of a list in many ways. Only the two readers who see most try them, and only in pairs. */
+    private static boolean isLeftOut(String reader, String path) {
+        long parameters =
+                Links.kind(path).chars().filter(it -> it == '?' || it == '&').count();
+        return EXEMPT.matcher(path).find()
+                || LIST_VARIANT.matcher(path).find() && (parameters > 2 || READERS.indexOf(reader) > 1);
+    }
+
     private Optional<String> visit(String reader, String path) throws Exception {
         long begin = System.nanoTime();
         Optional<String> html = readers.get(reader).page(path);
         if (html.isPresent()) {
             times.merge(
-                    new Page(reader, reader + " " + Links.withoutIds(path), path),
+                    new Page(
+                            reader, reader + " " + Links.withoutIds(path).replaceFirst("after=[^&]*", "after=…"), path),
                     (double) (System.nanoTime() - begin),
                     Math::min);
         }

@@ -126,16 +126,14 @@ class CouncilRecords implements RecordDeclaration {
 
     /**
      * A ballot carried over when a written vote resumed has the timestamps of the round in which it was first cast, and that
-     * round's audit entry records it. One join finds them all: for a past date, a lookup per ballot would read the whole
-     * history of rounds each time.
+     * round's audit entry records it.
      */
     private static final String TAKEN_OVER =
             """
-            JOIN (SELECT DISTINCT ON (k.round, k.seat) k.round, k.seat, f.id AS first FROM council_round f
-                JOIN council_round l ON l.item = f.item AND l.number > f.number
-                JOIN council_ballot o ON o.round = f.id
-                JOIN council_ballot k ON k.round = l.id AND k.seat = o.seat AND k.cast_at = o.cast_at AND k.changed_at IS NOT DISTINCT FROM o.changed_at
-              WHERE f.put_off_to IS NOT NULL ORDER BY k.round, k.seat, f.number) kept ON kept.round = b.round AND kept.seat = b.seat
+            JOIN LATERAL (SELECT f.id AS first FROM council_round f JOIN council_ballot o ON o.round = f.id
+              WHERE f.item = r.item AND f.number < r.number AND f.put_off_to IS NOT NULL
+                AND o.seat = b.seat AND o.cast_at = b.cast_at AND o.changed_at IS NOT DISTINCT FROM b.changed_at
+              ORDER BY f.number LIMIT 1) kept ON true
             """;
 
     private static final String ROUNDS_OF_BODY =

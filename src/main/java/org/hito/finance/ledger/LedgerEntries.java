@@ -5,9 +5,13 @@ import java.sql.Timestamp;
 import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.register.NormalisedNumbers;
@@ -17,6 +21,7 @@ import org.hito.platform.PageOf;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.hito.platform.SearchExpressions;
+import org.hito.platform.list.ListSource;
 import org.hito.platform.list.SortKey;
 import org.hito.platform.list.SqlSource;
 import org.jspecify.annotations.Nullable;
@@ -174,14 +179,27 @@ public class LedgerEntries {
     }
 
     /** The same entries for the list page. */
-    public SqlSource<LedgerEntry> source(@Nullable UUID initiative, LedgerFilter filter) {
-        String rows = "SELECT * " + from(initiative, filter);
-        return SqlSource.of(jdbc, withNames(rows), ROW)
+    public ListSource<LedgerEntry> source(
+            @Nullable UUID initiative, LedgerFilter filter, UnaryOperator<List<LedgerEntry>> onPage) {
+        String rows =
+                """
+                SELECT m.*, o.name AS contributor, i.name AS initiative_name, p.name AS project_name FROM (SELECT * %s) m
+                LEFT JOIN organisation_view o ON o.id = m.organisation LEFT JOIN initiative_view i ON i.id = m.initiative
+                LEFT JOIN finance_project p ON p.id = m.project
+                """
+                        .formatted(from(initiative, filter));
+        return SqlSource.ofIds(jdbc, rows)
                 .bind(it -> bind(it, initiative, filter))
                 .countedBy(() -> totals(initiative, filter).stream()
                         .mapToLong(LedgerTotal::entries)
                         .sum())
-                .descending(SortKey.date("day"), SortKey.time("recorded_at"));
+                .descending(SortKey.date("day"), SortKey.time("recorded_at"))
+                .with(ids -> onPage.apply(inOrder(ids)));
+    }
+
+    private List<LedgerEntry> inOrder(List<UUID> ids) {
+        Map<UUID, LedgerEntry> byId = all(ids).stream().collect(Collectors.toMap(LedgerEntry::id, it -> it));
+        return ids.stream().flatMap(id -> Stream.ofNullable(byId.get(id))).toList();
     }
 
     /** The sums of all pages. */

@@ -44,6 +44,7 @@ public final class SqlSource<T> extends ListSource<T> {
     private List<SortKey> order = List.of();
     private boolean descending;
     private String counted;
+    private String selected = "r.*";
     private boolean alwaysExact;
     private @Nullable LongSupplier knownCount;
 
@@ -57,6 +58,16 @@ public final class SqlSource<T> extends ListSource<T> {
     /** @param select for example {@code SELECT * FROM operation_letter WHERE initiative = :initiative} */
     public static <T> SqlSource<T> of(JdbcClient jdbc, String select, RowMapper<T> mapper) {
         return new SqlSource<>(jdbc, select, mapper);
+    }
+
+    /**
+     * Reads only the ids of a page, whose rows {@link #with} then loads. For a query that has no index for its order: the database
+     * leaves out the columns and outer joins that the order does not need.
+     */
+    public static SqlSource<UUID> ofIds(JdbcClient jdbc, String select) {
+        SqlSource<UUID> source = of(jdbc, select, (row, number) -> row.getObject("id", UUID.class));
+        source.selected = "r.id";
+        return source;
     }
 
     public SqlSource<T> param(String name, @Nullable Object value) {
@@ -156,8 +167,9 @@ public final class SqlSource<T> extends ListSource<T> {
             where += " AND (%s) %s (%s)"
                     .formatted(join(keys, i -> keys.get(i).sql), down ? "<" : ">", join(keys, i -> ":listKey" + i));
         }
-        String sql = "SELECT r.*, %s FROM (%s) r WHERE %s ORDER BY %s LIMIT %d"
+        String sql = "SELECT %s, %s FROM (%s) r WHERE %s ORDER BY %s LIMIT %d"
                 .formatted(
+                        selected,
                         join(keys, i -> keys.get(i).sql + " AS list_key_" + i),
                         select,
                         where,

@@ -41,13 +41,14 @@ public class ProcessStatistics {
     /** @param flow null for the total of all passages through the source */
     public record Passages(String source, @Nullable String flow, Count count) {}
 
+    /** PostgreSQL hashes a subquery, whereas a cached plan would search an array from its start for each run. */
     private static final String RUNS =
             """
             WITH run AS MATERIALIZED (
-              SELECT p.id, p.definition, CASE WHEN root.about <> ALL (:known) THEN root.about END AS subject
+              SELECT p.id, p.definition, CASE WHEN root.about NOT IN (SELECT unnest(:known::text[])) THEN root.about END AS subject
               FROM engine_process p JOIN engine_process root ON root.id = p.root
-              WHERE p.key = :process AND (:all OR root.about = ANY (:only))
-                AND coalesce(root.about, '') <> ALL (:without))
+              WHERE p.key = :process AND (:all OR root.about IN (SELECT unnest(:only::text[])))
+                AND coalesce(root.about, '') NOT IN (SELECT unnest(:without::text[])))
             """;
 
     /** A step belongs to the definition on which it ended. The engine's times have no zone and end at milliseconds. */
