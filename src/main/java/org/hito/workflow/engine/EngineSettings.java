@@ -42,7 +42,7 @@ class EngineSettings extends AbstractCamundaConfiguration {
 
     @Override
     public void postInit(SpringProcessEngineConfiguration engine) {
-        CachedSchemaBpmnParser.installIn(engine);
+
         releaseSqlFragments(engine.getSqlSessionFactory().getConfiguration());
     }
 
