@@ -53,7 +53,13 @@ public record ListView<T>(
             List<String> notes,
             @Nullable String style,
             @Nullable String template,
-            @Nullable String fragment) {}
+            @Nullable String fragment) {
+
+        /** The text of a cell that has nothing else, or null. Most cells are such, and the template then skips its other cases. */
+        public @Nullable String onlyText() {
+            return path == null && status == null && template == null && notes.isEmpty() ? text : null;
+        }
+    }
 
     /**
      * @param kept parameters of the page that the form does not edit
