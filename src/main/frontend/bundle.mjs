@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { createHash, randomUUID } from "node:crypto";
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { basename, delimiter, dirname, extname, join, relative, resolve } from "node:path";
@@ -33,8 +33,14 @@ export async function build(target, classPath = "") {
     throw refusal("Say where to put the pages' files: node build.mjs <output folder>.");
   }
   // Maven starts this twice in each build: once beside the compiler, and once to wait for the result.
-  const lock = resolve(target, `../frontend-${process.env.HITO_BUILD ?? process.pid}.lock`);
-  await withLock(lock, () => buildIfChanged(target, classPath));
+  const id = process.env.HITO_BUILD ?? randomUUID();
+  const finished = resolve(target, "../frontend.build");
+  await withLock(resolve(target, `../frontend-${id}.lock`), async () => {
+    if (!existsSync(finished) || readFileSync(finished, "utf8") !== id) {
+      await buildIfChanged(target, classPath);
+      writeFileSync(finished, id);
+    }
+  });
 }
 
 async function buildIfChanged(target, classPath) {
