@@ -20,7 +20,10 @@ import org.hito.platform.database.ServedDatabase;
 import org.hito.platform.database.TestServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
@@ -30,6 +33,7 @@ import org.springframework.util.FileSystemUtils;
  * The benchmark of {@code mvn -Pbench verify}. It writes one table to {@code target/bench.md}. The last release creates the
  * demonstration, and every part starts from a copy of it. Servers run in separate processes.
  */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class HitoBench {
     private static final Path FOLDER = Path.of("target", "bench").toAbsolutePath();
     private static final Path DEMONSTRATION = FOLDER.resolve("demonstration");
@@ -58,6 +62,7 @@ class HitoBench {
     }
 
     @Test
+    @Order(1)
     @Timeout(value = 3, unit = TimeUnit.HOURS)
     void largeChamber() throws Exception {
         assumeTrue(selected("slowest") || selected("people"));

@@ -44,7 +44,7 @@ public final class AuditSearchQueryBuilder {
     private static final String AMONG_ALL = "SELECT w.stream, w.seq FROM audit_word w WHERE true%s%s" + FIRST + "%d";
 
     /** Looking up this many entries individually takes as long as collecting the ids of a large council. */
-    static final int ONE_BY_ONE = 1000;
+    private static final int ONE_BY_ONE = 1000;
 
     /** The ids are collected only when the first row needs them. */
     private static final String AMONG_COUNTED = "SELECT w.stream, w.seq FROM (SELECT *, row_number() OVER (" + ORDER

@@ -53,7 +53,7 @@ class AuditSearchQueryBuilderTest {
     @CsvSource({
         "0, false",
         "2, false",
-        "1005, false",
+        "7005, false",
         "8000, false",
         "2, true",
         "1005, true",
@@ -70,7 +70,7 @@ class AuditSearchQueryBuilderTest {
                         """)
                 .param("stream", STREAM)
                 .param("having", having)
-                .param("all", AuditSearchQueryBuilder.ONE_BY_ONE + 1000)
+                .param("all", 8000)
                 .update();
         AuditSearchQueryBuilder finder = new AuditSearchQueryBuilder();
         finder.within("w.stream = " + finder.value(STREAM));
