@@ -373,7 +373,7 @@ class RequestApprovalsTest extends ReleaseTestBase {
     @Test
     void aMemberDoesNotAlsoAnswerForOneWhoseAccountWasClosed() {
         UUID leaver = join("SECRETARY");
-        String path = start(requester, "each", LARGE);
+        start(requester, "each", LARGE);
         complete(secretary, "each-sign", Map.of("signed", true));
 
         Answer.of(
@@ -383,6 +383,17 @@ class RequestApprovalsTest extends ReleaseTestBase {
                 "{\"enabled\":false}");
 
         assertThat(task(secretary, "each-sign")).isEmpty();
+        assertThat(task(director, "each-sign")).isEmpty();
+        complete(creation.chair(stage), "each-sign", Map.of("signed", true));
+    }
+
+    @Test
+    void aStepThatNeverHadAHolderGoesToTheDirectorAndTheRequestSaysSo() {
+        stage = creation.registered();
+        director = stage.director();
+        requester = join("PROFESSIONAL");
+        String path = start(requester, "each", LARGE);
+
         complete(director, "each-sign", Map.of("signed", true));
         assertThat(page(requester, path)).contains("nadie más que pudiera hacerlos: Sign.");
     }
