@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.audit.Comparison.Row;
 import org.hito.audit.search.AuditSearchIndex;
+import org.hito.platform.MovableClock;
 import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
@@ -58,7 +58,7 @@ class LongHistoriesIT {
     @BeforeEach
     void everyHistoryIsLong() {
         searchIndex.indexNewEntries();
-        narrow = new RecordCheck(comparisonSources, alarms, jdbc, json, transactions, Clock.systemUTC(), 0);
+        narrow = new RecordCheck(comparisonSources, alarms, jdbc, json, transactions, new MovableClock(), 0);
         firm = jdbc.queryForObject(
                 """
                 SELECT o.id FROM organisation o WHERE o.merged_into IS NULL AND (SELECT count(*) FROM audit_word w
@@ -71,7 +71,7 @@ class LongHistoriesIT {
     @Test
     void partialAndFullReadsFindTheSameDifferencesForEveryRecordKind() {
         RecordCheck whole = new RecordCheck(
-                comparisonSources, alarms, jdbc, json, transactions, Clock.systemUTC(), Integer.MAX_VALUE);
+                comparisonSources, alarms, jdbc, json, transactions, new MovableClock(), Integer.MAX_VALUE);
         List<String> pages = comparisonSources.create(it -> true).stream()
                 .flatMap(kind -> kind.rows().all().stream()
                         .map(Row::path)

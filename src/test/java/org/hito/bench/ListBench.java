@@ -16,6 +16,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
+import org.hito.audit.search.AuditSearchIndex;
 import org.hito.finance.MoneyFixture;
 import org.hito.platform.PageLimit;
 import org.hito.platform.backup.DatabaseOwnerCredentials;
@@ -135,6 +136,7 @@ class ListBench {
             new RecordCopies(superuser, AuditStream.initiative(fixture.stage.initiative()), fixture.today)
                     .add(subject.table, original, rows - 1 - subject.others);
         }
+        beans.getBean(AuditSearchIndex.class).indexNewEntries();
         return fixture;
     }
 

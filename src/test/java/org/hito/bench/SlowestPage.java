@@ -97,8 +97,9 @@ final class SlowestPage {
 
     private void visitAll(List<Page> growing) throws Exception {
         for (Page page : growing) {
-            if (!EXEMPT.matcher(page.path()).find()) {
-                visit(page.reader(), page.path()).orElseThrow(() -> new IllegalStateException(page + " did not open"));
+            if (!EXEMPT.matcher(page.path()).find()
+                    && visit(page.reader(), page.path()).isEmpty()) {
+                throw new IllegalStateException(page + " did not open");
             }
             if (THEN.contains(page.name())) {
                 visit(page.reader(), page.path() + AT + TestClock.today().minusMonths(6));
