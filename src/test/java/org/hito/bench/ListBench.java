@@ -136,7 +136,7 @@ class ListBench {
             new RecordCopies(superuser, AuditStream.initiative(fixture.stage.initiative()), fixture.today)
                     .add(subject.table, original, rows - 1 - subject.others);
         }
-        beans.getBean(AuditSearchIndex.class).indexNewEntries();
+        context.getBean(AuditSearchIndex.class).indexNewEntries();
         return fixture;
     }
 

@@ -388,14 +388,12 @@ class RequestApprovalsTest extends ReleaseTestBase {
     }
 
     @Test
-    void aStepThatNeverHadAHolderGoesToTheDirectorAndTheRequestSaysSo() {
-        stage = creation.registered();
-        director = stage.director();
-        requester = join("PROFESSIONAL");
-        String path = start(requester, "each", LARGE);
+    void aStepWithoutAnotherHolderGoesToTheDirectorAndTheRequestSaysSo() {
+        useATeamWithOneSecretary();
+        String path = start(secretary, "shortcut", LARGE);
 
-        complete(director, "each-sign", Map.of("signed", true));
-        assertThat(page(requester, path)).contains("nadie más que pudiera hacerlos: Sign.");
+        assertThat(task(director, "shortcut-legal")).isPresent();
+        assertThat(page(secretary, path)).contains("nadie más que pudiera hacerlos: Legal.");
     }
 
     @Test
