@@ -1,5 +1,6 @@
 package org.hito.bench;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -54,6 +55,15 @@ class HitoBench {
         removeData();
         Files.createDirectories(FOLDER);
         release(DEMONSTRATION).close();
+    }
+
+    /** It runs last, so that a miss does not cut the measurements short. */
+    @AfterAll
+    static void isNotSlowerThanTheRelease() {
+        assertThat(RESULTS.missed())
+                .filteredOn(it -> it.endsWith(LastRelease.ROW_SUFFIX))
+                .as("more than a tenth slower than the release; compare with the A/A column")
+                .isEmpty();
     }
 
     @AfterAll

@@ -13,6 +13,8 @@ import org.hito.journey.ReadyTasks.Ready;
 
 /** Compares the main pages and task completion with the last release, on copies of the same data. */
 final class LastRelease {
+    static final String ROW_SUFFIX = " / release";
+
     private static final Aim AIM = Aim.atMost(1.1);
     private static final int MOST_TURNS = 101;
 
@@ -73,7 +75,7 @@ final class LastRelease {
     private static Row compare(String name, Duration time, Turns.Work now, Turns.Work before) throws Exception {
         double[] medians = Turns.atOnePace(MOST_TURNS, time, List.of(now, before, now, before));
         return Row.of(
-                name + " / release",
+                name + ROW_SUFFIX,
                 (medians[0] + medians[2]) / 2,
                 (medians[1] + medians[3]) / 2,
                 Row::millis,

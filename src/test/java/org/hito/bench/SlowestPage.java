@@ -22,9 +22,12 @@ import org.hito.testing.TestClock;
  */
 final class SlowestPage {
     private static final Aim AIM = Aim.atMost(5);
-    private static final int TURNS = 5;
+    /** The crawl's times are rough, so every page that comes near the aim is timed again. */
+    private static final Aim CLEARLY_MET = Aim.atMost(2.5);
 
-    /** The table has this many kinds of page, and any others that miss the aim. */
+    private static final int TURNS = 9;
+
+    /** The table has this many kinds of page, and any others that come near the aim. */
     private static final int LISTED = 10;
 
     private static final List<String> READERS =
@@ -81,7 +84,7 @@ final class SlowestPage {
                         .toList());
         Set<String> kinds = new HashSet<>();
         for (Page page : slowestFirst) {
-            boolean wanted = kinds.size() < LISTED || !AIM.metBy(times.get(page) / homeTime);
+            boolean wanted = kinds.size() < LISTED || !CLEARLY_MET.metBy(times.get(page) / homeTime);
             if (wanted && kinds.add(Links.kind(page.path().replaceFirst("\\?.*", "")))) {
                 double[] medians = Turns.medians(0, TURNS, List.of(() -> open(page), home, home));
                 table.add(Row.of(
