@@ -98,11 +98,11 @@ public class DisplayedRecordsCheck {
                 .filter(it -> isList(page, it))
                 .flatMap(it -> it.kinds().stream())
                 .collect(toSet());
-        Optional<Set<String>> visible = VisibleRows.ids();
+        VisibleRows visible = VisibleRows.ofRequest();
         return partialCheck.ofList(
                 stream,
-                it -> kinds.contains(it.name()) && (visible.isPresent() || it.listedBy() != null),
-                visible.orElse(Set.of()));
+                it -> kinds.contains(it.name()) && (visible.complete() || it.listedBy() != null),
+                visible.ids());
     }
 
     private Passed checkSubset(DisplayedRecords displayed) {

@@ -12,33 +12,22 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.context.request.RequestAttributes;
 import org.springframework.web.context.request.RequestContextHolder;
 
-/** Collects the ids of the records that the lists of the current page show, so that the tamper check can skip the others. */
-public final class VisibleRows {
+/**
+ * The records that the lists of the current page show, so that the tamper check can skip the others.
+ *
+ * @param complete false if the page has not said which rows it shows, or also shows rows without an id
+ */
+public record VisibleRows(Set<String> ids, boolean complete) {
 
     private static final String ATTRIBUTE = VisibleRows.class.getName();
 
-    private record Collected(Set<String> ids) {}
-
-    private VisibleRows() {}
+    public static VisibleRows ofRequest() {
+        return collected().orElse(new VisibleRows(Set.of(), false));
+    }
 
     /** A {@link RecordList} calls this for its rows. A page that draws a list itself must call it too. */
     public static void add(Stream<UUID> ids) {
-        RequestAttributes request = RequestContextHolder.getRequestAttributes();
-        if (request != null) {
-            Set<String> all = new HashSet<>(ids().orElse(Set.of()));
-            ids.forEach(it -> all.add(it.toString()));
-            request.setAttribute(ATTRIBUTE, new Collected(all), RequestAttributes.SCOPE_REQUEST);
-        }
-    }
-
-    /** Empty if the page has not said which rows it shows. */
-    public static Optional<Set<String>> ids() {
-        RequestAttributes request = RequestContextHolder.getRequestAttributes();
-        return request != null
-                        && request.getAttribute(ATTRIBUTE, RequestAttributes.SCOPE_REQUEST)
-                                instanceof Collected collected
-                ? Optional.of(collected.ids)
-                : Optional.empty();
+        add(ids, true);
     }
 
     /** A row is identified by its declared id, or else by the id at the end of its title's link. */
@@ -48,8 +37,22 @@ public final class VisibleRows {
                 .map(it -> String.valueOf(id == null ? it.title().path() : id.apply(it.item())))
                 .flatMap(it -> Ids.find(it.substring(it.lastIndexOf('/') + 1)).stream())
                 .toList();
-        if (ids.size() == rows.size()) {
-            add(ids.stream());
+        add(ids.stream(), ids.size() == rows.size());
+    }
+
+    static void add(Stream<UUID> ids, boolean complete) {
+        RequestAttributes request = RequestContextHolder.getRequestAttributes();
+        if (request != null) {
+            VisibleRows before = collected().orElse(new VisibleRows(Set.of(), true));
+            Set<String> all = new HashSet<>(before.ids);
+            ids.forEach(it -> all.add(it.toString()));
+            request.setAttribute(
+                    ATTRIBUTE, new VisibleRows(all, before.complete && complete), RequestAttributes.SCOPE_REQUEST);
         }
+    }
+
+    private static Optional<VisibleRows> collected() {
+        return Optional.ofNullable(RequestContextHolder.getRequestAttributes())
+                .map(it -> (VisibleRows) it.getAttribute(ATTRIBUTE, RequestAttributes.SCOPE_REQUEST));
     }
 }
