@@ -43,14 +43,9 @@ public final class AuditSearchQueryBuilder {
 
     private static final String AMONG_ALL = "SELECT w.stream, w.seq FROM audit_word w WHERE true%s%s" + FIRST + "%d";
 
-    /** Looking up this many entries individually takes as long as collecting the ids of a large council. */
-    private static final int ONE_BY_ONE = 1000;
-
-    /** The ids are collected only when the first row needs them. */
-    private static final String AMONG_COUNTED = "SELECT w.stream, w.seq FROM (SELECT *, row_number() OVER (" + ORDER
-            + ") AS place FROM audit_word w WHERE true%s) w WHERE true%s AND CASE WHEN w.place <= " + ONE_BY_ONE
-            + " THEN %s ELSE jsonb_exists_any((SELECT jsonb_object_agg(id, 0) FROM (%s) it), w.about) END" + FIRST
-            + "%d";
+    /** Collects the ids once, for a scan of many entries. */
+    private static final String COLLECTED =
+            " AND jsonb_exists_any((SELECT jsonb_object_agg(id, 0) FROM (%s) it), w.about)";
 
     /** The array starts with the category, the event and the acting user, followed by the record ids. */
     private static final String LOOKED_UP =
@@ -142,8 +137,8 @@ public final class AuditSearchQueryBuilder {
     }
 
     private List<Found> meetingAll(JdbcClient jdbc, int rows) {
-        String lookedUp = many == null ? "true" : LOOKED_UP.formatted(many);
         if (indexed) {
+            String lookedUp = many == null ? "true" : LOOKED_UP.formatted(many);
             List<Found> newest = read(jdbc, AMONG_NEWEST.formatted(bounds, rowByRow + " AND " + lookedUp, rows));
             if (newest.size() == rows) {
                 return newest;
@@ -157,10 +152,7 @@ public final class AuditSearchQueryBuilder {
             }
         }
         return read(
-                jdbc,
-                many == null
-                        ? AMONG_ALL.formatted(bounds, rowByRow, rows)
-                        : AMONG_COUNTED.formatted(bounds, rowByRow, lookedUp, many, rows));
+                jdbc, AMONG_ALL.formatted(bounds, rowByRow + (many == null ? "" : COLLECTED.formatted(many)), rows));
     }
 
     private record Counted(Found found, int of) {}
