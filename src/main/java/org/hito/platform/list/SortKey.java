@@ -43,11 +43,10 @@ public final class SortKey {
         return new SortKey(sql, Type.NUMBER);
     }
 
-    /** Alphabetical, ignoring case. Character 31 separates the parts of a cursor. */
+    /** Alphabetical; case only breaks ties. Character 31 separates the parts of a cursor. */
     public static SortKey text(String sql) {
         return new SortKey(
-                "translate(left(lower((%s) COLLATE \"es-x-icu\"), %d), chr(31), ' ')".formatted(sql, TEXT_LENGTH),
-                Type.TEXT);
+                "(replace(left(%s, %d), chr(31), ' ') COLLATE \"es-x-icu\")".formatted(sql, TEXT_LENGTH), Type.TEXT);
     }
 
     /** A short text that is stored for sorting. It is compared as it is, so its index applies. */
