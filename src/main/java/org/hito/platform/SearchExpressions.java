@@ -23,18 +23,14 @@ public final class SearchExpressions {
             .mapToObj(Character::toString)
             .collect(Collectors.groupingBy(SearchPatterns::plainFullText, Collectors.joining()));
 
-    /** PostgreSQL caches 32 compiled expressions, and would compile more than that again for each row. */
-    private static final int MOST_WORDS = 25;
-
     private SearchExpressions() {}
 
-    /** One expression for each of the first words, for {@code text ~ ALL (:words)}. */
+    /** One expression for each word, for {@code text ~ ALL (:words)}. */
     public static String[] of(String typed) {
         return Arrays.stream(Normalizer.normalize(SearchPatterns.plain(typed), Normalizer.Form.NFC)
                         .split("\\s+"))
                 .filter(word -> !word.isEmpty())
                 .distinct()
-                .limit(MOST_WORDS)
                 .map(word -> word.codePoints()
                         .mapToObj(SearchExpressions::anySpelling)
                         .collect(Collectors.joining(ACCENTS)))

@@ -3,6 +3,7 @@ package org.hito.platform;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -34,5 +35,11 @@ class SearchExpressionsTest {
                         .query(Boolean.class)
                         .single())
                 .isEqualTo(found);
+    }
+
+    @Test
+    void theLastOfManyWordsCounts() {
+        assertThat(SearchExpressions.of(String.join(" ", "abcdefghijklmnopqrstuvwxyz0123456789".split(""))))
+                .hasSize(36);
     }
 }
