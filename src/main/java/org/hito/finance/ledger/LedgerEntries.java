@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.initiative.InitiativeAccess;
@@ -21,7 +20,7 @@ import org.hito.platform.PageOf;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.hito.platform.SearchExpressions;
-import org.hito.platform.list.ListSource;
+import org.hito.platform.list.ConvertedSource;
 import org.hito.platform.list.SortKey;
 import org.hito.platform.list.SqlSource;
 import org.jspecify.annotations.Nullable;
@@ -122,6 +121,9 @@ public class LedgerEntries {
     }
 
     public List<LedgerEntry> all(Collection<UUID> ids) {
+        if (ids.isEmpty()) {
+            return List.of();
+        }
         return select("SELECT * FROM finance_movement_entered WHERE id = ANY (?)")
                 .param(ids.toArray(UUID[]::new))
                 .query(ROW)
@@ -179,22 +181,14 @@ public class LedgerEntries {
     }
 
     /** The same entries for the list page. */
-    public ListSource<LedgerEntry> source(
-            @Nullable UUID initiative, LedgerFilter filter, UnaryOperator<List<LedgerEntry>> onPage) {
-        String rows =
-                """
-                SELECT m.*, o.name AS contributor, i.name AS initiative_name, p.name AS project_name FROM (SELECT * %s) m
-                LEFT JOIN organisation_view o ON o.id = m.organisation LEFT JOIN initiative_view i ON i.id = m.initiative
-                LEFT JOIN finance_project p ON p.id = m.project
-                """
-                        .formatted(from(initiative, filter));
-        return SqlSource.ofIds(jdbc, rows)
+    public ConvertedSource<UUID, LedgerEntry> source(@Nullable UUID initiative, LedgerFilter filter) {
+        return SqlSource.ofIds(jdbc, withNames("SELECT * " + from(initiative, filter)))
                 .bind(it -> bind(it, initiative, filter))
                 .countedBy(() -> totals(initiative, filter).stream()
                         .mapToLong(LedgerTotal::entries)
                         .sum())
                 .descending(SortKey.date("day"), SortKey.time("recorded_at"))
-                .with(ids -> onPage.apply(inOrder(ids)));
+                .with(this::inOrder);
     }
 
     private List<LedgerEntry> inOrder(List<UUID> ids) {
@@ -225,11 +219,10 @@ public class LedgerEntries {
 
     private static String withNames(String rows) {
         return """
-                SELECT m.*, (SELECT name FROM organisation_view o WHERE o.id = m.organisation) AS contributor,
-                  (SELECT name FROM initiative_view i WHERE i.id = m.initiative) AS initiative_name,
-                  (SELECT name FROM finance_project p WHERE p.id = m.project) AS project_name,
+                SELECT m.*, o.name AS contributor, i.name AS initiative_name, p.name AS project_name,
                   (SELECT name FROM finance_action a WHERE a.id = m.action) AS action_name
-                FROM (%s) m
+                FROM (%s) m LEFT JOIN organisation_view o ON o.id = m.organisation
+                LEFT JOIN initiative_view i ON i.id = m.initiative LEFT JOIN finance_project p ON p.id = m.project
                 """
                 .formatted(rows);
     }

@@ -6,7 +6,7 @@ import org.hito.platform.PageOf;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link SqlSource} whose pages are converted to another row type. */
-final class ConvertedSource<S, T> extends ListSource<T> {
+public final class ConvertedSource<S, T> extends ListSource<T> {
 
     private final SqlSource<S> source;
     private final Function<List<S>, List<T>> conversion;
@@ -14,6 +14,11 @@ final class ConvertedSource<S, T> extends ListSource<T> {
     ConvertedSource(SqlSource<S> source, Function<List<S>, List<T>> conversion) {
         this.source = source;
         this.conversion = conversion;
+    }
+
+    /** Adds a second conversion, as {@link SqlSource#with} does. */
+    public <R> ConvertedSource<S, R> with(Function<List<T>, List<R>> next) {
+        return new ConvertedSource<>(source, conversion.andThen(next));
     }
 
     @Override

@@ -114,7 +114,7 @@ public final class SqlSource<T> extends ListSource<T> {
     }
 
     /** Converts the rows of each page together, for example to load their names in one query. It must keep their order. */
-    public <R> ListSource<R> with(Function<List<T>, List<R>> conversion) {
+    public <R> ConvertedSource<T, R> with(Function<List<T>, List<R>> conversion) {
         return new ConvertedSource<>(this, conversion);
     }
 

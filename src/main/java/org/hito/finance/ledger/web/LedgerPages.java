@@ -72,7 +72,8 @@ class LedgerPages {
 
     private String show(@Nullable UUID initiative, LedgerFilter filter, boolean mayRecord, Model model) {
         ProvenanceColumns provenance = new ProvenanceColumns(people, origins);
-        RecordList<LedgerEntry> list = lists.of("ledger", entries.source(initiative, filter, provenance::register));
+        RecordList<LedgerEntry> list =
+                lists.of("ledger", entries.source(initiative, filter).with(provenance::register));
         columns(list, initiative == null);
         provenance.addTo(list);
         list.filter(PageFilter.search("q", "ledger.search"))
