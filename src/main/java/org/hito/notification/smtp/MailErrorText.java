@@ -6,6 +6,7 @@ import java.util.regex.Pattern;
 public final class MailErrorText {
 
     private static final Pattern ADDRESS = Pattern.compile("[^\\s<>()\"',;:]+@[^\\s<>()\"',;:]+");
+    private static final Pattern SMTP_REPLY = Pattern.compile("[45]\\d\\d[ -]");
     private static final int LONGEST = 300;
 
     private MailErrorText() {}
@@ -16,7 +17,12 @@ public final class MailErrorText {
         while (cause.getCause() != null && cause.getCause() != cause) {
             cause = cause.getCause();
         }
-        return text(cause.getClass().getSimpleName() + (cause.getMessage() == null ? "" : ": " + cause.getMessage()));
+        String message = cause.getMessage();
+        // Jakarta Mail's class names can mislead: a busy server's reply is an AuthenticationFailedException.
+        if (message != null && SMTP_REPLY.matcher(message).lookingAt()) {
+            return text(message);
+        }
+        return text(cause.getClass().getSimpleName() + (message == null ? "" : ": " + message));
     }
 
     public static String text(String text) {
