@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hito.audit.record.Aspect;
 import org.hito.audit.record.RecordType;
@@ -216,6 +217,18 @@ class GlobalSearchIT {
         assertThat(found.path("corrected").stringValue(null)).isEqualTo(corrected);
         assertThat(open("director", "/search?q=" + typed).getContentAsString().contains("Se muestran los de «"))
                 .isEqualTo(corrected != null);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/search, true", "/movements, false"})
+    void theSearchBoxDoesNotRepeatTheFilterOfAList(String path, boolean shown) throws Exception {
+        String page = open("director", path + "?q=energia").getContentAsString();
+
+        assertThat(Pattern.compile("<input id=\"q-(?:frame|fold)\"[^>]*>")
+                        .matcher(page)
+                        .results())
+                .extracting(it -> it.group().contains("energia"))
+                .containsExactly(shown, shown);
     }
 
     @Test
