@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import org.hito.platform.ActingUser;
 import org.hito.platform.Cursor;
 import org.hito.platform.PageOf;
+import org.hito.platform.RequestCache;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -254,6 +255,12 @@ public class History {
 
     /** The entries that record edits of one record, the newest first. */
     public List<HistoryEntry> of(ChangeLog log, int limit) {
+        return RequestCache.read(new Changes(log, limit), () -> readChanges(log, limit));
+    }
+
+    private record Changes(ChangeLog log, int limit) {}
+
+    private List<HistoryEntry> readChanges(ChangeLog log, int limit) {
         return jdbc.sql(SELECT
                         + " AND e.event = ANY (:events) AND v.data LIKE ALL (:values) ORDER BY e.seq DESC LIMIT :limit")
                 .param("stream", log.stream().name())

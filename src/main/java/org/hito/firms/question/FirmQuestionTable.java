@@ -109,11 +109,14 @@ class FirmQuestionTable {
 
     /** Returns all questions about another subject, newest first. */
     List<FirmQuestion> aboutSubject(UUID subject) {
-        return jdbc.sql(SELECT + " WHERE q.subject = ? ORDER BY q.asked_at DESC, q.id")
+        return RequestCache.read(new AboutSubject(subject), () -> jdbc.sql(
+                        SELECT + " WHERE q.subject = ? ORDER BY q.asked_at DESC, q.id")
                 .param(subject)
                 .query(ROW)
-                .list();
+                .list());
     }
+
+    private record AboutSubject(UUID subject) {}
 
     /** Includes closed questions. */
     List<FirmQuestion> aboutFirmEvent(UUID firmEvent) {

@@ -4,6 +4,7 @@ import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -26,6 +27,12 @@ public class BaselineChanges {
 
     /** Returns the proposal that awaits the council's decision; empty once the initiative is closed. */
     public Optional<BaselineChange> pending(UUID indicator) {
+        return RequestCache.read(new Pending(indicator), () -> readPending(indicator));
+    }
+
+    private record Pending(UUID indicator) {}
+
+    private Optional<BaselineChange> readPending(UUID indicator) {
         return jdbc.sql(
                         SELECT
                                 + """
