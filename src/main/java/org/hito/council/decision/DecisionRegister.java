@@ -51,7 +51,8 @@ public class DecisionRegister {
     private static final String ROUNDS =
             "SELECT r.id, r.closed_at AS decided_at, r.outcome, i.title, i.initiative AS initiative_id"
                     + " FROM council_round r JOIN council_item i ON i.id = r.item WHERE r.status = 'CLOSED'";
-    private static final String SEEN = " AND " + ItemVisibilitySql.visibleCondition("r.id", "");
+    private static final String SEEN =
+            " AND " + ItemVisibilitySql.ANY + " AND " + ItemVisibilitySql.visibleCondition("r.id", "");
 
     private static final String REVIEW_DUE = " AND w.due <= :today AND newer.outcome IS NULL";
 

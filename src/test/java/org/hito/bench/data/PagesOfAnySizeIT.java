@@ -166,6 +166,7 @@ class PagesOfAnySizeIT {
         return asked;
     }
 
+    /** Leaves out the count of a list, which grows until it stops at 1,000 rows. {@code ListsTest} checks that it does. */
     private static Asked read(JdbcTemplate server) {
         Map<String, Long> blocks = new HashMap<>();
         Map<String, Long> rows = new HashMap<>();
@@ -175,6 +176,7 @@ class PagesOfAnySizeIT {
                 SELECT left(regexp_replace(s.query, '\\s+', ' ', 'g'), 300) AS query, s.calls, s.rows, s.shared_blks_hit + s.shared_blks_read AS blocks
                 FROM pg_stat_statements s JOIN pg_database d ON d.oid = s.dbid
                 WHERE d.datname = current_database() AND s.userid <> current_user::regrole
+                  AND s.query NOT LIKE '%ORDER BY % LIMIT %) matching GROUP BY%'
                 """)) {
             blocks.merge((String) row.get("query"), (Long) row.get("blocks"), Long::sum);
             rows.merge((String) row.get("query"), (Long) row.get("rows"), Long::sum);

@@ -3,6 +3,7 @@ package org.hito.project.register.web;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.initiative.ClosureOutcomes;
 import org.hito.initiative.InitiativeChoice;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.Initiatives;
@@ -38,6 +39,7 @@ class ProjectPages {
     private final InitiativeFrames frames;
     private final Initiatives initiatives;
     private final Lists lists;
+    private final ClosureOutcomes outcomes;
 
     ProjectPages(
             ProjectBoard board,
@@ -45,13 +47,15 @@ class ProjectPages {
             ProjectAccess access,
             InitiativeFrames frames,
             Initiatives initiatives,
-            Lists lists) {
+            Lists lists,
+            ClosureOutcomes outcomes) {
         this.board = board;
         this.list = list;
         this.access = access;
         this.frames = frames;
         this.initiatives = initiatives;
         this.lists = lists;
+        this.outcomes = outcomes;
     }
 
     @GetMapping("/projects")
@@ -88,7 +92,8 @@ class ProjectPages {
     /** @param homes null inside an initiative */
     private void show(ProjectQuery query, @Nullable InitiativeChoice homes, boolean asBoard, Model model) {
         Optional<ProjectFilter> filter = query.filter();
-        RecordList<ProjectSummary> table = filter.map(it -> lists.of("projects", list.source(it)))
+        RecordList<ProjectSummary> table = filter.map(
+                        it -> lists.of("projects", list.source(it).with(this::preloadOutcomes)))
                 .orElseGet(() -> lists.of("projects", List.of()));
         columns(table, homes != null);
         if (homes != null) {
@@ -105,6 +110,11 @@ class ProjectPages {
                     .empty("flag-3", "project.list.none", "project.list.none.text")
                     .addTo(model);
         }
+    }
+
+    private List<ProjectSummary> preloadOutcomes(List<ProjectSummary> projects) {
+        outcomes.preload(projects.stream().map(ProjectSummary::initiative).toList());
+        return projects;
     }
 
     private static void columns(RecordList<ProjectSummary> table, boolean acrossInitiatives) {
