@@ -74,7 +74,9 @@ class MarketsTest {
         assertThat(JsonPath.<String>read(steps, "$.items[0].help.name")).isEqualTo("Curso de exportación");
         String page = Answer.of(
                 mvc, 200, get("/initiatives/" + stage.initiative() + "/markets").with(as.visitor(stage.director())));
-        assertThat(page).contains("Ecuador", "Ventas regulares", "Perú").doesNotContain("desde el 1 feb 2025");
+        assertThat(page)
+                .contains("Ecuador", "Ventas regulares", "Perú", "/markets/new")
+                .doesNotContain("desde el 1 feb 2025");
         assertThat(Answer.of(mvc, 200, get("/actors/" + firm).with(as.visitor(stage.director()))))
                 .contains("Ecuador: vende con regularidad");
         assertThat(send(200, stage.director(), get("/api/initiatives/" + stage.initiative() + "/history"), null))
@@ -86,6 +88,16 @@ class MarketsTest {
                 .contains("\"field\":\"reachedOn\"");
         send(404, fixture.registered().director(), get(all), null);
         send(403, fixture.adviser(stage), get(all), null);
+    }
+
+    @Test
+    void withoutFirmsThePageSaysWhatToDoFirst() {
+        Stage stage = fixture.registered();
+
+        String page = Answer.of(
+                mvc, 200, get("/initiatives/" + stage.initiative() + "/markets").with(as.visitor(stage.director())));
+
+        assertThat(page).contains("Vincule primero una").doesNotContain("/markets/new");
     }
 
     private static String step(String firm, String market, String stage, String day, String helped) {
