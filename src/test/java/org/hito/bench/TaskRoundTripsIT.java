@@ -14,6 +14,7 @@ import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
 import org.hito.testing.OwnContext;
 import org.hito.workflow.engine.DeployedForms;
+import org.hito.workflow.engine.FormRoles;
 import org.hito.workflow.task.CompleteTask;
 import org.hito.workflow.task.HandleTask;
 import org.hito.workflow.task.MyTasks;
@@ -65,6 +66,9 @@ class TaskRoundTripsIT {
     @Autowired
     DeployedForms forms;
 
+    @Autowired
+    FormRoles roles;
+
     @Test
     void completionOfATask() {
         UUID initiative = initiative("Turismo de Negocios, Ferias y Convenciones");
@@ -103,7 +107,7 @@ class TaskRoundTripsIT {
     }
 
     /** The current counts. If you raise one, explain why in the commit and update src/docs/reference/measures.md. */
-    private static final int COMPLETE = 18;
+    private static final int COMPLETE = 19;
 
     private static final int BALLOT = 25;
 
@@ -113,10 +117,12 @@ class TaskRoundTripsIT {
                 .findFirst()
                 .orElseThrow();
         warm(task);
-        // the next task's form is read too, but only once after a start
+        // the next task's form and the release's reviews are read too, but only once after a start
         jdbc.query(
                 "SELECT deployment_id_, key_ FROM act_re_camformdef",
                 (row, number) -> forms.in(row.getString(1), row.getString(2)));
+        roles.hasReviews(
+                jdbc.queryForObject("SELECT process_definition FROM inbox_task WHERE id = ?", String.class, task.id()));
         return RoundTrips.of(() -> complete.execute(task.id(), data));
     }
 
