@@ -13,6 +13,7 @@ import org.hito.journey.ReadyTasks.Ready;
 import org.hito.platform.database.ServedDatabase;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
+import org.hito.testing.TestClock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ class TwoInstancesIT {
     @Test
     @Timeout(15 * 60)
     void onlyOneOfThemCompletesAContestedTask(@TempDir Path folder) throws Exception {
+        TestClock.followMachine();
         Path data = folder.resolve("first");
         ExecutorService threads = Executors.newFixedThreadPool(2);
         try (Server first = Server.quickJar(Server.JAR, data, List.of());
@@ -42,6 +44,7 @@ class TwoInstancesIT {
             }
         } finally {
             threads.shutdown();
+            TestClock.reset();
         }
     }
 

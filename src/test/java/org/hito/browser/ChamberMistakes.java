@@ -320,10 +320,12 @@ final class ChamberMistakes {
     }
 
     /** @param shownOn the API path that shows the record */
+    /** An author gives no reason for correcting a comment. */
     private void correctAndAnnul(String type, String id, String field, String wrong, String right, String shownOn) {
         correct(type, id, form -> form.fill(field, right));
         assertThat(get(shownOn).toString()).contains(right).doesNotContain(wrong);
-        assertThat(visitor.open("/records/" + type + "/" + id).text()).contains(right, GROUNDS);
+        assertThat(visitor.open("/records/" + type + "/" + id).text())
+                .contains(right, type.equals("comment") ? wrong : GROUNDS);
 
         annul(type, id);
         assertThat(get(shownOn).toString()).doesNotContain(right);

@@ -203,12 +203,13 @@ class RandomLedgersTest {
             assertShown(overview, currency, year);
             assertShown(reports[0], currency, year);
             assertShown(reports[1], currency, all);
-            assertThat(pdf)
-                    .containsSubsequence(
-                            "Recursos de " + current,
-                            printed(currency, year),
-                            "Recursos de todos los años",
-                            printed(currency, all));
+            assertThat(pdf).containsSubsequence("Recursos de todos los años", printed(currency, all));
+            // The PDF leaves out a table of zeros, with its heading.
+            if (!printed(currency, year).isBlank()) {
+                assertThat(pdf)
+                        .containsSubsequence(
+                                "Recursos de " + current, printed(currency, year), "Recursos de todos los años");
+            }
             assertCells(sheet(workbook, 3), 1, currency, all, "Todos los años");
             assertCells(sheet(workbook, 10), 0, currency, all, "Todos los años");
             assertCells(sheet(workbook, 13), 1, currency, year, String.valueOf(current));

@@ -308,9 +308,10 @@ class SameFiguresTest {
                 .collect(Collectors.toMap(it -> it, it -> money.path(it).decimalValue()));
     }
 
-    /** A page may leave out a figure that is zero. */
+    /** A page may leave out a figure that is zero, and a currency that has only zeros. */
     private static void assertShown(String html, String currency, Map<String, BigDecimal> figures) {
-        String block = between(html, "data-currency=\"" + currency + "\"", "data-currency=");
+        String start = "data-currency=\"" + currency + "\"";
+        String block = html.contains(start) ? between(html, start, "data-currency=") : "";
         figures.forEach((field, value) -> {
             Matcher shown =
                     Pattern.compile("data-money=\"" + field + "\"[^>]*>([^<]*)").matcher(block);

@@ -64,6 +64,11 @@ public final class TestClock {
         shift(SHIFT);
     }
 
+    /** Uses the time of the packaged jar, which has no test clock, until {@link #reset}. */
+    public static void followMachine() {
+        shift(Duration.ZERO);
+    }
+
     /** Lets the time run on from another moment, until {@link #reset}. */
     static void runFrom(Instant moment) {
         shift(Duration.between(Instant.now(), moment).truncatedTo(ChronoUnit.SECONDS));
