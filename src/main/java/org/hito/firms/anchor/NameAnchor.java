@@ -52,19 +52,32 @@ public class NameAnchor implements FormCommand<Initiative, AnchorFirm> {
         return team.permission(initiative);
     }
 
-    /** Firms that the register marks as anchors are offered first, and the first of them is last among the linked firms. */
-    @Override
-    public FormPrefill prefill(Initiative initiative) {
-        Set<UUID> known =
-                anchors.of(initiative.id()).stream().map(it -> it.firm().id()).collect(Collectors.toSet());
-        List<RegisteredParticipant> firms = participation.firms(initiative.id());
-        List<RegisteredParticipant> free = firms.stream()
+    /** @param existing the initiative's anchor firms */
+    public Permission hasCandidates(UUID initiative, List<AnchorFirm> existing) {
+        List<RegisteredParticipant> firms = participation.firms(initiative);
+        return enough(firms, candidates(firms, existing));
+    }
+
+    private static Permission enough(List<RegisteredParticipant> firms, List<RegisteredParticipant> candidates) {
+        return Permission.granted()
+                .unless(firms.size() < 2 || candidates.isEmpty(), () -> new StateConflict("problem.no-firm-to-anchor"));
+    }
+
+    private static List<RegisteredParticipant> candidates(
+            List<RegisteredParticipant> firms, List<AnchorFirm> existing) {
+        Set<UUID> known = existing.stream().map(it -> it.firm().id()).collect(Collectors.toSet());
+        return firms.stream()
                 .filter(it -> !known.contains(it.organisation()))
                 .sorted(Comparator.comparing(it -> !it.actor().anchor()))
                 .toList();
-        if (firms.size() < 2 || free.isEmpty()) {
-            throw new StateConflict("problem.no-firm-to-anchor");
-        }
+    }
+
+    /** Firms that the register marks as anchors are offered first, and the first of them is last among the linked firms. */
+    @Override
+    public FormPrefill prefill(Initiative initiative) {
+        List<RegisteredParticipant> firms = participation.firms(initiative.id());
+        List<RegisteredParticipant> free = candidates(firms, anchors.of(initiative.id()));
+        enough(firms, free).require();
         UUID first = free.get(0).organisation();
         List<RegisteredParticipant> pulled = firms.stream()
                 .sorted(Comparator.comparing(it -> it.organisation().equals(first)))

@@ -15,6 +15,7 @@ import org.hito.command.Target;
 import org.hito.form.FormOption;
 import org.hito.initiative.Initiative;
 import org.hito.organisation.enrolment.Participation;
+import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.register.AddRecord;
 import org.hito.register.Register;
@@ -66,12 +67,19 @@ public class RecordMarketStep extends AddRecord<Initiative, MarketStep> {
         this.clock = clock;
     }
 
+    /** Not a precondition, because a request that names a firm is told why that firm does not take part. */
+    public Permission hasCandidates(UUID initiative) {
+        return any(participation.options(initiative));
+    }
+
+    private static Permission any(List<FormOption> firms) {
+        return Permission.granted().unless(firms.isEmpty(), () -> new StateConflict("problem.no-firm-abroad"));
+    }
+
     @Override
     public FormPrefill prefill(Initiative initiative) {
         FormPrefill standard = super.prefill(initiative);
-        if (standard.options().getOrDefault("firms", List.of()).isEmpty()) {
-            throw new StateConflict("problem.no-firm-abroad");
-        }
+        any(standard.options().getOrDefault("firms", List.of())).require();
         Map<String, List<FormOption>> options = new HashMap<>(standard.options());
         options.put("helped", supportOptions(initiative.id()));
         return new FormPrefill(standard.data(), options);

@@ -96,12 +96,15 @@ public class RecordNeed implements FormCommand<Initiative, Need> {
         return team.permission(initiative);
     }
 
+    /** @param firms the result of {@link #firms} */
+    public Permission hasCandidates(List<FormOption> firms) {
+        return Permission.granted().unless(firms.isEmpty(), () -> new StateConflict("problem.no-firm-to-hear"));
+    }
+
     @Override
     public FormPrefill prefill(Initiative initiative) {
         List<FormOption> firms = firms(initiative.id());
-        if (firms.isEmpty()) {
-            throw new StateConflict("problem.no-firm-to-hear");
-        }
+        hasCandidates(firms).require();
         ObjectNode data = json.createObjectNode().put("saidOn", calendar.today().toString());
         return new FormPrefill(data, Map.of("firms", firms), Map.of(REACHED, "=true"));
     }

@@ -76,12 +76,19 @@ public class FoundNetwork implements FormCommand<Initiative, FirmNetwork> {
         return team.permission(initiative);
     }
 
+    /** Not a precondition, because a request that names a firm is told why that firm does not take part. */
+    public Permission hasCandidates(UUID initiative) {
+        return any(participation.options(initiative));
+    }
+
+    private static Permission any(List<FormOption> firms) {
+        return Permission.granted().unless(firms.isEmpty(), () -> new StateConflict("problem.no-firm-for-network"));
+    }
+
     @Override
     public FormPrefill prefill(Initiative initiative) {
         List<FormOption> firms = participation.options(initiative.id());
-        if (firms.isEmpty()) {
-            throw new StateConflict("problem.no-firm-for-network");
-        }
+        any(firms).require();
         ObjectNode data =
                 json.createObjectNode().put("foundedOn", calendar.today().toString());
         return new FormPrefill(data, Map.of("firms", firms));

@@ -75,6 +75,20 @@ class AnchorFirmsTest {
                 .contains("business.anchor-named", "business.anchor-changed", "business.anchor-ended");
     }
 
+    @Test
+    void theButtonGivesWayToAHintWhenEveryFirmIsAnAnchor() {
+        Stage stage = fixture.registered();
+        String list = "/initiatives/" + stage.initiative() + "/anchors";
+        String first = firm(stage, "Generadora");
+        String second = firm(stage, "Montajes");
+        send(201, stage, post("/api" + list), pulls(first, row(second, 900)));
+        assertThat(page(stage, list)).contains("/anchors/new").doesNotContain("Vincule primero");
+
+        send(201, stage, post("/api" + list), pulls(second, row(first, 100)));
+
+        assertThat(page(stage, list)).contains("Vincule primero").doesNotContain("/anchors/new");
+    }
+
     private String page(Stage stage, String path) {
         return Answer.of(mvc, 200, get(path).cookie(as.cookie(stage.director())));
     }

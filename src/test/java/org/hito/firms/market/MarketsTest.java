@@ -16,6 +16,8 @@ import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
@@ -90,14 +92,15 @@ class MarketsTest {
         send(403, fixture.adviser(stage), get(all), null);
     }
 
-    @Test
-    void withoutFirmsThePageSaysWhatToDoFirst() {
+    @ParameterizedTest
+    @ValueSource(strings = {"/markets", "/needs", "/networks", "/anchors"})
+    void withoutFirmsThePageSaysWhatToDoFirst(String list) {
         Stage stage = fixture.registered();
 
         String page = Answer.of(
-                mvc, 200, get("/initiatives/" + stage.initiative() + "/markets").with(as.visitor(stage.director())));
+                mvc, 200, get("/initiatives/" + stage.initiative() + list).with(as.visitor(stage.director())));
 
-        assertThat(page).contains("Vincule primero una").doesNotContain("/markets/new");
+        assertThat(page).contains("Vincule primero").doesNotContain(list + "/new");
     }
 
     private static String step(String firm, String market, String stage, String day, String helped) {

@@ -11,7 +11,6 @@ import org.hito.firms.anchor.NameAnchor;
 import org.hito.identity.People;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.Initiatives;
-import org.hito.organisation.enrolment.Participation;
 import org.hito.platform.Ids;
 import org.hito.platform.web.ListExport;
 import org.springframework.stereotype.Controller;
@@ -29,7 +28,6 @@ class AnchorPages {
     private final People people;
     private final Initiatives initiatives;
     private final Commands commands;
-    private final Participation participation;
 
     AnchorPages(
             AnchorFirms anchors,
@@ -37,15 +35,13 @@ class AnchorPages {
             InitiativeFrames frames,
             People people,
             Initiatives initiatives,
-            Commands commands,
-            Participation participation) {
+            Commands commands) {
         this.anchors = anchors;
         this.anchorMapBuilder = anchorMapBuilder;
         this.frames = frames;
         this.people = people;
         this.initiatives = initiatives;
         this.commands = commands;
-        this.participation = participation;
     }
 
     @GetMapping("/initiatives/{id}/anchors")
@@ -55,10 +51,7 @@ class AnchorPages {
         model.addAttribute("all", all);
         model.addAttribute("map", anchorMapBuilder.map(initiative, all));
         model.addAttribute("initiative", frames.of(initiative));
-        model.addAttribute(
-                "records",
-                commands.permits(NameAnchor.class, initiatives.get(initiative))
-                        && (!all.isEmpty() || participation.firms(initiative).size() > 1));
+        model.addAttribute("records", commands.permits(NameAnchor.class, initiatives.get(initiative)));
         ListExport.offer(model, "anchors", all)
                 .column("firm", it -> it.firm().name())
                 .column("firms", it -> it.firms())

@@ -13,7 +13,6 @@ import org.hito.firms.market.Markets;
 import org.hito.firms.market.RecordMarketStep;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
-import org.hito.organisation.enrolment.Participation;
 import org.hito.platform.Ids;
 import org.hito.platform.list.Lists;
 import org.hito.platform.list.PageFilter;
@@ -35,21 +34,13 @@ class MarketPages {
     private final InitiativeAccess access;
     private final Commands commands;
     private final Lists lists;
-    private final Participation participation;
 
-    MarketPages(
-            Markets markets,
-            InitiativeFrames frames,
-            InitiativeAccess access,
-            Commands commands,
-            Lists lists,
-            Participation participation) {
+    MarketPages(Markets markets, InitiativeFrames frames, InitiativeAccess access, Commands commands, Lists lists) {
         this.markets = markets;
         this.frames = frames;
         this.access = access;
         this.commands = commands;
         this.lists = lists;
-        this.participation = participation;
     }
 
     /**
@@ -74,8 +65,7 @@ class MarketPages {
         model.addAttribute("initiative", frames.of(initiative));
         boolean mayRecord = commands.permits(RecordMarketStep.class, access.visible(initiative));
         model.addAttribute("records", mayRecord);
-        model.addAttribute(
-                "hasFirms", mayRecord && !participation.firms(initiative).isEmpty());
+
         model.addAttribute("stages", MarketStage.values());
         model.addAttribute("markets", byMarket(latestSteps));
         RecordList<MarketStep> list = lists.of(

@@ -14,7 +14,6 @@ import org.hito.firms.network.FoundNetwork;
 import org.hito.firms.network.NetworkEventKind;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
-import org.hito.organisation.enrolment.Participation;
 import org.hito.platform.Ids;
 import org.hito.platform.list.Column;
 import org.hito.platform.list.Lists;
@@ -33,7 +32,6 @@ class FirmNetworkPages {
     private final Documents documents;
     private final InitiativeAccess access;
     private final Commands commands;
-    private final Participation participation;
     private final Lists lists;
 
     FirmNetworkPages(
@@ -42,14 +40,12 @@ class FirmNetworkPages {
             Documents documents,
             InitiativeAccess access,
             Commands commands,
-            Participation participation,
             Lists lists) {
         this.networks = networks;
         this.frames = frames;
         this.documents = documents;
         this.access = access;
         this.commands = commands;
-        this.participation = participation;
         this.lists = lists;
     }
 
@@ -58,10 +54,7 @@ class FirmNetworkPages {
         UUID initiative = Ids.ofInitiative(id);
         List<FirmNetwork> all = networks.of(initiative);
         model.addAttribute("initiative", frames.of(initiative));
-        model.addAttribute(
-                "records",
-                commands.permits(FoundNetwork.class, access.visible(initiative))
-                        && (!all.isEmpty() || !participation.options(initiative).isEmpty()));
+        model.addAttribute("records", commands.permits(FoundNetwork.class, access.visible(initiative)));
         RecordList<FirmNetwork> list = lists.of("networks", all);
         Column<FirmNetwork> name = list.text("name", FirmNetwork::name)
                 .heading("firm-network.name")

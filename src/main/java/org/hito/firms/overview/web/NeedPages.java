@@ -83,7 +83,7 @@ class NeedPages {
         List<UUID> askedFirms = open.stream().map(it -> it.firm().id()).toList();
         model.addAttribute("asked", askedFirms);
         List<FormOption> firms = records ? record.firms(initiative) : List.of();
-        model.addAttribute("hasFirms", !firms.isEmpty());
+        model.addAttribute("candidates", firms);
         model.addAttribute(
                 "firms",
                 firms.stream()
