@@ -127,24 +127,26 @@ class NotificationRulesTest {
         Council council = fixture.council(3);
         UUID secretary = fixture.person("secretary", "SECRETARY");
         UUID minutes = UUID.randomUUID();
+        Timestamp now = Timestamp.from(WEDNESDAY);
         jdbc.update(
                 """
                 INSERT INTO council_minutes (id, body, number, session, chair, secretary, about, text, digest, drafted_at, status)
-                VALUES (?, ?, 1, gen_random_uuid(), ?, ?, past_change(), ?, '', past_change(), 'DRAFT')
+                VALUES (?, ?, 1, gen_random_uuid(), ?, ?, ?, ?, '', ?, 'DRAFT')
                 """,
                 minutes,
                 council.body(),
                 council.members().get(0),
                 secretary,
-                "{\"es\":{\"title\":\"Acta núm. 1\",\"body\":\"C\",\"parts\":[]},\"en\":{\"title\":\"Minutes no. 1\",\"body\":\"C\",\"parts\":[]}}");
+                now,
+                "{\"es\":{\"title\":\"Acta núm. 1\",\"body\":\"C\",\"parts\":[]},\"en\":{\"title\":\"Minutes no. 1\",\"body\":\"C\",\"parts\":[]}}",
+                now);
         happens(new MinutesDrafted(minutes, council.body()));
         mailJob.run();
         assertThat(sender.gone).hasSize(1);
         Mail mail = sender.to(council.members().get(0)).get(0);
         assertThat(mail.subject()).isEqualTo("Acta por aprobar: Acta núm. 1");
         assertThat(mail.plain()).contains("/minutes/" + minutes);
-        jdbc.update(
-                "UPDATE council_minutes SET status = 'APPROVED', approved_at = past_change() WHERE id = ?", minutes);
+        jdbc.update("UPDATE council_minutes SET status = 'APPROVED', approved_at = ? WHERE id = ?", now, minutes);
         happens(new MinutesDrafted(minutes, council.body()));
         happens(new MinutesApproved(minutes, council.body()));
         mailJob.run();

@@ -58,7 +58,7 @@ class DemonstrationReportTest {
     void theBudgetOnPageOneAddsUpAcrossAndDown() throws Exception {
         String page = firstPage("");
         String table =
-                page.substring(page.indexOf("Financiación de la operación"), page.indexOf("Estado de las iniciativas"));
+                page.substring(page.indexOf("Financiación de la operación")).split("Estado de las iniciativas", 2)[0];
         List<long[]> rows = BUDGET_ROW
                 .matcher(table)
                 .results()

@@ -324,6 +324,7 @@ class ListsTest {
                 .getResponse();
     }
 
+    /** They are not overdue, so the counter in the page's header does not read them. */
     private List<String> todos(Stage stage, int count) {
         return jdbc.sql(
                         """
@@ -333,7 +334,7 @@ class ListsTest {
                         """)
                 .param("initiative", stage.initiative())
                 .param("person", stage.director())
-                .param("due", FIRST_DAY)
+                .param("due", FIRST_DAY.plusYears(50))
                 .param("count", count)
                 .query(String.class)
                 .list();
