@@ -160,7 +160,13 @@ final class ChamberMistakes {
         String comment = api.call(201, director, "POST /api/comments/todos/" + todo, Map.of("text", "Falta la tarima"))
                 .path("id")
                 .asString();
-        correctAndAnnul("comment", comment, "text", "Falta la tarima", "Falta la carpa", initiative + "/comments");
+        correct("comment", comment, form -> form.fill("text", "Falta la carpa"));
+        assertThat(get(initiative + "/comments").toString())
+                .contains("Falta la carpa")
+                .doesNotContain("Falta la tarima");
+        assertThat(visitor.open("/records/comment/" + comment).text()).contains("Falta la carpa", "Falta la tarima");
+        annul("comment", comment);
+        assertThat(get(initiative + "/comments").toString()).doesNotContain("Falta la carpa");
 
         String list = initiative + "/communications";
         String communication = enter(
@@ -320,12 +326,10 @@ final class ChamberMistakes {
     }
 
     /** @param shownOn the API path that shows the record */
-    /** An author gives no reason for correcting a comment. */
     private void correctAndAnnul(String type, String id, String field, String wrong, String right, String shownOn) {
         correct(type, id, form -> form.fill(field, right));
         assertThat(get(shownOn).toString()).contains(right).doesNotContain(wrong);
-        assertThat(visitor.open("/records/" + type + "/" + id).text())
-                .contains(right, type.equals("comment") ? wrong : GROUNDS);
+        assertThat(visitor.open("/records/" + type + "/" + id).text()).contains(right, GROUNDS);
 
         annul(type, id);
         assertThat(get(shownOn).toString()).doesNotContain(right);

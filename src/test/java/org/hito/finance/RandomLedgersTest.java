@@ -1,6 +1,8 @@
 package org.hito.finance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.hito.testing.ShownMoney.assertShown;
+import static org.hito.testing.ShownMoney.written;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -13,12 +15,9 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -326,17 +325,6 @@ class RandomLedgersTest {
                 .isEqualByComparingTo(BigDecimal.valueOf(value)));
     }
 
-    /** A page may leave out a figure that is zero. */
-    private static void assertShown(String html, String currency, Map<String, Long> expected) {
-        String[] parts = html.split("data-currency=\"" + currency + "\"", 2);
-        String block = parts.length == 1 ? "" : parts[1].split("data-currency=", 2)[0];
-        expected.forEach((field, value) -> {
-            Matcher shown =
-                    Pattern.compile("data-money=\"" + field + "\"[^>]*>([^<]*)").matcher(block);
-            assertThat(shown.find() ? shown.group(1) : "0").as(field).isEqualTo(written(value));
-        });
-    }
-
     private String statement(int funder) {
         return "/api/actors/" + funders.get(funder).path("id").asString() + "/statement";
     }
@@ -382,10 +370,6 @@ class RandomLedgersTest {
 
     private static long sum(JsonNode rows, String field) {
         return rows.valueStream().mapToLong(it -> it.required(field).asLong()).sum();
-    }
-
-    private static String written(long amount) {
-        return String.format(Locale.ROOT, "%,d", amount).replace(',', '.');
     }
 
     private static <T> List<T> shuffled(List<T> items, Random random) {

@@ -1,6 +1,7 @@
 package org.hito.journey;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.hito.testing.ShownMoney.assertShown;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.dhatim.fastexcel.reader.Cell;
@@ -23,6 +23,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
+import org.hito.testing.ShownMoney;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -308,17 +309,6 @@ class SameFiguresTest {
                 .collect(Collectors.toMap(it -> it, it -> money.path(it).decimalValue()));
     }
 
-    /** A page may leave out a figure that is zero, and a currency that has only zeros. */
-    private static void assertShown(String html, String currency, Map<String, BigDecimal> figures) {
-        String start = "data-currency=\"" + currency + "\"";
-        String block = html.contains(start) ? between(html, start, "data-currency=") : "";
-        figures.forEach((field, value) -> {
-            Matcher shown =
-                    Pattern.compile("data-money=\"" + field + "\"[^>]*>([^<]*)").matcher(block);
-            assertThat(shown.find() ? shown.group(1) : "0").as(field).isEqualTo(written(value));
-        });
-    }
-
     private static void assertCells(Row row, int first, Map<String, BigDecimal> figures) {
         figures.forEach((field, value) -> assertThat(
                         row.getCellAsNumber(first + FIELDS.indexOf(field)).orElseThrow())
@@ -340,11 +330,7 @@ class SameFiguresTest {
                     .filter(it -> it.signum() != 0)
                     .ifPresent(it -> row.add(2, it));
         }
-        return row.stream().map(it -> written(it)).collect(Collectors.joining(" ", currency + " ", " "));
-    }
-
-    private static String written(BigDecimal amount) {
-        return String.format(SPANISH, "%,.2f", amount).replace(",00", "");
+        return row.stream().map(ShownMoney::written).collect(Collectors.joining(" ", currency + " ", " "));
     }
 
     private Row row(byte[] workbook, String sheet, String... start) throws IOException {
