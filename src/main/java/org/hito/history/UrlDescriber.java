@@ -45,7 +45,8 @@ class UrlDescriber {
      * @param names of the records whose ids it contains
      */
     String describe(String path, Map<UUID, String> names) {
-        List<String> steps = Arrays.stream(path.replaceFirst("[?#].*", "").split("/", -1))
+        List<String> steps = Arrays.stream(
+                        pageOfStream(path).replaceFirst("[?#].*", "").split("/", -1))
                 .filter(it -> !it.isEmpty() && !it.equals("api"))
                 .toList();
         if (steps.isEmpty()) {
@@ -63,6 +64,13 @@ class UrlDescriber {
                 .orElseGet(() -> message("place.named", kind));
         String whole = part(steps).map(it -> message("place.part", thing, it)).orElse(thing);
         return day(path).map(it -> message("place.at", whole, it)).orElse(whole);
+    }
+
+    /** The alarm of a deleted record that has no page holds the name of its audit stream instead of a URL. */
+    private static String pageOfStream(String path) {
+        return path.replaceFirst("^initiative:", "/initiatives/")
+                .replaceFirst("^body:", "/bodies/")
+                .replaceFirst("^system$", "/audit/system");
     }
 
     /** Whether the records at this first segment of a path have a declared title. */

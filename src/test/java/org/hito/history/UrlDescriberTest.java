@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,6 +53,16 @@ class UrlDescriberTest {
                 .isEqualTo("«Auditoría», registro de eventos");
         assertThat(urlDescriber.describe("/rounds/7a03435e-0000-4000-8000-000000000000", names))
                 .isEqualTo("«Votaciones» 7a03435e…");
+    }
+
+    @Test
+    void describesAnAuditStreamLikeItsPage() {
+        UUID id = UUID.randomUUID();
+        Map<UUID, String> names = Map.of(id, "Construcción");
+
+        assertThat(Stream.of(AuditStream.initiative(id), AuditStream.body(id), AuditStream.SYSTEM, AuditStream.MODELS))
+                .map(it -> urlDescriber.describe(it.name(), names))
+                .containsExactly("«Construcción»", "«Construcción»", "«Auditoría», accesos y consultas", "«Diagramas»");
     }
 
     /** A charge is described by a short name that shows whose it is, instead of by its id. */

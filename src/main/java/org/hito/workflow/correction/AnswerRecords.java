@@ -198,7 +198,7 @@ class AnswerRecords implements RecordDeclaration {
 
         /** The task of a deleted answer still names its record. */
         @Override
-        public @Nullable String page(AuditStream history, Map<String, String> named) {
+        public String page(AuditStream history, Map<String, String> named) {
             return jdbc.sql(
                             "SELECT business_key FROM inbox_entry WHERE task = :task UNION SELECT business_key FROM inbox_task WHERE id = :task LIMIT 1")
                     .param(TASK, named.get(TASK))
@@ -208,7 +208,7 @@ class AnswerRecords implements RecordDeclaration {
                     .filter(it -> !history.equals(AuditStream.initiative(it)))
                     .flatMap(records::page)
                     .or(() -> history.initiative().map(PAGE::formatted))
-                    .orElse(null);
+                    .orElse(SYSTEM);
         }
     }
 }

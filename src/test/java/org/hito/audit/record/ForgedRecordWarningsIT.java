@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import org.hito.annulment.RecordSample;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
@@ -51,7 +52,7 @@ class ForgedRecordWarningsIT {
             "boolean",
             "NOT %s",
             "text",
-            "regexp_replace(regexp_replace(%s, '([a-z]) ([a-zA-Z])', '\\1 falso \\2'), '^([0-9])[0-8]', '\\19')");
+            "regexp_replace(regexp_replace(%s, '([a-z]) ([a-zA-Z])', '\\1 falso \\2'), '^([0-9])[0-8](?![0-9a-f]{6}-)', '\\19')");
 
     /** For types of which the demonstration has no record with such a value, the forger invents one. */
     private static final Map<String, String> INVENTED = Map.of(
@@ -111,6 +112,7 @@ class ForgedRecordWarningsIT {
             for (RecordType<?> type : compared) {
                 forge(owner, type);
             }
+            deleteAnAnswerWithoutInitiative(owner);
         }
 
         assertThat(compared).hasSizeGreaterThan(50);
@@ -159,11 +161,38 @@ class ForgedRecordWarningsIT {
         faults.add(type.name() + ": no forgery was noticed");
     }
 
+    /** With another task id, the logged answer has no row that names its record. */
+    private void deleteAnAnswerWithoutInitiative(JdbcTemplate owner) {
+        String task = owner.queryForObject(
+                "SELECT min(task) FROM inbox_entry WHERE initiative IS NULL AND form = 'answer-finding'", String.class);
+        String other = UUID.randomUUID().toString();
+        String move = "UPDATE inbox_entry SET task = ? WHERE task = ?";
+        RecordType<?> answers = types.all().stream()
+                .filter(it -> it.name().equals("answer"))
+                .findFirst()
+                .orElseThrow();
+        owner.update(move, other, task);
+        try {
+            expectWarnings(
+                    answers,
+                    check.differences(it -> it.name().equals("answer")).stream()
+                            .filter(it -> it.ids().containsValue(task))
+                            .findFirst()
+                            .orElseThrow());
+        } finally {
+            owner.update(move, task, other);
+        }
+    }
+
     private void expectWarnings(RecordType<?> type, Difference found) {
+        if (found.path() == null) {
+            faults.add(type.name() + ": no page shows " + found);
+            return;
+        }
         check.compare();
         String warning = texts.getMessage("portfolio.difference.here.auditor", null, Locale.forLanguageTag("es"));
         expect(type, "/", "href=\"" + found.path() + "\"");
-        List<String> pages = new ArrayList<>(List.of(String.valueOf(found.path())));
+        List<String> pages = new ArrayList<>(List.of(found.path()));
         new AuditStream(found.stream()).initiative().ifPresent(id -> type.all(Aspect.InitiativeSection.class)
                 .forEach(it -> pages.add(it.path().replace("{id}", id.toString()))));
         for (String page : pages) {
