@@ -112,6 +112,18 @@ class LongListsIT {
     }
 
     @Test
+    void listsAcrossInitiativesNameTheLastFullCheck() throws Exception {
+        check.compare();
+
+        for (String page : List.of("/projects", "/decisions", "/movements")) {
+            assertThat(open(page))
+                    .as(page)
+                    .contains(
+                            "no se compara por completo con el historial al abrirla; la última verificación completa (");
+        }
+    }
+
+    @Test
     void theReadersPageAlwaysOffersItsFilters() throws Exception {
         MoneyFixture fixture = new MoneyFixture(context);
 

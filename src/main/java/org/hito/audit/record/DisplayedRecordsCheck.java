@@ -19,6 +19,7 @@ import org.hito.audit.Difference;
 import org.hito.audit.PartialRecordCheck;
 import org.hito.audit.PartialRecordCheck.Passed;
 import org.hito.audit.RecordCheck;
+import org.hito.platform.AsOfTime;
 import org.hito.platform.Ids;
 import org.hito.platform.list.VisibleRows;
 import org.springframework.stereotype.Component;
@@ -27,8 +28,14 @@ import org.springframework.stereotype.Component;
 @Component
 public class DisplayedRecordsCheck {
 
-    /** @param partial whether records that the page does not list were left to the full check */
-    public record Result(List<Difference> differences, boolean partial) {}
+    /** Which of a page's records were compared. The others are left to the full check. */
+    public enum Scope {
+        ALL,
+        VISIBLE_ROWS,
+        NOT_ALL
+    }
+
+    public record Result(List<Difference> differences, Scope scope) {}
 
     private static final Pattern SECTION = Pattern.compile("/initiatives/([^/]+)/[a-z-]+");
     private static final Pattern TOP_LEVEL = Pattern.compile("/[a-z-]+");
@@ -73,7 +80,10 @@ public class DisplayedRecordsCheck {
                 .filter(it -> compared.stream().anyMatch(displayed -> displayed.covers(it)))
                 .forEach(found::add));
         all.forEach(it -> found.addAll(listed(it)));
-        return new Result(found, !ofList.isEmpty());
+        if (!ofList.isEmpty()) {
+            return new Result(found, Scope.VISIBLE_ROWS);
+        }
+        return new Result(found, AsOfTime.read() == null && pages.isUncomparedList(page) ? Scope.NOT_ALL : Scope.ALL);
     }
 
     /** Empty for a record's own page. */

@@ -84,6 +84,10 @@ class RecordsOnPages {
                 .toList();
     }
 
+    boolean isUncomparedList(String page) {
+        return pages.obtain().stream().anyMatch(it -> it.mode == Mode.LIST && it.path.equals(page));
+    }
+
     /** A list repeats whatever the pages of its records warn of, such as a forged answer in one of their steps. */
     private Optional<DisplayedRecords> listed(String page) {
         Matcher list = INITIATIVE_PAGE.matcher(page);

@@ -18,6 +18,7 @@ import org.hito.audit.History.EntryRef;
 import org.hito.audit.RecordAlarm;
 import org.hito.audit.RecordCheck;
 import org.hito.audit.record.DisplayedRecordsCheck;
+import org.hito.audit.record.DisplayedRecordsCheck.Scope;
 import org.hito.audit.record.KnownDifferences;
 import org.hito.history.AuditNames;
 import org.hito.history.DifferenceFormatter;
@@ -77,9 +78,9 @@ public class AuditDifferences {
      * The differences between a page's records and the audit log.
      *
      * @param lines both values, for auditors; others learn only that differences exist
-     * @param partial set if only the visible rows were compared
+     * @param partial set if some records were left to the full check
      */
-    public record PageDifferences(boolean any, List<Line> lines, @Nullable PartialNote partial) {}
+    public record PageDifferences(boolean any, List<Line> lines, Scope scope, @Nullable PartialNote partial) {}
 
     /**
      * What a long list says about the last full check.
@@ -102,21 +103,22 @@ public class AuditDifferences {
     /** For auditors, the page's records are compared when it is opened. Others get the result of the last comparison. */
     public PageDifferences on(String page) {
         if (isRefused() && !isAuditor()) {
-            return new PageDifferences(false, List.of(), null);
+            return new PageDifferences(false, List.of(), Scope.ALL, null);
         }
         Set<Difference> found = new LinkedHashSet<>();
         boolean audits = isAuditor();
-        boolean partial = false;
+        Scope scope = Scope.ALL;
         if (audits) {
             DisplayedRecordsCheck.Result compared = displayedRecordsCheck.on(page);
             found.addAll(compared.differences());
-            partial = compared.partial();
+            scope = compared.scope();
         }
         found.addAll(known.on(page));
         return new PageDifferences(
                 !found.isEmpty(),
                 audits && !found.isEmpty() ? differenceFormatter.lines(List.copyOf(found)) : List.of(),
-                partial
+                scope,
+                scope != Scope.ALL
                         ? PartialNote.of(
                                 check.lastFullCheck().orElse(null),
                                 !found.isEmpty() || !known.all().isEmpty())
