@@ -89,6 +89,7 @@ class AnotherChamberIT {
         inviteTheCouncilFromAList();
         PlainVisitor ana = inviteAColleagueAtAMistypedAddress();
         registerAnInitiative();
+        mistakes().offerAServiceBeforeAnyFirmExists();
         replaceTheProfessional(ana);
         workUntilTheSubmission();
         correctTheRegion();

@@ -41,6 +41,14 @@ final class ChamberMistakes {
         this.today = today;
     }
 
+    void offerAServiceBeforeAnyFirmExists() {
+        String service = offerService("Curso de poda");
+        assertThat(visitor.open("/services/" + service).text())
+                .contains("Registre primero la que recibió el servicio")
+                .doesNotContain("Registrar una entrega");
+        annul("service", service);
+    }
+
     /** Recalls the submitted milestone and submits it again. Returns the page of the new vote. */
     String submitTheMilestoneTooEarly() {
         String first = openRound().orElseThrow();
@@ -99,14 +107,7 @@ final class ChamberMistakes {
     }
 
     private void correctAServiceAndItsDelivery(String firm, String wrongFirm) {
-        String service = enter(
-                "/services",
-                Map.of(
-                        "initiative", id(initiative),
-                        "name", "Curso de cata",
-                        "line", "TRAINING",
-                        "charging", "FREE",
-                        "description", "Veinte horas"));
+        String service = offerService("Curso de cata");
         correct("service", service, form -> form.fill("name", "Curso de tueste"));
         assertThat(get("/services/" + service).path("name").asString()).isEqualTo("Curso de tueste");
 
@@ -160,13 +161,8 @@ final class ChamberMistakes {
         String comment = api.call(201, director, "POST /api/comments/todos/" + todo, Map.of("text", "Falta la tarima"))
                 .path("id")
                 .asString();
-        correct("comment", comment, form -> form.fill("text", "Falta la carpa"));
-        assertThat(get(initiative + "/comments").toString())
-                .contains("Falta la carpa")
-                .doesNotContain("Falta la tarima");
-        assertThat(visitor.open("/records/comment/" + comment).text()).contains("Falta la carpa", "Falta la tarima");
-        annul("comment", comment);
-        assertThat(get(initiative + "/comments").toString()).doesNotContain("Falta la carpa");
+        String wrong = "Falta la tarima";
+        correctAndAnnul("comment", comment, "text", wrong, "Falta la carpa", initiative + "/comments", wrong);
 
         String list = initiative + "/communications";
         String communication = enter(
@@ -302,6 +298,22 @@ final class ChamberMistakes {
         return firm;
     }
 
+    private String offerService(String name) {
+        return enter(
+                "/services",
+                Map.of(
+                        "initiative",
+                        id(initiative),
+                        "name",
+                        name,
+                        "line",
+                        "TRAINING",
+                        "charging",
+                        "FREE",
+                        "description",
+                        "Veinte horas"));
+    }
+
     private String defineIndicator(String name) {
         Map<String, Object> data = new HashMap<>(Map.of(
                 "subject", "INITIATIVE",
@@ -327,9 +339,14 @@ final class ChamberMistakes {
 
     /** @param shownOn the API path that shows the record */
     private void correctAndAnnul(String type, String id, String field, String wrong, String right, String shownOn) {
+        correctAndAnnul(type, id, field, wrong, right, shownOn, GROUNDS);
+    }
+
+    private void correctAndAnnul(
+            String type, String id, String field, String wrong, String right, String shownOn, String inHistory) {
         correct(type, id, form -> form.fill(field, right));
         assertThat(get(shownOn).toString()).contains(right).doesNotContain(wrong);
-        assertThat(visitor.open("/records/" + type + "/" + id).text()).contains(right, GROUNDS);
+        assertThat(visitor.open("/records/" + type + "/" + id).text()).contains(right, inHistory);
 
         annul(type, id);
         assertThat(get(shownOn).toString()).doesNotContain(right);

@@ -142,6 +142,17 @@ public class DeliverService
         return Permission.granted();
     }
 
+    /** A service that has deliveries needs no query to know that firms exist. */
+    public Permission hasCandidates(ClusterService service) {
+        return service.deliveries() > 0
+                ? Permission.granted()
+                : any(deliveryFirmOptions.likely(service.initiative(), Set.of()));
+    }
+
+    private static Permission any(List<FormOption> firms) {
+        return Permission.granted().unless(firms.isEmpty(), () -> new StateConflict("problem.no-firm-to-serve"));
+    }
+
     @Override
     public FormPrefill prefill(Scope scope) {
         List<ClusterService> offered =
@@ -157,9 +168,7 @@ public class DeliverService
         }
         ClusterService first = offered.get(0);
         List<FormOption> firms = deliveryFirmOptions.offered(first, served(first));
-        if (firms.isEmpty()) {
-            throw new StateConflict("problem.no-firm-to-serve");
-        }
+        any(firms).require();
         // API clients may send the initial data back. The page replaces the firm with the chosen one.
         ObjectNode data = json.createObjectNode()
                 .put("service", first.id().toString())

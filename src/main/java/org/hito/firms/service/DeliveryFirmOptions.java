@@ -81,7 +81,7 @@ class DeliveryFirmOptions {
     }
 
     /** Ranks firms: first those not recently served, then those of the initiative, then those with enough data, then by name. */
-    private List<FormOption> likely(UUID initiative, Collection<UUID> served) {
+    List<FormOption> likely(UUID initiative, Collection<UUID> served) {
         return jdbc.sql(LIKELY)
                 .param("served", served.toArray(UUID[]::new))
                 .param("initiative", initiative)
