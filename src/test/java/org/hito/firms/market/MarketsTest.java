@@ -17,7 +17,7 @@ import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
@@ -93,14 +93,19 @@ class MarketsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/markets", "/needs", "/networks", "/anchors"})
-    void withoutFirmsThePageSaysWhatToDoFirst(String list) {
+    @CsvSource({
+        "/markets, Vincule primero una; los requisitos pendientes",
+        "/needs, no tiene empresas todavía. Vincule primero una.",
+        "/networks, Vincule primero las que formarán la red.",
+        "/anchors, Vincule primero a las demás."
+    })
+    void withoutFirmsThePageSaysWhatToDoFirst(String list, String advice) {
         Stage stage = fixture.registered();
 
         String page = Answer.of(
                 mvc, 200, get("/initiatives/" + stage.initiative() + list).with(as.visitor(stage.director())));
 
-        assertThat(page).contains("Vincule primero").doesNotContain(list + "/new");
+        assertThat(page).contains(advice).doesNotContain(list + "/new");
     }
 
     private static String step(String firm, String market, String stage, String day, String helped) {

@@ -65,7 +65,6 @@ class MarketPages {
         model.addAttribute("initiative", frames.of(initiative));
         boolean mayRecord = commands.permits(RecordMarketStep.class, access.visible(initiative));
         model.addAttribute("records", mayRecord);
-
         model.addAttribute("stages", MarketStage.values());
         model.addAttribute("markets", byMarket(latestSteps));
         RecordList<MarketStep> list = lists.of(
