@@ -7,7 +7,7 @@ export async function fetchPage(address, options) {
     const page = new DOMParser().parseFromString(await response.text(), "text/html");
     const { ok, redirected, url } = response;
     // The layout has this template only for a user who is signed in.
-    return page.getElementById("row-editor") && { ok, redirected, url, page, form: page.querySelector("#page > form[method=post]") };
+    return page.getElementById("row-editor") && { ok, redirected, url, page, form: page.querySelector("#page > form[method=post]:not(#unsent)") };
   } catch {
     return null;
   }

@@ -71,6 +71,7 @@ class AccessMatrixTest {
             "POST /api/firm/initiatives/{id}/needs",
             "POST /api/firm/questions/{id}/answer",
             "GET /me",
+            "GET /me/signed-in",
             "GET /me/password",
             "POST /me/password",
             "POST /me/password-check",

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
+import org.hito.platform.CurrentUser;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,18 +38,21 @@ public class ProblemRenderer {
     private final JsonMapper json;
     private final RejectionRecorder recorder;
     private final SizeLimitMessages limits;
+    private final CurrentUser currentUser;
 
     ProblemRenderer(
             MessageSource texts,
             LocaleResolver locales,
             JsonMapper json,
             RejectionRecorder recorder,
-            SizeLimitMessages limits) {
+            SizeLimitMessages limits,
+            CurrentUser currentUser) {
         this.texts = texts;
         this.locales = locales;
         this.json = json;
         this.recorder = recorder;
         this.limits = limits;
+        this.currentUser = currentUser;
     }
 
     /** Sends an error from a filter. A page is rendered by the error dispatch that follows. */
@@ -60,7 +65,8 @@ public class ProblemRenderer {
             render(problem, failure, request, response);
             return;
         }
-        request.setAttribute(KEPT, new StoredProblem(problem, failure));
+        request.setAttribute(
+                KEPT, new StoredProblem(problem, failure, UnsentForm.of(request).orElse(null)));
         response.sendError(problem.status().value());
     }
 
@@ -110,6 +116,14 @@ public class ProblemRenderer {
             return null;
         }
         ModelAndView page = new ModelAndView("error", body);
+        Optional<UnsentForm> unsent = request.getAttribute(KEPT) instanceof StoredProblem stored
+                ? Optional.ofNullable(stored.unsent)
+                : UnsentForm.of(request);
+        unsent.ifPresent(it -> {
+            page.setViewName("unsent-form");
+            page.addObject(
+                    "unsent", UnsentFormPage.of(it, problem, currentUser.get().person()));
+        });
         page.setStatus(problem.status());
         return page;
     }
@@ -183,5 +197,6 @@ public class ProblemRenderer {
         }
     }
 
-    private record StoredProblem(Problem problem, Throwable failure) {}
+    /** @param unsent is read before the error dispatch, which has another method and path */
+    private record StoredProblem(Problem problem, Throwable failure, @Nullable UnsentForm unsent) {}
 }

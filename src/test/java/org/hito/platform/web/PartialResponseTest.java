@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.mock;
 
+import org.hito.platform.CurrentUser;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -23,7 +24,8 @@ class PartialResponseTest {
             mock(LocaleResolver.class),
             new JsonMapper(),
             mock(RejectionRecorder.class),
-            mock(SizeLimitMessages.class));
+            mock(SizeLimitMessages.class),
+            new CurrentUser());
 
     @Test
     void failureAfterTheResponseIsCommittedIsLoggedAndRethrown(CapturedOutput log) {

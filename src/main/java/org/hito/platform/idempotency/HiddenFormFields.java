@@ -5,22 +5,26 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import org.hito.platform.PersonPrincipal;
+import org.hito.platform.web.UnsentForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.crypto.keygen.Base64StringKeyGenerator;
 import org.springframework.security.crypto.keygen.StringKeyGenerator;
 import org.springframework.stereotype.Component;
 import org.springframework.web.servlet.support.RequestDataValueProcessor;
 
 /**
- * Adds a hidden idempotency key to every POST form, so that a double click takes effect once. Spring uses a single processor
- * for hidden fields, so this wraps the one for the CSRF token.
+ * Adds two hidden fields to every POST form: an idempotency key, so that a double click takes effect once, and the form's
+ * {@link UnsentForm#AUTHOR}. Spring uses a single processor for hidden fields, so this wraps the one for the CSRF token.
  */
 @Component
-class FormIdempotencyKeys implements BeanPostProcessor {
+class HiddenFormFields implements BeanPostProcessor {
 
-    private static final String POSTS = FormIdempotencyKeys.class.getName() + ".posts";
-    private static final String KEY = FormIdempotencyKeys.class.getName() + ".key";
+    private static final String POSTS = HiddenFormFields.class.getName() + ".posts";
+    private static final String KEY = HiddenFormFields.class.getName() + ".key";
     private static final StringKeyGenerator KEYS = new Base64StringKeyGenerator(Base64.getUrlEncoder(), 18);
 
     @Override
@@ -46,6 +50,10 @@ class FormIdempotencyKeys implements BeanPostProcessor {
                     request.setAttribute(KEY, KEYS.generateKey());
                 }
                 fields.put(Idempotency.FIELD, (String) request.getAttribute(KEY));
+                Authentication user = SecurityContextHolder.getContext().getAuthentication();
+                if (user != null && user.getPrincipal() instanceof PersonPrincipal person) {
+                    fields.put(UnsentForm.AUTHOR, person.personId().toString());
+                }
             }
             return fields;
         }
