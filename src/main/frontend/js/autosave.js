@@ -1,122 +1,158 @@
-import { csrf } from "./csrf.js";
-import { bringBack, left, settled } from "./parting.js";
+// Saves the draft of a form with data-autosave-url while its user types, and recovers when that fails.
+import "./unsaved-input.js";
+import { sendDraft, survivesLeaving } from "./draft-request.js";
+import { showStatus } from "./draft-status.js";
+import { forgetPending, keepPending, restorePending } from "./pending-draft.js";
+import { onReturn, resumeSession } from "./session.js";
 
 const PAUSE = 1200;
+/** Somebody who types without a pause is saved this often. */
+const LONGEST_WAIT = 10000;
 const RETRY = 15000;
-/** As many characters as browsers still send for a page that is being left. */
-const PARTING = 60000;
-const waiting = new WeakMap();
-/** Forms with something typed that is kept nowhere yet, and their latest change. */
-const unsaved = new Map();
-const failed = new WeakSet();
-const submitted = new WeakSet();
+/** In these states a request would only be refused again until the session is back. */
+const WITHOUT_SESSION = ["signed-out", "other-account"];
+const UNREACHABLE = [...WITHOUT_SESSION, "offline"];
+const TEMPORARY = [...UNREACHABLE, "failed"];
 
-/** What was refused is kept nowhere but in the page that shows it again. */
-document.querySelectorAll("form:not([data-autosave-url]):has(#form-errors)").forEach((form) => unsaved.set(form, null));
+const form = document.querySelector("form[data-autosave-url]");
+/** When the oldest change was made that is not on its way to the server. */
+let changedAt;
+/** Whether there are changes that the server has not confirmed. */
+let unconfirmed = false;
+/** The state of the last save, if it failed. */
+let failure;
+let submitted = false;
+let timer;
+let latestSave = 0;
 
-document.addEventListener("input", changed);
-document.addEventListener("change", changed);
-document.addEventListener("hito:rows", changed);
-document.addEventListener("submit", (event) => {
-  if (!event.defaultPrevented) {
-    submitted.add(event.target);
-    forget(event.target);
-    settled(event.target.dataset.autosaveUrl);
+restorePending(form);
+if (form) {
+  ["input", "change", "hito:rows"].forEach((type) => form.addEventListener(type, changed));
+  form.addEventListener("submit", submitOnceSaved, true);
+  // On the window, so that a script that handles the button itself has had its turn.
+  window.addEventListener("submit", stopSaving);
+  window.addEventListener("pagehide", saveBeforeLeaving);
+  window.addEventListener("beforeunload", askBeforeLeaving);
+  document.addEventListener("visibilitychange", () => document.hidden && saveBeforeLeaving());
+  // Saving without a change tells the user what others have done meanwhile.
+  onReturn(() => submitted || save());
+  if (form.querySelector("[data-draft-status=unsaved]")) {
+    changed({ target: form });
   }
-});
-bringBack(typed, say);
-document.addEventListener("visibilitychange", () => document.visibilityState === "hidden" && flush());
-window.addEventListener("pagehide", flush);
-
-/** Leaving asks where something would be lost; a draft that can still be kept is kept without a word. */
-window.addEventListener("beforeunload", (event) => {
-  flush();
-  if ([...unsaved.keys(), ...document.querySelectorAll("form[data-autosave-url]")].some(lost)) {
-    event.preventDefault();
-  }
-});
-
-function lost(form) {
-  return form.isConnected && !submitted.has(form) && (unsaved.has(form) || [...form.elements].some((field) => field.files?.length));
 }
 
-function changed(event) {
-  const form = event.target.closest("form") ?? event.target.form;
-  if (event.target.type === "file" || form?.getAttribute("method") !== "post" || form.querySelector("[type=password]")) {
+function changed({ target }) {
+  if (target.type === "file" || target.closest("#draft-review")) {
     return;
   }
-  submitted.delete(form);
-  unsaved.set(form, event);
-  if (form.dataset.autosaveUrl) {
-    settled(form.dataset.autosaveUrl);
-    later(form, PAUSE);
+  const revision = form.elements._revision;
+  if (revision) {
+    revision.value = Math.max(Date.now(), Number(revision.value) + 1);
+  }
+  submitted = false;
+  unconfirmed = true;
+  changedAt ??= Date.now();
+  if (!failure && !form.querySelector("[data-draft-status=changed], [data-draft-status=conflict]")) {
+    showStatus(form, "saving");
+  }
+  saveIn(Math.min(PAUSE, changedAt + LONGEST_WAIT - Date.now()), failure === "closed" ? keep : save);
+}
+
+function saveIn(delay, how) {
+  clearTimeout(timer);
+  timer = setTimeout(how, delay);
+}
+
+function typed() {
+  return new URLSearchParams([...new FormData(form)].filter(([name, value]) => name !== "_csrf" && !(value instanceof File)));
+}
+
+function keep() {
+  keepPending(form, typed(), true);
+}
+
+async function save(leaving = false) {
+  clearTimeout(timer);
+  const turn = ++latestSave;
+  const body = typed();
+  changedAt = undefined;
+  if (unconfirmed) {
+    keepPending(form, body, failure !== undefined);
+  }
+  const session = WITHOUT_SESSION.includes(failure) ? await resumeSession() : "signed-in";
+  const result = session === "signed-in" ? await sendDraft(form.dataset.autosaveUrl, body, leaving) : { state: session };
+  if (turn === latestSave && !submitted) {
+    (result.base === undefined ? failed : saved)(result);
   }
 }
 
-function later(form, pause) {
-  clearTimeout(waiting.get(form));
-  waiting.set(form, setTimeout(() => save(form), pause));
-}
-
-function forget(form) {
-  clearTimeout(waiting.get(form));
-  unsaved.delete(form);
-}
-
-async function save(form, leaving = false) {
-  const latest = unsaved.get(form);
-  const body = typed(form);
-  const sent = send(form, body, leaving);
-  if (leaving) {
-    left(form.dataset.autosaveUrl, body);
-    forget(form);
+function saved({ state, message, base }) {
+  const hadChanges = unconfirmed;
+  unconfirmed = changedAt !== undefined;
+  failure = undefined;
+  forgetPending(form);
+  if (form.elements._base) {
+    form.elements._base.value = base;
   }
-  try {
-    const answer = await sent;
-    if (!answer.ok) {
-      throw new Error(String(answer.status));
-    }
-    failed.delete(form);
-    if (unsaved.get(form) === latest) {
-      unsaved.delete(form);
-    }
-    say(form, "draftSaved", new Date().toLocaleTimeString(document.documentElement.lang, { hour: "2-digit", minute: "2-digit" }));
-  } catch {
-    if (submitted.has(form)) {
-      return; // cut off by the page that comes: what was submitted is no draft any more
-    }
-    say(form, "draftFailed");
-    failed.add(form);
-    unsaved.set(form, latest);
-    later(form, RETRY);
+  if (state !== "saved") {
+    showStatus(form, state, message);
+  } else if (unconfirmed) {
+    showStatus(form, "saving");
+  } else if (hadChanges || !form.querySelector("[data-draft-status=new]")) {
+    showStatus(form, "saved", new Date().toLocaleTimeString(document.documentElement.lang, { timeStyle: "short" }));
   }
 }
 
-function flush() {
-  for (const form of [...unsaved.keys()]) {
-    if (form.isConnected && form.dataset.autosaveUrl && !failed.has(form) && typed(form).toString().length < PARTING) {
-      save(form, true);
-    }
+function failed({ state, message }) {
+  failure = state;
+  if (unconfirmed) {
+    keep();
+  }
+  showStatus(form, state, message);
+  if (TEMPORARY.includes(state) && changedAt === undefined) {
+    saveIn(RETRY, save);
   }
 }
 
-function typed(form) {
-  return new URLSearchParams([...new FormData(form)].filter(([, value]) => !(value instanceof File)));
+/** Without a session or a connection, submitting would replace the page that has the text. */
+async function submitOnceSaved(event) {
+  if (!UNREACHABLE.includes(failure)) {
+    return;
+  }
+  event.preventDefault();
+  event.stopImmediatePropagation();
+  await save();
+  if (UNREACHABLE.includes(failure)) {
+    form.querySelector("[data-draft-status]").focus();
+  } else {
+    form.requestSubmit(event.submitter);
+  }
 }
 
-function send(form, body, leaving) {
-  return fetch(form.dataset.autosaveUrl, {
-    method: "POST",
-    body,
-    headers: { ...csrf(), "X-Requested-With": "fetch" },
-    keepalive: leaving,
-    redirect: "manual",
-  });
+function stopSaving(event) {
+  if (event.target === form && !event.defaultPrevented) {
+    submitted = true;
+    clearTimeout(timer);
+    forgetPending(form);
+  }
 }
 
-function say(form, word, time) {
-  const mark = form.querySelector("[data-draft-mark]");
-  if (mark) {
-    mark.textContent = document.body.dataset[word].replace("{0}", time ?? "");
+function saveBeforeLeaving() {
+  if (submitted || changedAt === undefined) {
+    return;
+  }
+  if (failure) {
+    keep();
+  } else {
+    save(survivesLeaving(typed()));
+  }
+}
+
+/** Asks only if something would be lost. */
+function askBeforeLeaving(event) {
+  const tooLong = changedAt !== undefined && !survivesLeaving(typed());
+  saveBeforeLeaving();
+  if (!submitted && ((failure && unconfirmed) || tooLong || [...form.elements].some((field) => field.files?.length))) {
+    event.preventDefault();
   }
 }

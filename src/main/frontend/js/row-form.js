@@ -9,7 +9,7 @@ export function formParts(source, cancelButton) {
   }
   const form = parts.lastElementChild;
   delete form.dataset.autosaveUrl;
-  form.querySelectorAll("[name=_action]:is([value=draft], [value=discard]), [data-draft-mark], noscript").forEach((it) => it.remove());
+  form.querySelectorAll("[name=_action]:is([value=draft], [value=discard]), [data-draft-status], noscript").forEach((it) => it.remove());
   form.querySelectorAll(".btn-lg").forEach((it) => it.classList.remove("btn-lg"));
   const actions = [...form.querySelectorAll(".actions")].at(-1) ?? form;
   actions.querySelector(":scope > a")?.remove();

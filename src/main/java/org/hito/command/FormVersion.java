@@ -2,7 +2,6 @@ package org.hito.command;
 
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -22,8 +21,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The values that an edit form was opened with, as a short hash of each field and each row. That is enough to tell who changed
- * which field, and it needs no state on the server.
+ * The values that a form was opened with, as a short hash of each. That is enough to tell who changed which value, and it needs
+ * no state on the server.
  */
 public final class FormVersion {
 
@@ -31,7 +30,6 @@ public final class FormVersion {
 
     private static final int NAME_LENGTH = 8;
     private static final int VALUE_LENGTH = 12;
-    private static final String ROW = "[]";
     private static final Pattern HASH = Pattern.compile("[0-9a-f]{" + (NAME_LENGTH + VALUE_LENGTH) + "}");
 
     /** Each one is the hash of a name, followed by the hash of its value. Empty fields have none. */
@@ -41,12 +39,7 @@ public final class FormVersion {
 
     public static FormVersion of(Collection<? extends Map.Entry<String, ?>> fields) {
         FormVersion version = new FormVersion();
-        for (Map.Entry<String, ?> field : fields) {
-            version.hashes.addAll(hashes(field.getKey(), field.getValue()));
-            if (field.getValue() instanceof ArrayNode rows) {
-                version.hashes.addAll(rows(field.getKey(), rows).keySet());
-            }
-        }
+        fields.forEach(it -> version.hashes.addAll(hashes(it.getKey(), it.getValue())));
         return version;
     }
 
@@ -79,31 +72,24 @@ public final class FormVersion {
         return !had(name, saved) && !normalise(saved).equals(normalise(typed));
     }
 
-    /** Combines two people's changes to a list. Empty if both changed the same row, or if rows cannot be distinguished. */
-    public Optional<ArrayNode> mergeRows(String name, ArrayNode saved, ArrayNode typed) {
-        Set<String> before = opened(name + ROW);
-        Map<String, JsonNode> theirs = rows(name, saved);
-        Map<String, JsonNode> mine = rows(name, typed);
-        if (theirs.size() < saved.size()
-                || mine.size() < typed.size()
-                || before.stream().anyMatch(it -> !theirs.containsKey(it) && !mine.containsKey(it))) {
-            return Optional.empty();
-        }
-        mine.keySet().removeIf(it -> before.contains(it) && !theirs.containsKey(it));
-        ArrayNode merged = saved.arrayNode().addAll(mine.values());
-        int index = 0;
-        for (Map.Entry<String, JsonNode> row : theirs.entrySet()) {
-            if (!before.contains(row.getKey()) && !mine.containsKey(row.getKey())) {
-                merged.insert(index, row.getValue());
-            }
-            index++;
-        }
-        return Optional.of(merged);
-    }
-
     /** Whether two values differ only in what a trip through the browser changes. */
     public static boolean isSame(JsonNode first, JsonNode second) {
         return normalise(first).equals(normalise(second));
+    }
+
+    /** Whether a value counts as no answer. */
+    public static boolean isEmpty(JsonNode value) {
+        return normalise(value).isEmpty();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof FormVersion version && hashes.equals(version.hashes);
+    }
+
+    @Override
+    public int hashCode() {
+        return hashes.hashCode();
     }
 
     @Override
@@ -114,12 +100,6 @@ public final class FormVersion {
     private Set<String> opened(String name) {
         String prefix = hash(name, NAME_LENGTH);
         return hashes.subSet(prefix, prefix + Character.MAX_VALUE);
-    }
-
-    private static Map<String, JsonNode> rows(String name, ArrayNode rows) {
-        Map<String, JsonNode> byHash = new LinkedHashMap<>();
-        rows.forEach(row -> hashes(name + ROW, row).forEach(it -> byHash.put(it, row)));
-        return byHash;
     }
 
     private static Set<String> hashes(String name, @Nullable Object value) {

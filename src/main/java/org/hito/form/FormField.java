@@ -142,7 +142,7 @@ public record FormField(
      * The answer that the page starts with: the default, or else the obvious option of a required drop-down list. That is the peso,
      * or the only record that can be chosen. Votes, decisions and consents are neither.
      */
-    Optional<JsonNode> preselected() {
+    public Optional<JsonNode> preselected() {
         if (defaultValue.isPresent() || type != FieldType.SELECT || !required() || readonly) {
             return defaultValue;
         }
@@ -177,6 +177,18 @@ public record FormField(
     public String currencyIn(JsonNode answers) {
         return currency().orElseGet(() -> answers.path(properties.getOrDefault(CURRENCY, CURRENCY))
                 .asString(""));
+    }
+
+    /** Whether it is a list to which users add rows, and from which they remove them. */
+    public boolean hasOwnRows() {
+        return !readonly && rowRule().addRemove();
+    }
+
+    /** Whether its answer is any number of choices or files. */
+    public boolean takesSeveral() {
+        return type == FieldType.CHECKLIST
+                || type == FieldType.TAGLIST
+                || fileRule().multiple();
     }
 
     RowRule rowRule() {

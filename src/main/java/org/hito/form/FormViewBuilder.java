@@ -145,8 +145,14 @@ final class FormViewBuilder {
         List<ViewNode.ViewRow> rows = new ArrayList<>();
         for (int i = 0; i < Math.min(count, RowRule.MAX_ROWS + 1); i++) {
             String row = name + "[" + i + "]";
+            String rowId = RowIds.of(value.path(i));
             rows.add(new ViewNode.ViewRow(
-                    i, id(row), row, errors.at(row), object(list.children(), value.path(i), row + ".")));
+                    i,
+                    id(row),
+                    rowId.isEmpty() && list.hasOwnRows() ? RowIds.random() : rowId,
+                    row,
+                    errors.at(row),
+                    object(list.children(), value.path(i), row + ".")));
         }
         return rows;
     }

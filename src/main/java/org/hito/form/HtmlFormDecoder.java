@@ -33,6 +33,12 @@ public final class HtmlFormDecoder {
      * @throws TooLarge if the request is larger than any real form
      */
     public static ObjectNode decode(FormSchema schema, MultiValueMap<String, String> params, ObjectNode initial) {
+        return RowIds.removedFrom(decodeWithRowIds(schema, params, initial));
+    }
+
+    /** The same, with the {@link RowIds} that the page sent. */
+    public static ObjectNode decodeWithRowIds(
+            FormSchema schema, MultiValueMap<String, String> params, ObjectNode initial) {
         checkSize(params);
         ObjectNode data = new ParameterReader(params, false).read(schema.fields());
         FieldVisibility.dropHidden(schema.fields(), data, initial);
@@ -47,7 +53,7 @@ public final class HtmlFormDecoder {
     /**
      * Returns the data to show next: the input, with the change that the pressed button requests. Empty rows stay while the
      * user is editing. After any other button they are dropped from lists that have filled rows, so that errors refer to the
-     * rows shown.
+     * rows shown. Rows keep their {@link RowIds}.
      */
     public static ObjectNode edit(FormSchema schema, MultiValueMap<String, String> params, ObjectNode initial) {
         checkSize(params);

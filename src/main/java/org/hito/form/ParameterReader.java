@@ -103,6 +103,10 @@ final class ParameterReader {
             }
             ObjectNode row = JsonNodeFactory.instance.objectNode();
             level(list.children(), row, name + "[" + index + "].");
+            values(RowIds.PARAMETER + name + "[" + index + "]").stream()
+                    .filter(id -> !fixed && RowIds.isValid(id))
+                    .findFirst()
+                    .ifPresent(id -> row.put(RowIds.KEY, id));
             if (fixed || keepEmptyRows || !EmptyRow.is(list.children(), row)) {
                 array.add(row);
             }

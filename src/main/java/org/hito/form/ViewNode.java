@@ -41,8 +41,18 @@ public record ViewNode(
     /** An option and whether it is chosen. */
     public record ViewOption(String id, String value, String label, boolean chosen) {}
 
-    /** A row of a list. The number shown to users starts at one. */
-    public record ViewRow(int index, String id, String name, String error, List<ViewNode> children) {
+    /**
+     * A row of a list. The number shown to users starts at one.
+     *
+     * @param id the id of its HTML element
+     * @param rowId see {@link RowIds}
+     */
+    public record ViewRow(int index, String id, String rowId, String name, String error, List<ViewNode> children) {
+        /** The name of the parameter that carries {@link #rowId}. */
+        public String rowIdName() {
+            return RowIds.PARAMETER + name;
+        }
+
         /** In a grid, the fields that have a column. */
         public List<ViewNode> cells() {
             return children.stream().filter(it -> !it.folded()).toList();
@@ -92,11 +102,11 @@ public record ViewNode(
     }
 
     public boolean canAdd() {
-        return !field.readonly() && field.rowRule().addRemove() && rows.size() < RowRule.MAX_ROWS;
+        return field.hasOwnRows() && rows.size() < RowRule.MAX_ROWS;
     }
 
     public boolean canRemove() {
-        return !field.readonly() && field.rowRule().addRemove();
+        return field.hasOwnRows();
     }
 
     public boolean multiple() {

@@ -3,15 +3,9 @@ package org.hito.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 
 class FormVersionTest {
 
@@ -35,21 +29,6 @@ class FormVersionTest {
         assertThat(opened.conflicts("name", "new", "new")).isFalse();
         assertThat(opened.conflicts("name", "old", "new")).isFalse();
         assertThat(opened.conflicts("name", "new", "old")).isTrue();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"abc,abd,abcd", "xb,ay,xy", "b,abd,bd", "ax,yb,yx", "xb,yb,", "b,yb,", "abb,abc,"})
-    void changesToDifferentRowsAreCombined(String theirs, String mine, String merged) {
-        FormVersion opened = FormVersion.of(Map.of("rows", rows("ab")).entrySet());
-
-        assertThat(opened.mergeRows("rows", rows(theirs), rows(mine)))
-                .isEqualTo(Optional.ofNullable(merged).map(FormVersionTest::rows));
-    }
-
-    private static ArrayNode rows(String letters) {
-        ArrayNode rows = JsonNodeFactory.instance.arrayNode();
-        letters.chars().forEach(it -> rows.addObject().put("name", Character.toString(it)));
-        return rows;
     }
 
     private static FormVersion opened(String values) {

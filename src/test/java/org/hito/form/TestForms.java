@@ -10,14 +10,14 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Builds forms and data for tests from minimal JSON. */
-final class TestForms {
+public final class TestForms {
     static final JsonMapper JSON = JsonMapper.shared();
     static final Locale SPANISH = Locale.forLanguageTag("es");
 
     private TestForms() {}
 
     /** Builds a form from these components. Single quotes are replaced by double quotes. */
-    static FormSchema form(String... components) {
+    public static FormSchema form(String... components) {
         return FormSchema.read("forms/creation/sample.form", formJson(components));
     }
 
@@ -35,7 +35,7 @@ final class TestForms {
         }
     }
 
-    static ObjectNode json(String text) {
+    public static ObjectNode json(String text) {
         return (ObjectNode) JSON.readTree(quoted(text));
     }
 

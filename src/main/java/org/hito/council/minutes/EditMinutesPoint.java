@@ -202,7 +202,7 @@ public class EditMinutesPoint
     @Override
     public PreparedForm preselect(PreparedForm form, MinutesContext context, Target target) {
         return forEachWording(draftService.point(context), form)
-                .filter(it -> drafts.find(it).isPresent())
+                .filter(drafts::exists)
                 .findFirst()
                 .orElse(form);
     }

@@ -203,7 +203,7 @@ public class InitiativeImporter implements Importer {
         if (!upload.mapping().settled() || !read.faults().isEmpty()) {
             return false;
         }
-        drafts.save(schema(upload.mapping()).form(), read.data());
+        drafts.replace(schema(upload.mapping()).form(), read.data());
         uploads.delete(upload.id());
         return true;
     }

@@ -89,10 +89,9 @@ class StartRequestPages {
 
     @PostMapping("/draft")
     @NotACommand(NotACommand.Reason.FORM_SUPPORT)
-    ResponseEntity<Void> draft(
+    ResponseEntity<Object> draft(
             @PathVariable String id, @PathVariable String type, @RequestParam MultiValueMap<String, String> typed) {
-        page.keep(start(id, type).form, typed);
-        return ResponseEntity.noContent().build();
+        return page.keep(start(id, type).form, typed);
     }
 
     private Start start(String id, String type) {

@@ -35,7 +35,7 @@ class TaskChanges {
     /** @param form empty if the task's release does not have it */
     record OpenTask(TaskRow row, String name, List<String> holders, Optional<FormSchema> form, Optional<Draft> draft) {}
 
-    record Draft(ObjectNode data, UUID savedBy, Timestamp savedAt) {}
+    record Draft(ObjectNode data, UUID savedBy, Timestamp savedAt, @Nullable String mergeState) {}
 
     private final TaskOperations tasks;
     private final TaskProjection projection;
@@ -87,12 +87,13 @@ class TaskChanges {
     }
 
     private Optional<Draft> draft(TaskRow task) {
-        return jdbc.sql("SELECT data, saved_by, saved_at FROM inbox_draft WHERE task = ?")
+        return jdbc.sql("SELECT data, saved_by, saved_at, merge_state FROM inbox_draft WHERE task = ?")
                 .param(task.id())
                 .query((row, n) -> new Draft(
                         (ObjectNode) json.readTree(row.getString(1)),
                         row.getObject(2, UUID.class),
-                        row.getTimestamp(3)))
+                        row.getTimestamp(3),
+                        row.getString(4)))
                 .optional();
     }
 
@@ -142,10 +143,11 @@ class TaskChanges {
             return null;
         }
         added.remove(next.row.id());
-        old.draft.ifPresent(
-                it -> jdbc.sql("INSERT INTO inbox_draft (task, data, saved_by, saved_at) VALUES (?, ?, ?, ?)")
-                        .params(next.row.id(), it.data.toString(), it.savedBy, it.savedAt)
-                        .update());
+        old.draft.ifPresent(it -> jdbc.sql(
+                        "INSERT INTO inbox_draft (task, data, saved_by, saved_at, merge_state) VALUES (?, ?, ?, ?, ?)")
+                .params(next.row.id(), it.data.toString(), it.savedBy, it.savedAt)
+                .param(it.mergeState)
+                .update());
         return new OpenTask(next.row, next.name, next.holders, next.form, old.draft);
     }
 

@@ -1,6 +1,5 @@
 package org.hito.workflow.task;
 
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Objects;
@@ -9,23 +8,24 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hito.command.Confirmation;
 import org.hito.command.FormVersion;
 import org.hito.command.UnconfirmedWarnings;
 import org.hito.form.FieldError;
-import org.hito.form.FormDataValidator;
 import org.hito.form.FormInvalid;
 import org.hito.form.HtmlFormDecoder;
 import org.hito.platform.AfterRequest;
-import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.ProblemException;
 import org.hito.platform.idempotency.Idempotency;
+import org.hito.workflow.draft.Draft;
+import org.hito.workflow.draft.DraftInput;
+import org.hito.workflow.draft.FormDraftViews;
+import org.hito.workflow.draft.Merged;
 import org.hito.workflow.task.TaskForms.PreparedForm;
 import org.jspecify.annotations.Nullable;
-import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.ui.Model;
@@ -43,16 +43,12 @@ import tools.jackson.databind.node.ObjectNode;
 @Component
 public class CommandFormPage {
 
-    private static final String PAGE = "workflow/start-form";
     private static final String WARNED = "_warned";
     private static final String ANYWAY = "inbox.start-form.anyway";
     private static final String TOPIC = "_topic";
-    private static final String VERSION = "formVersion";
 
-    /** The query string with which the page was opened, so that saving a draft returns to the same page. */
-    private static final String OPENED = "_opened";
-
-    private static final Pattern QUERY = Pattern.compile("[\\w.~%+=&:/-]*");
+    /** The button of a completed task's page that sends its user's text to the task's correction. */
+    private static final String ADOPT = "adopt";
 
     /** The error statuses that are shown with the form, because the user can fix them or should read them there. */
     private static final Set<HttpStatus> BESIDE =
@@ -184,51 +180,48 @@ public class CommandFormPage {
 
     private final TaskBrowserForm browser;
     private final StartDrafts drafts;
+    private final FormDraftViews draftViews;
+    private final StartFormView view;
     private final TransactionTemplate transaction;
-    private final HttpServletRequest servletRequest;
 
     CommandFormPage(
             TaskBrowserForm browser,
             StartDrafts drafts,
-            TransactionTemplate transaction,
-            HttpServletRequest servletRequest) {
+            FormDraftViews draftViews,
+            StartFormView view,
+            TransactionTemplate transaction) {
         this.browser = browser;
         this.drafts = drafts;
+        this.draftViews = draftViews;
+        this.view = view;
         this.transaction = transaction;
-        this.servletRequest = servletRequest;
     }
 
     /** Marks the form as an edit of the stored values. It keeps the version that it was opened with until it is saved. */
     public static void editing(PreparedForm stored, Model model) {
-        model.addAttribute(VERSION, FormVersion.sent().orElseGet(() -> version(stored)));
-    }
-
-    private static FormVersion version(PreparedForm stored) {
-        return FormVersion.of(stored.data().properties());
+        model.addAttribute(StartFormView.VERSION, FormVersion.sent().orElseGet(() -> StaleForm.version(stored)));
     }
 
     /** Shows the initial form, or its draft if one was saved. */
     public String blank(PageLayout pageLayout, PreparedForm preparedForm, Model model) {
-        Optional<StartDrafts.Draft> kept = drafts.find(preparedForm);
-        ObjectNode data = kept.map(
-                        it -> FormDataValidator.overlay(preparedForm.schema(), it.data(), preparedForm.initial()))
-                .orElseGet(preparedForm::data);
-        model.addAttribute("resumed", kept.isPresent());
-        kept.map(StartDrafts.Draft::version).ifPresent(it -> model.addAttribute(VERSION, it));
-        return show(pageLayout, preparedForm, data, kept, List.of(), model);
+        return view.opened(pageLayout, preparedForm, model);
     }
 
     /** Re-renders the fields after an answer that others depend on has changed. */
     public String fields(
             PageLayout pageLayout, PreparedForm preparedForm, MultiValueMap<String, String> params, Model model) {
-        edited(pageLayout, preparedForm, TypedForm.plain(params), List.of(), model);
+        view.edited(pageLayout, preparedForm, TypedForm.plain(params), List.of(), model);
         return "form/fields :: fields(form=${form})";
     }
 
-    /** Autosaves the input as a draft. */
-    public void keep(PreparedForm preparedForm, MultiValueMap<String, String> params) {
-        Idempotency.prepare(() -> drafts.save(
-                preparedForm, browser.decode(preparedForm.schema(), TypedForm.plain(params), preparedForm.initial())));
+    /** Autosaves the input as a draft, and returns the response for the page's script. */
+    public ResponseEntity<Object> keep(PreparedForm preparedForm, MultiValueMap<String, String> params) {
+        DraftInput input = TypedForm.of(preparedForm, params).draftInput().savedAutomatically();
+        return draftViews.autosaved(input, save(preparedForm, input));
+    }
+
+    private Merged save(PreparedForm preparedForm, DraftInput input) {
+        return Idempotency.preparing(() -> drafts.save(preparedForm, input));
     }
 
     /**
@@ -260,21 +253,22 @@ public class CommandFormPage {
                         && form.schema().field(it).isEmpty());
         PreparedForm preparedForm = form.on(form.topic().on(request.getParameter(TOPIC)));
         try {
-            typed = browser.withUploads(preparedForm, typed, files(request), pageLayout.initiative());
+            browser.addUploads(preparedForm, typed, files(request), pageLayout.initiative());
             if (HtmlFormDecoder.isEdit(typed)) {
-                return edited(pageLayout, preparedForm, typed, List.of(), model);
+                return view.edited(pageLayout, preparedForm, typed, List.of(), model);
             }
-            ObjectNode data = browser.decode(preparedForm.schema(), typed, preparedForm.initial());
-            return handleButton(pageLayout, preparedForm, typed, data, question, act, model);
+            return saveDraft(pageLayout, preparedForm, typed, request, model)
+                    .orElseGet(() -> submit(pageLayout, preparedForm, typed, question, act, model));
         } catch (UnconfirmedWarnings unconfirmed) {
             // The form asks beside its fields, so a confirmation page would ask twice.
-            return edited(pageLayout, preparedForm, typed, List.of(), model);
+            return view.edited(pageLayout, preparedForm, typed, List.of(), model);
         } catch (StaleForm stale) {
             answer(request, HttpStatus.CONFLICT);
-            return merged(pageLayout, stale.merge(), model);
+            Draft draft = TypedForm.of(preparedForm, typed).draftInput().sent();
+            return view.rebased(pageLayout, Idempotency.preparing(() -> drafts.rebase(stale, draft)), model);
         } catch (FormInvalid invalid) {
             answer(request, HttpStatus.UNPROCESSABLE_CONTENT);
-            return edited(pageLayout, preparedForm, typed, invalid.fieldErrors(), model);
+            return view.edited(pageLayout, preparedForm, typed, invalid.fieldErrors(), model);
         } catch (ProblemException refused) {
             if (!BESIDE.contains(refused.status())) {
                 throw refused;
@@ -283,38 +277,62 @@ public class CommandFormPage {
                 AfterRequest.rememberRejection(refused);
             }
             answer(request, refused.status());
-            keep(preparedForm, typed);
+            save(preparedForm, TypedForm.of(preparedForm, typed).draftInput().savedAutomatically())
+                    .advance(typed);
             model.addAttribute("refused", refused);
-            return edited(pageLayout, preparedForm, typed, List.of(), model);
+            return view.edited(pageLayout, preparedForm, typed, List.of(), model);
         }
     }
 
     /**
-     * Handles the pressed button. The input is stored as a draft until it is accepted, so that the user can leave and return
-     * even after a rejection. The draft is deleted in the command's transaction.
+     * Stores the input as a draft until it is accepted, so that the user can leave and return even after a rejection. Returns the
+     * next view, or nothing if the input is to be submitted now.
      */
-    private String handleButton(
+    private Optional<String> saveDraft(
             PageLayout pageLayout,
             PreparedForm preparedForm,
             MultiValueMap<String, String> typed,
-            ObjectNode data,
+            NativeWebRequest request,
+            Model model) {
+        String action = typed.getFirst(HtmlFormDecoder.ACTION);
+        DraftInput input = TypedForm.of(preparedForm, typed).draftInput();
+        if ("discard".equals(action)) {
+            return Optional.of(drafts.dropUnlessChanged(preparedForm, input)
+                    .map(changed -> view.reviewed(pageLayout, preparedForm, changed, false, model))
+                    .orElseGet(() -> view.again(pageLayout)));
+        }
+        Merged saved = ADOPT.equals(action)
+                ? Idempotency.preparing(() -> drafts.adopt(preparedForm, input))
+                : save(preparedForm, input);
+        saved.advance(typed);
+        if (ADOPT.equals(action) || "draft".equals(action)) {
+            return Optional.of(
+                    saved.hasNews()
+                            ? view.reviewed(pageLayout, preparedForm, saved, false, model)
+                            : view.again(pageLayout));
+        }
+        if (saved.needsReview()) {
+            answer(request, HttpStatus.CONFLICT);
+            return Optional.of(view.reviewed(pageLayout, preparedForm, saved, true, model));
+        }
+        return Optional.empty();
+    }
+
+    /** Runs the command. The draft is deleted in its transaction. */
+    private String submit(
+            PageLayout pageLayout,
+            PreparedForm preparedForm,
+            MultiValueMap<String, String> typed,
             @Nullable String question,
             Function<ObjectNode, String> act,
             Model model) {
         String action = typed.getFirst(HtmlFormDecoder.ACTION);
-        if ("discard".equals(action)) {
-            drafts.drop(preparedForm);
-            return again(pageLayout);
-        }
-        Idempotency.prepare(() -> drafts.save(preparedForm, data));
-        if ("draft".equals(action)) {
-            return again(pageLayout);
-        }
+        ObjectNode data = browser.decode(preparedForm.schema(), typed, preparedForm.initial());
         List<PageLayout.Warning> expected = pageLayout.warnings().apply(data);
         // The ordinary submit button does not confirm warnings.
         List<String> confirmed = "anyway".equals(action) ? typed.getOrDefault(WARNED, List.of()) : List.of();
-        BooleanSupplier asks =
-                () -> Stream.concat(expected.stream(), doubts()).anyMatch(it -> !confirmed.contains(it.text()));
+        BooleanSupplier asks = () ->
+                Stream.concat(expected.stream(), StartFormView.doubts()).anyMatch(it -> !confirmed.contains(it.text()));
         String next = Objects.requireNonNull(transaction.execute(status -> {
             String destination = act.apply(data);
             if (asks.getAsBoolean() || question != null) {
@@ -327,41 +345,13 @@ public class CommandFormPage {
             return destination;
         }));
         if (asks.getAsBoolean()) {
-            return edited(pageLayout, preparedForm, typed, List.of(), model);
+            return view.edited(pageLayout, preparedForm, typed, List.of(), model);
         }
         if (question == null) {
             return next;
         }
         model.addAttribute("confirmedAnswers", browser.values(preparedForm, data, pageLayout.initiative()));
         return new Confirmation(question, pageLayout.about(), pageLayout.path(), pageLayout.path(), typed).show(model);
-    }
-
-    /** Returns the plausibility warnings that the command raised. */
-    private static Stream<PageLayout.Warning> doubts() {
-        return PlausibilityWarnings.raised().stream().map(it -> new PageLayout.Warning(it.text(), null, null));
-    }
-
-    /** The user now sees the other change, so the form and its draft move to the current version. */
-    private String merged(PageLayout pageLayout, StaleForm.Merge merge, Model model) {
-        PreparedForm current = merge.current();
-        FormVersion version = version(current);
-        Idempotency.prepare(() -> drafts.save(current, merge.data(), version));
-        model.addAttribute(VERSION, version);
-        model.addAttribute(
-                "conflict", browser.conflict(merge, pageLayout.initiative(), LocaleContextHolder.getLocale()));
-        return show(pageLayout, current, merge.data(), drafts.find(current), List.of(), model);
-    }
-
-    private String again(PageLayout pageLayout) {
-        String query = opened();
-        return "redirect:" + pageLayout.path()
-                + (query.isEmpty() || pageLayout.path().contains("?") ? "" : "?" + query);
-    }
-
-    private String opened() {
-        String sent = servletRequest.getParameter(OPENED);
-        String query = sent == null ? servletRequest.getQueryString() : sent;
-        return query != null && QUERY.matcher(query).matches() ? query : "";
     }
 
     private static MultiValueMap<String, String> typed(NativeWebRequest request) {
@@ -378,42 +368,5 @@ public class CommandFormPage {
     private static void answer(NativeWebRequest request, HttpStatus status) {
         Objects.requireNonNull(request.getNativeResponse(HttpServletResponse.class))
                 .setStatus(status.value());
-    }
-
-    private String edited(
-            PageLayout pageLayout,
-            PreparedForm preparedForm,
-            MultiValueMap<String, String> typed,
-            List<FieldError> errors,
-            Model model) {
-        ObjectNode data = HtmlFormDecoder.edit(preparedForm.schema(), typed, preparedForm.initial());
-        ObjectNode shown = FormDataValidator.overlay(preparedForm.schema(), data, preparedForm.initial());
-        return show(pageLayout, preparedForm, shown, drafts.find(preparedForm), errors, model);
-    }
-
-    private String show(
-            PageLayout pageLayout,
-            PreparedForm preparedForm,
-            ObjectNode data,
-            Optional<StartDrafts.Draft> kept,
-            List<FieldError> errors,
-            Model model) {
-        model.addAttribute("around", pageLayout);
-        // Warnings are not shown if the command was rejected anyway.
-        model.addAttribute(
-                "warnings",
-                model.containsAttribute("refused")
-                        ? List.of()
-                        : Stream.concat(pageLayout.warnings().apply(data).stream(), doubts())
-                                .filter(it -> it.beside(errors))
-                                .toList());
-        model.addAttribute("mends", !errors.isEmpty());
-        model.addAttribute("topic", preparedForm.topic().toString());
-        model.addAttribute("opened", opened());
-        model.addAttribute("kept", kept.map(StartDrafts.Draft::savedAt).orElse(null));
-        model.addAttribute(
-                "form",
-                browser.view(preparedForm, data, errors, pageLayout.initiative(), LocaleContextHolder.getLocale()));
-        return PAGE;
     }
 }

@@ -2,6 +2,7 @@ package org.hito.workflow.task;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,4 +15,6 @@ record LoadedTask(
         List<String> audience,
         @Nullable String entered,
         @Nullable String draft,
+        @Nullable String mergeState,
+        @Nullable UUID draftSavedBy,
         @Nullable Instant draftSavedAt) {}

@@ -1,16 +1,19 @@
 package org.hito.workflow.task;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.audit.ChangeLog;
 import org.hito.command.FormVersion;
 import org.hito.form.FormDataValidator;
 import org.hito.form.FormField;
+import org.hito.workflow.draft.Draft;
+import org.hito.workflow.draft.DraftMerge;
+import org.hito.workflow.draft.Merged;
+import org.hito.workflow.draft.PageState;
+import org.hito.workflow.task.TaskForms.PreparedForm;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -21,64 +24,81 @@ public final class StaleForm extends RuntimeException {
 
     /**
      * @param current the form with the values that are stored now
-     * @param data the user's changes, applied to these values
+     * @param draft the user's changes, applied to these values
      * @param changed the fields that another user changed
      * @param contested those of them where the user's value would replace the other's
      */
     record Merge(
-            TaskForms.PreparedForm current,
-            ObjectNode data,
+            PreparedForm current,
+            Draft draft,
             List<FormField> changed,
             List<FormField> contested,
             @Nullable ChangeLog log) {}
 
-    private final transient Merge merge;
+    private final transient FormVersion opened;
+    private final transient PreparedForm current;
+    private final transient List<FormField> changed;
+    private final transient @Nullable ChangeLog log;
 
-    private StaleForm(Merge merge) {
-        this.merge = merge;
+    private StaleForm(FormVersion opened, PreparedForm current, List<FormField> changed, @Nullable ChangeLog log) {
+        this.opened = opened;
+        this.current = current;
+        this.changed = changed;
+        this.log = log;
+    }
+
+    /** The version of a record: each field as a whole, which finds a change, and each cell, which merges it. */
+    static FormVersion version(PreparedForm stored) {
+        return FormVersion.of(
+                Stream.concat(stored.data().properties().stream(), stored.asDraft().versionEntries().stream())
+                        .toList());
     }
 
     /** Compares the request's {@link FormVersion}, if it has one, with a form that was loaded under the record's lock. */
-    public static void reject(TaskForms.PreparedForm current, ObjectNode typed, @Nullable ChangeLog log) {
+    public static void reject(PreparedForm current, ObjectNode typed, @Nullable ChangeLog log) {
         detect(current, typed, log).ifPresent(stale -> {
             throw stale;
         });
     }
 
-    static Optional<StaleForm> detect(TaskForms.PreparedForm current, ObjectNode typed, @Nullable ChangeLog log) {
-        return FormVersion.sent()
-                .map(opened -> merge(opened, current, typed, log))
-                .filter(it -> !it.changed().isEmpty())
-                .map(StaleForm::new);
+    static Optional<StaleForm> detect(PreparedForm current, ObjectNode typed, @Nullable ChangeLog log) {
+        return FormVersion.sent().flatMap(opened -> {
+            ObjectNode data = FormDataValidator.overlay(current.schema(), typed, current.initial());
+            List<FormField> changed = FormField.flatten(current.schema().fields()).stream()
+                    .filter(it -> opened.conflicts(it.key(), current.data().get(it.key()), data.get(it.key())))
+                    .toList();
+            return changed.isEmpty() ? Optional.empty() : Optional.of(new StaleForm(opened, current, changed, log));
+        });
     }
 
-    Merge merge() {
-        return merge;
-    }
-
-    private static Merge merge(
-            FormVersion opened, TaskForms.PreparedForm current, ObjectNode typed, @Nullable ChangeLog log) {
-        ObjectNode data = FormDataValidator.overlay(current.schema(), typed, current.initial());
-        List<FormField> changed = answerable(current.schema().fields())
-                .filter(it -> opened.conflicts(it.key(), current.data().get(it.key()), data.get(it.key())))
-                .toList();
-        List<FormField> contested = new ArrayList<>();
+    /** @param typed the submitted answers, with the ids of their rows */
+    Merge merge(Draft typed, UUID person) {
+        ObjectNode plain = FormDataValidator.overlay(current.schema(), typed.data(), current.initial());
+        ObjectNode saved = current.asDraft().answers();
+        ObjectNode mine = typed.answers();
+        ObjectNode theirs = typed.answers();
         for (FormField field : changed) {
-            String key = field.key();
-            JsonNode saved = current.data().get(key);
-            if (opened.had(key, data.get(key))) {
-                data.set(key, saved);
-            } else if (saved instanceof ArrayNode theirs && data.get(key) instanceof ArrayNode mine) {
-                opened.mergeRows(key, theirs, mine)
-                        .ifPresentOrElse(it -> data.set(key, it), () -> contested.add(field));
-            } else {
-                contested.add(field);
+            copy(field.key(), saved, theirs);
+            if (opened.had(field.key(), plain.get(field.key()))) {
+                copy(field.key(), saved, mine);
             }
         }
-        return new Merge(current, data.removeNulls(), changed, contested, log);
+        Merged merged = DraftMerge.of(draft(mine), draft(theirs), PageState.once(opened), person);
+        List<FormField> contested = changed.stream()
+                .filter(it -> merged.contested().contains(it.key()))
+                .toList();
+        // The record keeps the other user's values, and the page shows them.
+        return new Merge(current, merged.draft().withOnlyConflictsOf(person), changed, contested, log);
     }
 
-    private static Stream<FormField> answerable(List<FormField> fields) {
-        return fields.stream().flatMap(it -> it.hasKey() ? Stream.of(it) : answerable(it.children()));
+    private Draft draft(ObjectNode answers) {
+        return Draft.of(current.schema(), current.initial(), answers);
+    }
+
+    private static void copy(String key, ObjectNode from, ObjectNode to) {
+        to.remove(key);
+        if (from.has(key)) {
+            to.set(key, from.get(key));
+        }
     }
 }

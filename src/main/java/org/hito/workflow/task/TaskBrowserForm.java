@@ -14,12 +14,14 @@ import org.hito.form.FieldError;
 import org.hito.form.FieldType;
 import org.hito.form.FormDataValidator;
 import org.hito.form.FormDocument;
+import org.hito.form.FormDocuments;
 import org.hito.form.FormField;
 import org.hito.form.FormSchema;
 import org.hito.form.FormValue;
 import org.hito.form.FormValues;
 import org.hito.form.FormView;
 import org.hito.form.HtmlFormDecoder;
+import org.hito.form.RowIds;
 import org.hito.initiative.document.UploadDocument;
 import org.hito.platform.idempotency.Idempotency;
 import org.hito.workflow.task.TaskForms.PreparedForm;
@@ -56,21 +58,19 @@ public class TaskBrowserForm {
         return TypedForm.plain(params);
     }
 
-    /** Stores the uploaded files, and returns the form parameters with each file added under its field. */
-    public MultiValueMap<String, String> withUploads(
+    /** Stores the uploaded files, and adds each to the parameters under its field. Imported rows are added too. */
+    public void addUploads(
             PreparedForm preparedForm,
-            MultiValueMap<String, String> params,
+            MultiValueMap<String, String> typed,
             MultiValueMap<String, MultipartFile> files,
             @Nullable UUID initiative) {
-        MultiValueMap<String, String> all = TypedForm.plain(params);
         if (initiative != null) {
             files.forEach((field, sent) -> sent.stream()
                     .filter(file -> !file.isEmpty() && !field.startsWith(FormGrids.FILE))
                     .forEach(file ->
-                            all.add(field, Idempotency.preparing(() -> store(preparedForm, initiative, file)))));
-            grids.importRows(preparedForm.schema(), all, files);
+                            typed.add(field, Idempotency.preparing(() -> store(preparedForm, initiative, file)))));
+            grids.importRows(preparedForm.schema(), typed, files);
         }
-        return all;
     }
 
     public ObjectNode decode(FormSchema schema, MultiValueMap<String, String> params, ObjectNode initial) {
@@ -83,16 +83,18 @@ public class TaskBrowserForm {
             List<FieldError> errors,
             @Nullable UUID initiative,
             Locale locale) {
-        return FormView.of(preparedForm.schema(), data, errors, id -> document(initiative, id), messages, locale)
+        return FormView.of(preparedForm.schema(), data, errors, documents(initiative), messages, locale)
                 .withPrefillSources(earlierAnswers(preparedForm, initiative))
-                .withGrids(initiative == null ? Map.of() : grids.views(preparedForm.schema(), data, initiative));
+                .withGrids(
+                        initiative == null
+                                ? Map.of()
+                                : grids.views(preparedForm.schema(), RowIds.removedFrom(data), initiative));
     }
 
     /** The answers as text, for the user to check before confirming them. */
     public List<FormValue> values(PreparedForm form, ObjectNode data, @Nullable UUID initiative) {
         ObjectNode shown = FormDataValidator.overlay(form.schema(), data, form.initial());
-        return FormValues.of(
-                form.schema(), shown, id -> document(initiative, id), messages, LocaleContextHolder.getLocale());
+        return FormValues.of(form.schema(), shown, documents(initiative), messages, LocaleContextHolder.getLocale());
     }
 
     /** Describes the other person's change to a stale form. */
@@ -108,8 +110,7 @@ public class TaskBrowserForm {
                 saved.set(field.key(), value);
             }
         }
-        values.addAll(
-                0, FormValues.of(merge.current().schema(), saved, id -> document(initiative, id), messages, locale));
+        values.addAll(0, FormValues.of(merge.current().schema(), saved, documents(initiative), messages, locale));
         return new EditConflict(
                 Optional.ofNullable(merge.log()).flatMap(changes::of).orElse(null),
                 values,
@@ -133,6 +134,11 @@ public class TaskBrowserForm {
                                 .toList()))
                 .orElse(prefilledAnswer));
         return prefilled;
+    }
+
+    /** Looks up the documents that answers refer to. */
+    public FormDocuments documents(@Nullable UUID initiative) {
+        return id -> document(initiative, id);
     }
 
     private Optional<FormDocument> document(@Nullable UUID initiative, String id) {

@@ -17,6 +17,7 @@ import org.hito.form.FormSchema.ExtraQuestion;
 import org.hito.form.FormView;
 import org.hito.platform.Permission;
 import org.hito.platform.idempotency.Idempotency;
+import org.hito.workflow.draft.Draft;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.engine.DeployedForms.DeployedForm;
 import org.hito.workflow.prefill.EarlierAnswerFinder;
@@ -138,6 +139,11 @@ public class TaskForms {
             return new PreparedForm(form, schema, initial, data, other, known);
         }
 
+        /** Its data as a draft that no page has saved. */
+        Draft asDraft() {
+            return Draft.of(schema, initial, data);
+        }
+
         /** Returns the data for API clients, without draft values of the wrong type. */
         public ObjectNode readable() {
             return data.equals(initial) ? data : readable(data);
@@ -214,6 +220,12 @@ public class TaskForms {
      */
     PreparedForm prepareForValidation(LoadedTask task) {
         return prepareForDisplay(task, it -> it);
+    }
+
+    /** The form of a task without options and initial data, which a handler may no longer know once the task has ended. */
+    PreparedForm withoutData(TaskRow row) {
+        DeployedForm form = forms.of(row.processDefinition(), row.form());
+        return again(form, FormPrefill.NONE, json.createObjectNode(), new StartFormSubject(null, null));
     }
 
     private PreparedForm prepareForDisplay(LoadedTask task, UnaryOperator<String> title) {

@@ -61,6 +61,11 @@ public class TaskPage {
         public boolean workable() {
             return this == FREE || this == MINE;
         }
+
+        /** Whether somebody else has claimed the task, or it has ended. */
+        public boolean isWithOthers() {
+            return this == TAKEN || this == DONE;
+        }
     }
 
     /** The task's position in the diagram. */

@@ -22,6 +22,7 @@ class TaskRecords implements RecordDeclaration {
     private static final String FILES =
             """
             SELECT data FROM inbox_draft WHERE task = :task
+            UNION ALL SELECT merge_state FROM inbox_draft WHERE task = :task AND merge_state IS NOT NULL
             UNION ALL SELECT e.data FROM inbox_task t JOIN inbox_entry e ON e.business_key = t.business_key AND e.form = t.form
               WHERE t.id = :task
             """;

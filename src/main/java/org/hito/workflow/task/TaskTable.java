@@ -163,7 +163,7 @@ class TaskTable {
     Optional<LoadedTask> find(String id) {
         return RequestCache.read(new One(id), () -> jdbc.sql(
                         """
-                        SELECT t.*, d.data AS draft, d.saved_at, e.data AS entered,
+                        SELECT t.*, d.data AS draft, d.merge_state, d.saved_by, d.saved_at, e.data AS entered,
                           (SELECT array_agg(a.key) FROM inbox_audience a WHERE a.task = t.id) AS audience
                         FROM inbox_task t LEFT JOIN inbox_draft d ON d.task = t.id
                         LEFT JOIN LATERAL (
@@ -178,6 +178,8 @@ class TaskTable {
                         List.of((String[]) row.getArray("audience").getArray()),
                         row.getString("entered"),
                         row.getString("draft"),
+                        row.getString("merge_state"),
+                        row.getObject("saved_by", UUID.class),
                         instant(row, "saved_at")))
                 .optional());
     }
@@ -357,13 +359,15 @@ class TaskTable {
                 .update();
     }
 
-    void draft(String id, UUID person, Instant at, String data) {
+    void draft(String id, UUID person, Instant at, String data, @Nullable String mergeState) {
         jdbc.sql(
                         """
-                        INSERT INTO inbox_draft (task, data, saved_by, saved_at) VALUES (?, ?, ?, ?)
-                        ON CONFLICT (task) DO UPDATE SET data = excluded.data, saved_by = excluded.saved_by, saved_at = excluded.saved_at
+                        INSERT INTO inbox_draft (task, data, saved_by, saved_at, merge_state) VALUES (?, ?, ?, ?, ?)
+                        ON CONFLICT (task) DO UPDATE SET data = excluded.data, saved_by = excluded.saved_by, saved_at = excluded.saved_at,
+                          merge_state = excluded.merge_state
                         """)
                 .params(id, data, person, Timestamp.from(at))
+                .param(mergeState)
                 .update();
     }
 

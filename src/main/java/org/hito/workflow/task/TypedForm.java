@@ -8,6 +8,7 @@ import org.hito.form.FormSchema;
 import org.hito.form.FormView;
 import org.hito.form.HtmlFormDecoder;
 import org.hito.platform.idempotency.Idempotency;
+import org.hito.workflow.draft.DraftInput;
 import org.springframework.context.MessageSource;
 import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
@@ -43,6 +44,10 @@ public record TypedForm(FormSchema schema, ObjectNode initial, MultiValueMap<Str
 
     public ObjectNode data() {
         return HtmlFormDecoder.decode(schema, typed, initial);
+    }
+
+    public DraftInput draftInput() {
+        return DraftInput.of(schema, initial, typed);
     }
 
     /** Builds the view that shows the form again with all its input. */

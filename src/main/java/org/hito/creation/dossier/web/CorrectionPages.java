@@ -82,10 +82,9 @@ class CorrectionPages {
     /** Saves the page's automatic draft. */
     @PostMapping("/draft")
     @NotACommand(NotACommand.Reason.FORM_SUPPORT)
-    ResponseEntity<Void> draft(
+    ResponseEntity<Object> draft(
             @PathVariable String id, @PathVariable String form, @RequestParam MultiValueMap<String, String> params) {
-        page.keep(dossierCorrections.form(Ids.ofInitiative(id), form), params);
-        return ResponseEntity.noContent().build();
+        return page.keep(dossierCorrections.form(Ids.ofInitiative(id), form), params);
     }
 
     private PageLayout around(UUID initiative, TaskForms.PreparedForm preparedForm) {

@@ -31,8 +31,7 @@ class OwnListingDrafts {
     }
 
     @PostMapping("/firm/initiatives/{id}/listing/draft")
-    ResponseEntity<Void> save(@PathVariable String id, @RequestParam MultiValueMap<String, String> params) {
-        page.keep(commands.form(PublishOwnListing.class, Ids.ofInitiative(id)), params);
-        return ResponseEntity.noContent().build();
+    ResponseEntity<Object> save(@PathVariable String id, @RequestParam MultiValueMap<String, String> params) {
+        return page.keep(commands.form(PublishOwnListing.class, Ids.ofInitiative(id)), params);
     }
 }

@@ -71,10 +71,9 @@ class RecordCorrectionPages {
 
     @PostMapping("/draft")
     @NotACommand(NotACommand.Reason.FORM_SUPPORT)
-    ResponseEntity<Void> draft(HttpServletRequest request) {
+    ResponseEntity<Object> draft(HttpServletRequest request) {
         Target target = Target.of(request);
-        page.keep(correctRecord.form(records.find(target)).form(), target.parameters());
-        return ResponseEntity.noContent().build();
+        return page.keep(correctRecord.form(records.find(target)).form(), target.parameters());
     }
 
     private static PageLayout around(AnnullableRecord record, CorrectionForm shown) {

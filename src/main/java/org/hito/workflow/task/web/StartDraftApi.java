@@ -41,7 +41,7 @@ class StartDraftApi {
     @Timeless
     @GetMapping
     @Operation(summary = "Read your draft of a form")
-    StartDrafts.Draft read(
+    StartDrafts.DraftJson read(
             @PathVariable String formId,
             @RequestParam(required = false) @Nullable UUID initiative,
             @RequestParam(required = false) @Nullable UUID body,

@@ -2,7 +2,7 @@ package org.hito.workflow.task.web;
 
 import java.util.Objects;
 import org.hito.command.NotACommand;
-import org.hito.form.HtmlFormDecoder;
+import org.hito.workflow.task.CommandFormPage;
 import org.hito.workflow.task.StartDrafts;
 import org.hito.workflow.task.StartFormSubject;
 import org.hito.workflow.task.TaskForms;
@@ -21,14 +21,16 @@ import org.springframework.web.bind.annotation.RequestParam;
 class StartDraftPages {
 
     private final StartDrafts drafts;
+    private final CommandFormPage page;
 
-    StartDraftPages(StartDrafts drafts) {
+    StartDraftPages(StartDrafts drafts, CommandFormPage page) {
         this.drafts = drafts;
+        this.page = page;
     }
 
     /** @param initiative the topic as older pages send it */
     @PostMapping("/forms/{formId}/draft")
-    ResponseEntity<Void> keep(
+    ResponseEntity<Object> keep(
             @PathVariable String formId,
             @RequestParam(name = "_topic", required = false) @Nullable String topic,
             @RequestParam(required = false) @Nullable String initiative,
@@ -40,7 +42,6 @@ class StartDraftPages {
         if (topic == null) {
             typed.remove("initiative");
         }
-        drafts.save(preparedForm, HtmlFormDecoder.decode(preparedForm.schema(), typed, preparedForm.initial()));
-        return ResponseEntity.noContent().build();
+        return page.keep(preparedForm, typed);
     }
 }

@@ -21,6 +21,7 @@ import org.hito.workflow.task.HandleTask;
 import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.MyTasks.TaskView;
 import org.hito.workflow.task.TaskContext;
+import org.hito.workflow.task.TaskDrafts;
 import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -54,6 +55,7 @@ class TaskApi {
 
     private final MyTasks tasks;
     private final HandleTask handle;
+    private final TaskDrafts drafts;
     private final CompleteTask complete;
     private final TaskForms forms;
     private final FormCommands commands;
@@ -64,6 +66,7 @@ class TaskApi {
     TaskApi(
             MyTasks tasks,
             HandleTask handle,
+            TaskDrafts drafts,
             CompleteTask complete,
             TaskForms forms,
             FormCommands commands,
@@ -72,6 +75,7 @@ class TaskApi {
             HandOverTask handOver) {
         this.tasks = tasks;
         this.handle = handle;
+        this.drafts = drafts;
         this.complete = complete;
         this.forms = forms;
         this.commands = commands;
@@ -103,7 +107,7 @@ class TaskApi {
     @GetMapping("/api/tasks/{id}/form")
     @Operation(summary = "Get the schema and initial values of a task's form")
     FormView form(@PathVariable String id) {
-        return FormView.of(handle.taggedForm(id));
+        return FormView.of(drafts.taggedForm(id));
     }
 
     @GetMapping("/api/tasks/{id}/context")
@@ -151,7 +155,7 @@ class TaskApi {
     @ResponseStatus(HttpStatus.NO_CONTENT)
     @Operation(summary = "Save a draft of a task's form")
     void draft(@PathVariable String id, @RequestBody FormDataRequest sent) {
-        handle.draft(id, data(id, sent));
+        drafts.replace(id, data(id, sent));
     }
 
     @PostMapping("/api/tasks/{id}/complete")

@@ -1,0 +1,39 @@
+// Lets an open page go on after its user has signed in again, which replaces the CSRF token.
+import { prefixed } from "./prefix.js";
+
+/** The id of the person for whom this page was rendered. */
+export const author = authorOf(document);
+
+function authorOf(page) {
+  return page.querySelector("input[name=_author]")?.value;
+}
+
+/** Resolves to "signed-in", "signed-out", "other-account" or "offline". Only the page's own author gets the new token. */
+export async function resumeSession() {
+  let page;
+  try {
+    const response = await fetch(prefixed("/me/signed-in"), { headers: { Accept: "text/html" }, redirect: "manual" });
+    if (response.type === "opaqueredirect") {
+      return "signed-out";
+    }
+    if (!response.ok) {
+      return "offline";
+    }
+    page = new DOMParser().parseFromString(await response.text(), "text/html");
+  } catch {
+    return "offline";
+  }
+  if (authorOf(page) !== author) {
+    return "other-account";
+  }
+  const token = page.querySelector("meta[name=csrf]").content;
+  document.querySelector("meta[name=csrf]")?.setAttribute("content", token);
+  document.querySelectorAll("input[name=_csrf]").forEach((field) => (field.value = token));
+  return "signed-in";
+}
+
+/** Calls the listener when the user comes back from another tab or window, or the connection does. */
+export function onReturn(listener) {
+  window.addEventListener("focus", listener);
+  window.addEventListener("online", listener);
+}

@@ -1,0 +1,201 @@
+package org.hito.workflow.draft;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.command.FormVersion;
+import org.hito.form.FormSchema;
+import org.hito.form.RowIds;
+import org.hito.form.RowRule;
+import org.hito.form.ShownAnswers;
+import org.hito.platform.Sha256;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The answers of a form that is being written, with the ids of their rows, their authors and the open conflicts. */
+public final class Draft {
+
+    /** What is stored beside the answers. All keys are paths of cells. */
+    private record MergeState(Map<String, List<String>> rows, Map<String, Author> authors, List<Conflict> conflicts) {}
+
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .build();
+
+    private final FormSchema schema;
+    private final ObjectNode initial;
+    private final ObjectNode answers;
+    private final Map<String, Author> authors;
+    private final List<Conflict> conflicts;
+    private final boolean storedIds;
+
+    Draft(
+            FormSchema schema,
+            ObjectNode initial,
+            ObjectNode answers,
+            Map<String, Author> authors,
+            List<Conflict> conflicts,
+            boolean storedIds) {
+        this.schema = schema;
+        this.initial = initial;
+        this.answers = answers.deepCopy();
+        this.authors = Map.copyOf(authors);
+        this.conflicts = List.copyOf(conflicts);
+        this.storedIds = storedIds;
+        Cell.lists(schema, this.answers).stream()
+                .filter(it -> it.field().hasOwnRows())
+                .forEach(Draft::identifyRows);
+    }
+
+    /** Answers that no page has saved, such as a form's initial data. */
+    public static Draft of(FormSchema schema, ObjectNode initial, ObjectNode answers) {
+        return new Draft(schema, initial, answers, Map.of(), List.of(), false);
+    }
+
+    /** @param mergeState what {@link #mergeState()} returned, or null if the draft was stored as a whole */
+    public static Draft read(
+            FormSchema schema, ObjectNode initial, ObjectNode data, @Nullable String mergeState, UUID savedBy) {
+        if (mergeState == null) {
+            Draft whole = of(schema, initial, data);
+            Author author = new Author(savedBy, "", 0);
+            Map<String, Author> authors = new HashMap<>();
+            Cell.lists(schema, whole.answers).forEach(it -> authors.put(it.path(), author));
+            Cell.values(schema, whole.answers).keySet().forEach(it -> authors.put(it, author));
+            return new Draft(schema, initial, whole.answers, authors, List.of(), false);
+        }
+        MergeState state = JSON.readValue(mergeState, MergeState.class);
+        ObjectNode answers = data.deepCopy();
+        for (Cell list : Cell.lists(schema, answers)) {
+            List<ObjectNode> rows = list.rows();
+            List<String> ids = state.rows().getOrDefault(list.path(), List.of());
+            for (int i = 0; ids.size() == rows.size() && i < rows.size(); i++) {
+                rows.get(i).put(RowIds.KEY, ids.get(i));
+            }
+        }
+        return new Draft(schema, initial, answers, state.authors(), state.conflicts(), true);
+    }
+
+    /** A row without an id gets one from its content, so that two pages that open the same answers agree on it. */
+    private static void identifyRows(Cell list) {
+        Set<String> taken = new HashSet<>();
+        List<ObjectNode> unidentified = new ArrayList<>();
+        for (ObjectNode row : list.rows()) {
+            if (RowIds.of(row).isEmpty() || !taken.add(RowIds.of(row))) {
+                unidentified.add(row);
+            }
+        }
+        for (ObjectNode row : unidentified) {
+            String id = RowIds.fromHash(Sha256.hex(version(list.cells(row, "")).toString()));
+            while (!taken.add(id)) {
+                id = RowIds.fromHash(Sha256.hex(id));
+            }
+            row.put(RowIds.KEY, id);
+        }
+    }
+
+    /** The answers for a page, with the ids of their rows. */
+    public ObjectNode answers() {
+        return answers.deepCopy();
+    }
+
+    /** The answers to store or submit. */
+    public ObjectNode data() {
+        return RowIds.removedFrom(answers);
+    }
+
+    /** The text to store beside {@link #data()}. */
+    public String mergeState() {
+        Map<String, List<String>> rows = new HashMap<>();
+        for (Cell list : Cell.lists(schema, answers)) {
+            if (list.field().hasOwnRows()) {
+                rows.put(list.path(), list.rows().stream().map(RowIds::of).toList());
+            }
+        }
+        return JSON.writeValueAsString(new MergeState(rows, authors, conflicts));
+    }
+
+    public boolean hasConflicts() {
+        return !conflicts.isEmpty();
+    }
+
+    /** Whether a page would show the same values and conflicts for both. */
+    public boolean hasSameContentAs(Draft other) {
+        return version().equals(other.version()) && conflictIds().equals(other.conflictIds());
+    }
+
+    private List<String> conflictIds() {
+        return conflicts.stream().map(Conflict::id).toList();
+    }
+
+    /** Returns a copy without the replaced values of other people. */
+    public Draft withOnlyConflictsOf(UUID person) {
+        List<Conflict> own = conflicts.stream()
+                .filter(it -> person.equals(it.author().person()))
+                .toList();
+        return new Draft(schema, initial, answers, authors, own, storedIds);
+    }
+
+    /** The version of a page that shows these answers. */
+    public FormVersion version() {
+        return FormVersion.of(versionEntries());
+    }
+
+    /** The values that {@link #version()} hashes, by name. */
+    public List<Map.Entry<String, Object>> versionEntries() {
+        // Two people's rows together can exceed what a page shows.
+        return entries(Cell.values(schema, shown()).values().stream()
+                .filter(it -> it.row() <= RowRule.MAX_ROWS + 1)
+                .toList());
+    }
+
+    private static FormVersion version(List<Cell> cells) {
+        return FormVersion.of(entries(cells));
+    }
+
+    private static List<Map.Entry<String, Object>> entries(List<Cell> cells) {
+        List<Map.Entry<String, Object>> entries = new ArrayList<>();
+        for (Cell cell : cells) {
+            entries.add(Map.entry(cell.path(), cell.value()));
+            if (cell.field().takesSeveral()) {
+                cell.value().forEach(item -> entries.add(Map.entry(cell.pathOf(item), true)));
+            }
+        }
+        return entries;
+    }
+
+    /** A copy of the answers, as a page would send them back. */
+    ObjectNode shown() {
+        return ShownAnswers.of(schema, answers, initial);
+    }
+
+    FormSchema schema() {
+        return schema;
+    }
+
+    ObjectNode initial() {
+        return initial;
+    }
+
+    Map<String, Author> authors() {
+        return authors;
+    }
+
+    Author author(String path) {
+        return authors.getOrDefault(path, Author.UNKNOWN);
+    }
+
+    List<Conflict> conflicts() {
+        return conflicts;
+    }
+
+    /** Whether its rows kept their ids while they were edited. If not, only their content identifies them. */
+    boolean hasStoredIds() {
+        return storedIds;
+    }
+}

@@ -1,0 +1,191 @@
+package org.hito.workflow.draft;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.form.FormDocuments;
+import org.hito.form.FormField;
+import org.hito.form.FormSchema;
+import org.hito.form.FormValue;
+import org.hito.form.FormValues;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.platform.CurrentUser;
+import org.hito.workflow.draft.FormDraftView.ChangeView;
+import org.hito.workflow.draft.FormDraftView.ConflictView;
+import org.hito.workflow.draft.FormDraftView.Side;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Component;
+import org.springframework.util.MultiValueMap;
+import tools.jackson.databind.JsonNode;
+
+/** Describes a draft's changes and conflicts in the user's language, with the names of their authors. */
+@Component
+public class FormDraftViews {
+
+    /**
+     * The response to an automatic save.
+     *
+     * @param base the page's next {@link PageState#base}
+     * @param state {@code saved}, {@code changed} or {@code conflict}
+     * @param message says who wrote what; empty if nobody else did
+     */
+    record Autosaved(String base, String state, String message) {}
+
+    private static final int MOST_LABELS = 3;
+
+    private final People people;
+    private final CurrentUser currentUser;
+    private final MessageSource messages;
+
+    FormDraftViews(People people, CurrentUser currentUser, MessageSource messages) {
+        this.people = people;
+        this.currentUser = currentUser;
+        this.messages = messages;
+    }
+
+    /** A page that shows the draft. */
+    public FormDraftView opened(Draft draft, @Nullable Instant savedAt, FormDocuments documents) {
+        return new FormDraftView(
+                PageState.opening(draft), savedAt, false, false, List.of(), conflicts(draft, documents));
+    }
+
+    /** A page that shows its own input again, and therefore keeps its state. */
+    public FormDraftView edited(
+            MultiValueMap<String, String> typed,
+            Draft stored,
+            @Nullable Instant savedAt,
+            boolean unsaved,
+            FormDocuments documents) {
+        return new FormDraftView(
+                PageState.of(typed).orElse(null), savedAt, unsaved, false, List.of(), conflicts(stored, documents));
+    }
+
+    /** A page that shows the merged draft, and what others have changed in it. */
+    public FormDraftView reviewed(
+            Merged merged, @Nullable Instant savedAt, boolean interrupted, FormDocuments documents) {
+        Draft draft = merged.draft();
+        Map<UUID, PersonView> authors = people(merged.unseen().stream().map(Change::author));
+        List<ChangeView> changes = merged.unseen().stream()
+                .map(it -> new ChangeView(
+                        text(
+                                "draft.change." + it.kind(),
+                                label(draft.schema(), it.field(), it.row()),
+                                name(it.author(), authors)),
+                        value(draft.schema(), it.field().path(), it.value(), documents)))
+                .toList();
+        return new FormDraftView(
+                PageState.opening(draft), savedAt, false, interrupted, changes, conflicts(draft, documents));
+    }
+
+    /** The response to an automatic save. A request without a page state gets no content. */
+    public ResponseEntity<Object> autosaved(DraftInput input, Merged merged) {
+        if (input.page() == null) {
+            return ResponseEntity.noContent().build();
+        }
+        String base = merged.nextBase().toString();
+        Draft draft = merged.draft();
+        if (draft.hasConflicts()) {
+            Map<String, Cell> cells = Cell.values(draft.schema(), draft.answers());
+            Stream<String> labels =
+                    draft.conflicts().stream().map(it -> label(draft.schema(), it, cells.get(it.path())));
+            return ResponseEntity.ok(new Autosaved(base, "conflict", text("draft.status.conflict", list(labels))));
+        }
+        if (merged.unseen().isEmpty()) {
+            return ResponseEntity.ok(new Autosaved(base, "saved", ""));
+        }
+        Map<UUID, PersonView> authors = people(merged.unseen().stream().map(Change::author));
+        String message = text(
+                "draft.status.changed",
+                list(merged.unseen().stream().map(it -> name(it.author(), authors))),
+                list(merged.unseen().stream().map(it -> label(draft.schema(), it.field(), it.row()))));
+        return ResponseEntity.ok(new Autosaved(base, "changed", message));
+    }
+
+    private List<ConflictView> conflicts(Draft draft, FormDocuments documents) {
+        if (!draft.hasConflicts()) {
+            return List.of();
+        }
+        FormSchema schema = draft.schema();
+        Map<String, Cell> cells = Cell.values(schema, draft.answers());
+        Map<UUID, PersonView> authors =
+                people(draft.conflicts().stream().flatMap(it -> Stream.of(it.author(), draft.author(it.path()))));
+        return draft.conflicts().stream()
+                .map(it -> {
+                    Cell cell = cells.get(it.path());
+                    boolean applies = cell != null && !cell.stored().isMissingNode();
+                    JsonNode current = cell == null ? draft.initial().nullNode() : cell.value();
+                    return new ConflictView(
+                            PageState.CHOICE + it.id(),
+                            label(schema, it, cell),
+                            side(
+                                    "current",
+                                    draft.author(it.path()),
+                                    authors,
+                                    value(schema, it.field(), current, documents)),
+                            side("other", it.author(), authors, value(schema, it.field(), it.value(), documents)),
+                            applies,
+                            cell != null && cell.hasText());
+                })
+                .toList();
+    }
+
+    private Side side(String side, Author author, Map<UUID, PersonView> authors, FormValue value) {
+        PersonView person = author.person() == null ? null : authors.get(author.person());
+        String key = "draft.conflict." + side;
+        return new Side(person == null ? text(key + ".unknown") : text(key, person.displayName()), value);
+    }
+
+    private Map<UUID, PersonView> people(Stream<Author> authors) {
+        List<UUID> ids =
+                authors.map(Author::person).filter(Objects::nonNull).distinct().toList();
+        return ids.isEmpty() ? Map.of() : people.all(ids);
+    }
+
+    private String name(Author author, Map<UUID, PersonView> authors) {
+        PersonView person = author.person() == null ? null : authors.get(author.person());
+        if (person == null) {
+            return text("draft.author.unknown");
+        }
+        return person.id().equals(currentUser.person()) ? text("draft.author.self") : person.displayName();
+    }
+
+    /** A migration may have removed the field of a conflict. */
+    private String label(FormSchema schema, Conflict conflict, @Nullable Cell cell) {
+        return schema.field(conflict.field())
+                .map(it -> label(schema, it, cell == null ? 0 : cell.row()))
+                .orElse(conflict.field());
+    }
+
+    private String label(FormSchema schema, FormField field, int row) {
+        if (row == 0) {
+            return field.label();
+        }
+        String list = schema.field(field.path().substring(0, field.path().lastIndexOf('.')))
+                .map(FormField::label)
+                .orElse("");
+        return text("draft.cell", field.label(), list, row);
+    }
+
+    private FormValue value(FormSchema schema, String field, JsonNode value, FormDocuments documents) {
+        return FormValues.one(schema, field, value, documents, messages, LocaleContextHolder.getLocale())
+                .orElseGet(() -> FormValue.of(field, field, value.asString("")));
+    }
+
+    private static String list(Stream<String> items) {
+        List<String> all = items.distinct().toList();
+        return all.stream().limit(MOST_LABELS).collect(Collectors.joining("; "))
+                + (all.size() > MOST_LABELS ? "…" : "");
+    }
+
+    private String text(String key, Object... args) {
+        return messages.getMessage(key, args, LocaleContextHolder.getLocale());
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Merges what several pages write into one draft, by field and by row. Start with
+ * {@link org.hito.workflow.draft.DraftMerge}. The owners of the forms store the drafts.
+ */
+@NullMarked
+package org.hito.workflow.draft;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,97 @@
+package org.hito.workflow.task.web;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.form.FieldError;
+import org.hito.form.FormDataValidator;
+import org.hito.form.FormDocuments;
+import org.hito.form.HtmlFormDecoder;
+import org.hito.workflow.draft.FormDraftView;
+import org.hito.workflow.draft.FormDraftViews;
+import org.hito.workflow.draft.Merged;
+import org.hito.workflow.task.LateInput;
+import org.hito.workflow.task.MyTasks;
+import org.hito.workflow.task.TaskBrowserForm;
+import org.hito.workflow.task.TaskDrafts.Opened;
+import org.hito.workflow.task.TaskForms.PreparedForm;
+import org.hito.workflow.task.TaskPage.TaskDetails;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+import org.springframework.ui.Model;
+import org.springframework.util.MultiValueMap;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Fills the model of a task's page with its form. Each method returns the name of the template. */
+@Component
+class TaskFormView {
+
+    static final String PAGE = "workflow/task";
+
+    private final TaskBrowserForm browser;
+    private final FormDraftViews drafts;
+    private final LateInput lateInput;
+
+    TaskFormView(TaskBrowserForm browser, FormDraftViews drafts, LateInput lateInput) {
+        this.browser = browser;
+        this.drafts = drafts;
+        this.lateInput = lateInput;
+    }
+
+    /** The draft, or else the initial data. */
+    String opened(TaskDetails task, Opened opened, Model model) {
+        FormDraftView draft = drafts.opened(opened.draft(), task.draftSavedAt(), documents(task));
+        return show(task, opened, opened.draft().answers(), draft, List.of(), model);
+    }
+
+    /** The user's own input again. */
+    String edited(
+            TaskDetails task,
+            Opened opened,
+            MultiValueMap<String, String> typed,
+            List<FieldError> errors,
+            Model model) {
+        PreparedForm form = opened.form();
+        FormDraftView draft = drafts.edited(
+                typed, opened.draft(), task.draftSavedAt(), HtmlFormDecoder.isEdit(typed), documents(task));
+        return show(task, opened, HtmlFormDecoder.edit(form.schema(), typed, form.initial()), draft, errors, model);
+    }
+
+    /** The merged draft, with what others have changed in it. */
+    String reviewed(TaskDetails task, Opened opened, Merged merged, boolean interrupted, Model model) {
+        FormDraftView draft = drafts.reviewed(merged, task.draftSavedAt(), interrupted, documents(task));
+        return show(task, opened, merged.draft().answers(), draft, List.of(), model);
+    }
+
+    /** The user's input, which the task no longer takes. */
+    String late(TaskDetails task, MultiValueMap<String, String> typed, Model model) {
+        model.addAttribute("shown", task);
+        model.addAttribute("late", lateInput.of(task.task().id(), typed));
+        return PAGE;
+    }
+
+    private String show(
+            TaskDetails task,
+            Opened opened,
+            ObjectNode answers,
+            FormDraftView draft,
+            List<FieldError> errors,
+            Model model) {
+        PreparedForm form = opened.form();
+        ObjectNode shown = FormDataValidator.overlay(form.schema(), answers, form.initial());
+        model.addAttribute("shown", task);
+        model.addAttribute("formDraft", opened.secret() ? null : draft);
+        model.addAttribute(
+                "form", browser.view(form, shown, errors, initiative(task), LocaleContextHolder.getLocale()));
+        return PAGE;
+    }
+
+    private FormDocuments documents(TaskDetails task) {
+        return browser.documents(initiative(task));
+    }
+
+    static @Nullable UUID initiative(TaskDetails task) {
+        MyTasks.Named named = task.task().initiative();
+        return named == null ? null : named.id();
+    }
+}

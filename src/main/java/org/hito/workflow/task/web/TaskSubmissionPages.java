@@ -1,0 +1,251 @@
+package org.hito.workflow.task.web;
+
+import jakarta.servlet.http.HttpServletResponse;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.command.Confirmation;
+import org.hito.command.NotACommand;
+import org.hito.command.UnconfirmedWarnings;
+import org.hito.form.FieldError;
+import org.hito.form.FormInvalid;
+import org.hito.form.HtmlFormDecoder;
+import org.hito.platform.AfterRequest;
+import org.hito.platform.ProblemException;
+import org.hito.platform.idempotency.Idempotency;
+import org.hito.workflow.draft.DraftInput;
+import org.hito.workflow.draft.Merged;
+import org.hito.workflow.engine.ModelFailure;
+import org.hito.workflow.task.AnswerDifference;
+import org.hito.workflow.task.CompleteTask;
+import org.hito.workflow.task.MyTasks;
+import org.hito.workflow.task.NextStepFinder;
+import org.hito.workflow.task.TaskBrowserForm;
+import org.hito.workflow.task.TaskConfirmations;
+import org.hito.workflow.task.TaskContext;
+import org.hito.workflow.task.TaskDrafts;
+import org.hito.workflow.task.TaskForms.PreparedForm;
+import org.hito.workflow.task.TaskPage;
+import org.hito.workflow.task.TaskPage.TaskDetails;
+import org.hito.workflow.task.TypedForm;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Controller;
+import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.ui.Model;
+import org.springframework.util.MultiValueMap;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.multipart.MultipartFile;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Handles every button of a task's form: completing the task, saving a draft, or editing the form, as by adding a row. */
+@Controller
+class TaskSubmissionPages {
+
+    /** One request. Its parameters move on to the next base with each save. */
+    private record Submission(
+            String id,
+            TaskDetails task,
+            TaskDrafts.Opened opened,
+            MultiValueMap<String, String> typed,
+            HttpServletResponse response,
+            Model model) {
+
+        PreparedForm form() {
+            return opened.form();
+        }
+
+        boolean pressed(String button) {
+            return button.equals(typed.getFirst(HtmlFormDecoder.ACTION));
+        }
+
+        DraftInput input() {
+            return TypedForm.of(form(), typed).draftInput();
+        }
+    }
+
+    private enum Outcome {
+        COMPLETED,
+        UNCONFIRMED,
+        DRAFT_CHANGED
+    }
+
+    private final TaskPage taskPage;
+    private final TaskDrafts drafts;
+    private final TaskFormView view;
+    private final CompleteTask complete;
+    private final NextStepFinder nextStepFinder;
+    private final TaskBrowserForm browser;
+    private final TaskConfirmations confirmations;
+    private final TransactionTemplate transaction;
+    private final TaskContext context;
+
+    TaskSubmissionPages(
+            TaskPage taskPage,
+            TaskDrafts drafts,
+            TaskFormView view,
+            CompleteTask complete,
+            NextStepFinder nextStepFinder,
+            TaskBrowserForm browser,
+            TaskConfirmations confirmations,
+            TransactionTemplate transaction,
+            TaskContext context) {
+        this.taskPage = taskPage;
+        this.drafts = drafts;
+        this.view = view;
+        this.complete = complete;
+        this.nextStepFinder = nextStepFinder;
+        this.browser = browser;
+        this.confirmations = confirmations;
+        this.transaction = transaction;
+        this.context = context;
+    }
+
+    @PostMapping("/tasks/{id}")
+    @NotACommand(value = NotACommand.Reason.TASK, api = "POST /api/tasks/{id}/complete")
+    String submit(
+            @PathVariable String id,
+            @RequestParam MultiValueMap<String, String> params,
+            @RequestParam MultiValueMap<String, MultipartFile> files,
+            @RequestParam(name = "_reviewed", required = false) @Nullable Instant reviewed,
+            HttpServletResponse response,
+            Model model,
+            RedirectAttributes flash) {
+        TaskDetails task = taskPage.show(id);
+        MultiValueMap<String, String> typed = TypedForm.plain(params);
+        try {
+            return handle(new Submission(id, task, drafts.open(id), typed, response, model), files, reviewed, flash);
+        } catch (ProblemException refused) {
+            TaskDetails now = taskPage.show(id);
+            if (refused.status() != HttpStatus.CONFLICT || !now.state().isWithOthers()) {
+                throw refused;
+            }
+            AfterRequest.rememberRejection(refused);
+            response.setStatus(HttpStatus.CONFLICT.value());
+            return view.late(now, typed, model);
+        }
+    }
+
+    private String handle(
+            Submission sent,
+            MultiValueMap<String, MultipartFile> files,
+            @Nullable Instant reviewed,
+            RedirectAttributes flash) {
+        try {
+            browser.addUploads(sent.form(), sent.typed, files, TaskFormView.initiative(sent.task));
+            return HtmlFormDecoder.isEdit(sent.typed)
+                    ? view.edited(sent.task, sent.opened, sent.typed, List.of(), sent.model)
+                    : saveAndComplete(sent, reviewed, flash);
+        } catch (FormInvalid invalid) {
+            sent.response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
+            return again(sent, invalid.fieldErrors());
+        } catch (ProblemException refused) {
+            boolean correctable = refused instanceof ModelFailure
+                    || refused.status() == HttpStatus.UNSUPPORTED_MEDIA_TYPE
+                    || refused.status() == HttpStatus.BAD_REQUEST;
+            if (!correctable) {
+                if (refused.status() != HttpStatus.CONFLICT
+                        || !taskPage.show(sent.id).state().workable()) {
+                    throw refused;
+                }
+                AfterRequest.rememberRejection(refused);
+            }
+            sent.response.setStatus(refused.status().value());
+            sent.model.addAttribute("refused", refused);
+            save(sent, sent.input().savedAutomatically());
+            return again(sent, List.of());
+        }
+    }
+
+    /** The input is stored as a draft until it is accepted, so that a user who leaves after a rejection loses nothing. */
+    private String saveAndComplete(Submission sent, @Nullable Instant reviewed, RedirectAttributes flash) {
+        DraftInput input = sent.input();
+        Merged saved = save(sent, input);
+        if (sent.pressed("draft")) {
+            if (saved.hasNews()) {
+                return view.reviewed(taskPage.show(sent.id), sent.opened, saved, false, sent.model);
+            }
+            flash.addFlashAttribute("notice", "inbox.draft.saved");
+            return "redirect:/tasks/" + sent.id;
+        }
+        if (saved.needsReview()) {
+            return interrupt(sent, saved);
+        }
+        List<AnswerDifference> unseen = reviewed == null ? List.of() : context.changedSince(sent.id, reviewed);
+        if (!unseen.isEmpty()) {
+            sent.response.setStatus(HttpStatus.CONFLICT.value());
+            sent.model.addAttribute("unseen", unseen);
+            return again(sent, List.of());
+        }
+        ObjectNode data = input.sent().data();
+        Optional<Confirmation> question = confirmations.pending(sent.id, subject(sent.task), sent.form(), sent.typed);
+        if (question.isPresent()) {
+            UUID initiative = TaskFormView.initiative(sent.task);
+            sent.model.addAttribute("confirmedAnswers", browser.values(sent.form(), data, initiative));
+            return question.get().show(sent.model);
+        }
+        return switch (complete(sent, saved, data)) {
+            case COMPLETED -> next(sent.id, flash);
+            case DRAFT_CHANGED -> interrupt(sent, save(sent, sent.input()));
+            case UNCONFIRMED -> {
+                sent.model.addAttribute("doubts", UnconfirmedWarnings.texts());
+                yield again(sent, List.of());
+            }
+        };
+    }
+
+    private Merged save(Submission sent, DraftInput input) {
+        Merged saved = Idempotency.preparing(() -> drafts.save(sent.id, sent.form(), input));
+        saved.advance(sent.typed);
+        return saved;
+    }
+
+    /** The ordinary submit button does not confirm plausibility warnings. Only the button next to them does. */
+    private Outcome complete(Submission sent, Merged saved, ObjectNode data) {
+        Map<String, List<String>> answer = sent.pressed("anyway") ? sent.typed : Map.of();
+        return Objects.requireNonNull(transaction.execute(status -> {
+            Outcome outcome = Outcome.DRAFT_CHANGED;
+            if (drafts.lockIfUnchanged(sent.id, sent.form(), saved)) {
+                complete.execute(sent.id, data);
+                outcome = UnconfirmedWarnings.areConfirmed(answer) ? Outcome.COMPLETED : Outcome.UNCONFIRMED;
+            }
+            if (outcome != Outcome.COMPLETED) {
+                status.setRollbackOnly();
+            }
+            return outcome;
+        }));
+    }
+
+    private String interrupt(Submission sent, Merged saved) {
+        sent.response.setStatus(HttpStatus.CONFLICT.value());
+        return view.reviewed(taskPage.show(sent.id), sent.opened, saved, true, sent.model);
+    }
+
+    private String again(Submission sent, List<FieldError> errors) {
+        return view.edited(taskPage.show(sent.id), drafts.open(sent.id), sent.typed, errors, sent.model);
+    }
+
+    /**
+     * Redirects to the user's next task for the same record, or else to the task list. A flash message says what others do
+     * now.
+     */
+    private String next(String done, RedirectAttributes flash) {
+        NextStepFinder.NextStep nextStep = nextStepFinder.after(done);
+        flash.addFlashAttribute("notice", nextStep.said());
+        flash.addFlashAttribute("noticeTone", "good");
+        return nextStep.task() == null ? "redirect:/inbox" : "redirect:/tasks/" + nextStep.task();
+    }
+
+    private static @Nullable String subject(TaskDetails task) {
+        MyTasks.Named named = task.task().project() == null
+                ? task.task().initiative()
+                : task.task().project();
+        return named == null ? null : named.name();
+    }
+}
