@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.hito.browser.Visitor.Screen;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
@@ -16,7 +17,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** A director works on a task in the browser. */
+/** A director works on a task in the browser. A page saves its draft even as it closes, so no two tests write in one form. */
 @BrowserTest
 @AtDepth(Depth.QUICK)
 class TaskInBrowserIT {
@@ -31,6 +32,9 @@ class TaskInBrowserIT {
 
     @Autowired
     As as;
+
+    @Autowired
+    CreationFixture creation;
 
     @Test
     void registersAnInitiativeAndLandsOnItsFirstTaskWithoutScript() {
@@ -66,7 +70,7 @@ class TaskInBrowserIT {
             assertThat(director.page.inputValue("textarea[name='remarks[0].answer']"))
                     .isEqualTo("Se vinculó a una universidad de la región.");
 
-            director.open("/initiatives/new");
+            director.useSession(session(creation.registered())).open("/initiatives/new");
             director.page.fill("input[name=name]", "Panela de la montaña");
             director.press(COMPLETE);
             assertThat(director.page.locator("#form-errors").isVisible()).isTrue();
@@ -164,20 +168,20 @@ class TaskInBrowserIT {
     /** Partial answers and chosen files are saved automatically. A rejected file does not discard anything else. */
     @Test
     void typedTextAndUploadsAreRestoredWhenThePageIsReopened() {
-        String task = task("UserTask_IdentifyCriticalActivities");
-        try (Visitor director = Visitor.withSession(port, Screen.PHONE, as.session("director"))) {
+        CreationFixture.Stage stage = creation.registered();
+        String task = creation.open(stage).get(0).id();
+        try (Visitor director = Visitor.withSession(port, Screen.PHONE, session(stage))) {
             director.open("/tasks/" + task);
             director.choose("input[type=file][name=evidence]", "estudio.txt", "Lo que dijeron los empresarios.");
             director.choose("input[type=file][name=evidence]", "programa.exe", "MZ");
             assertThat(director.page.locator("#form-fields .hf-error").innerText())
                     .contains("programa.exe");
-            director.page.fill("textarea[name='activities[0].why']", "Sin terminar");
+            director.page.fill("textarea[name=hypothesis]", "Sin terminar");
             director.open("/");
             director.page.waitForCondition(() -> draft("inbox_draft").contains("Sin terminar"));
 
             director.open("/tasks/" + task);
-            assertThat(director.page.inputValue("textarea[name='activities[0].why']"))
-                    .isEqualTo("Sin terminar");
+            assertThat(director.page.inputValue("textarea[name=hypothesis]")).isEqualTo("Sin terminar");
             assertThat(director.page.locator(".hf-document-name").innerText()).isEqualTo("estudio.txt");
             director.assertNoPageProblems();
 
@@ -199,19 +203,24 @@ class TaskInBrowserIT {
     /** An upload takes time. If the user has continued typing, the focus does not jump back to the file field. */
     @Test
     void finishedUploadDoesNotMoveTheFocus() {
-        try (Visitor director = Visitor.withSession(port, Screen.DESK, as.session("director"))) {
-            director.open("/tasks/" + task("UserTask_IdentifyCriticalActivities"));
+        CreationFixture.Stage stage = creation.registered();
+        try (Visitor director = Visitor.withSession(port, Screen.DESK, session(stage))) {
+            director.open("/tasks/" + creation.open(stage).get(0).id());
             List<Route> held = new ArrayList<>();
             director.page.route("**/tasks/**", held::add);
             director.page.locator("input[type=file][name=evidence]").setInputFiles(Answers.PDF);
             director.page.waitForCondition(() -> !held.isEmpty());
-            director.page.focus("textarea[name='activities[0].why']");
+            director.page.focus("textarea[name=hypothesis]");
             director.page.unroute("**/tasks/**");
             held.forEach(Route::resume);
             director.page.waitForSelector(".hf-document-name");
 
-            assertThat(director.page.evaluate("document.activeElement.name")).isEqualTo("activities[0].why");
+            assertThat(director.page.evaluate("document.activeElement.name")).isEqualTo("hypothesis");
         }
+    }
+
+    private String session(CreationFixture.Stage stage) {
+        return as.cookie(stage.director()).getValue();
     }
 
     private String draft(String table) {
