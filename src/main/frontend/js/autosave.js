@@ -1,7 +1,7 @@
 // Saves the draft of a form with data-autosave-url while its user types, and recovers when that fails.
 import "./unsaved-input.js";
 import { sendDraft, survivesLeaving } from "./draft-request.js";
-import { showStatus } from "./draft-status.js";
+import { hasStatus, showStatus } from "./draft-status.js";
 import { forgetPending, keepPending, restorePending } from "./pending-draft.js";
 import { onReturn, resumeSession } from "./session.js";
 
@@ -22,6 +22,8 @@ let unconfirmed = false;
 /** The state of the last save, if it failed. */
 let failure;
 let submitted = false;
+/** The next page may have been rendered before a save that this page still sees confirmed. */
+let leaving = false;
 let timer;
 let latestSave = 0;
 
@@ -36,7 +38,7 @@ if (form) {
   document.addEventListener("visibilitychange", () => document.hidden && saveBeforeLeaving());
   // Saving without a change tells the user what others have done meanwhile.
   onReturn(() => submitted || save());
-  if (form.querySelector("[data-draft-status=unsaved]")) {
+  if (hasStatus(form, "unsaved")) {
     changed({ target: form });
   }
 }
@@ -50,9 +52,10 @@ function changed({ target }) {
     revision.value = Math.max(Date.now(), Number(revision.value) + 1);
   }
   submitted = false;
+  leaving = false;
   unconfirmed = true;
   changedAt ??= Date.now();
-  if (!failure && !form.querySelector("[data-draft-status=changed], [data-draft-status=conflict]")) {
+  if (!failure && !hasStatus(form, "changed", "conflict")) {
     showStatus(form, "saving");
   }
   saveIn(Math.min(PAUSE, changedAt + LONGEST_WAIT - Date.now()), failure === "closed" ? keep : save);
@@ -71,7 +74,7 @@ function keep() {
   keepPending(form, typed(), true);
 }
 
-async function save(leaving = false) {
+async function save(keepalive = false) {
   clearTimeout(timer);
   const turn = ++latestSave;
   const body = typed();
@@ -80,7 +83,7 @@ async function save(leaving = false) {
     keepPending(form, body, failure !== undefined);
   }
   const session = WITHOUT_SESSION.includes(failure) ? await resumeSession() : "signed-in";
-  const result = session === "signed-in" ? await sendDraft(form.dataset.autosaveUrl, body, leaving) : { state: session };
+  const result = session === "signed-in" ? await sendDraft(form.dataset.autosaveUrl, body, keepalive) : { state: session };
   if (turn === latestSave && !submitted) {
     (result.base === undefined ? failed : saved)(result);
   }
@@ -90,16 +93,16 @@ function saved({ state, message, base }) {
   const hadChanges = unconfirmed;
   unconfirmed = changedAt !== undefined;
   failure = undefined;
-  forgetPending(form);
+  if (!leaving) {
+    forgetPending(form);
+  }
   if (form.elements._base) {
     form.elements._base.value = base;
   }
-  if (state !== "saved") {
-    showStatus(form, state, message);
-  } else if (unconfirmed) {
+  if (state === "saved" && unconfirmed) {
     showStatus(form, "saving");
-  } else if (hadChanges || !form.querySelector("[data-draft-status=new]")) {
-    showStatus(form, "saved", new Date().toLocaleTimeString(document.documentElement.lang, { timeStyle: "short" }));
+  } else if (state !== "saved" || hadChanges || !hasStatus(form, "new", "saved", "restored")) {
+    showStatus(form, state, message);
   }
 }
 
@@ -150,6 +153,7 @@ function saveBeforeLeaving() {
 
 /** Asks only if something would be lost. */
 function askBeforeLeaving(event) {
+  leaving = !failure;
   const tooLong = changedAt !== undefined && !survivesLeaving(typed());
   saveBeforeLeaving();
   if (!submitted && ((failure && unconfirmed) || tooLong || [...form.elements].some((field) => field.files?.length))) {

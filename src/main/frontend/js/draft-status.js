@@ -1,5 +1,9 @@
 // The line above a form that says whether its draft is saved, and what to do if not. Its texts are in data attributes.
 
+export function hasStatus(form, ...states) {
+  return states.includes(form.querySelector("[data-draft-status]").dataset.draftStatus);
+}
+
 export function showStatus(form, state, detail = "") {
   const status = form.querySelector("[data-draft-status]");
   const template = status.getAttribute(`data-${state}`) ?? "{0}";

@@ -144,7 +144,10 @@ class DraftRecoveryIT {
             his.press("#draft-review button");
             assertThat(his.page.inputValue(HYPOTHESIS)).isEqualTo("His text\n\nTexto de ella");
 
-            creation.work(stage);
+            String evidence = creation.upload(stage);
+            creation.work(stage, data -> data.retain("hypothesis", "whyHere")
+                    .putArray("evidence")
+                    .add(evidence));
             his.page.fill("textarea[name=whyHere]", "Too late");
             his.press(awaitStatus(his, "closed").locator("button:visible"));
             assertThat(his.page.locator("#late-input").innerText()).contains("Too late");

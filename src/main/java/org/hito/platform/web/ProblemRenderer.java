@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.UUID;
 import org.hito.platform.CurrentUser;
 import org.jspecify.annotations.Nullable;
@@ -65,8 +64,7 @@ public class ProblemRenderer {
             render(problem, failure, request, response);
             return;
         }
-        request.setAttribute(
-                KEPT, new StoredProblem(problem, failure, UnsentForm.of(request).orElse(null)));
+        request.setAttribute(KEPT, new StoredProblem(problem, failure, unsent(problem, request)));
         response.sendError(problem.status().value());
     }
 
@@ -116,16 +114,20 @@ public class ProblemRenderer {
             return null;
         }
         ModelAndView page = new ModelAndView("error", body);
-        Optional<UnsentForm> unsent = request.getAttribute(KEPT) instanceof StoredProblem stored
-                ? Optional.ofNullable(stored.unsent)
-                : UnsentForm.of(request);
-        unsent.ifPresent(it -> {
+        UnsentFormPage unsent =
+                request.getAttribute(KEPT) instanceof StoredProblem stored ? stored.unsent : unsent(problem, request);
+        if (unsent != null) {
             page.setViewName("unsent-form");
-            page.addObject(
-                    "unsent", UnsentFormPage.of(it, problem, currentUser.get().person()));
-        });
+            page.addObject("unsent", unsent);
+        }
         page.setStatus(problem.status());
         return page;
+    }
+
+    private @Nullable UnsentFormPage unsent(Problem problem, HttpServletRequest request) {
+        return UnsentForm.of(request)
+                .map(it -> UnsentFormPage.of(it, problem, currentUser.get().person()))
+                .orElse(null);
     }
 
     /** Builds the problem document for a plain HTTP status. */
@@ -197,6 +199,6 @@ public class ProblemRenderer {
         }
     }
 
-    /** @param unsent is read before the error dispatch, which has another method and path */
-    private record StoredProblem(Problem problem, Throwable failure, @Nullable UnsentForm unsent) {}
+    /** @param unsent is read before the error dispatch, which has neither the method nor the session of the request */
+    private record StoredProblem(Problem problem, Throwable failure, @Nullable UnsentFormPage unsent) {}
 }

@@ -1,5 +1,6 @@
 package org.hito.workflow.draft;
 
+import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import org.hito.form.FormValues;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.CurrentUser;
+import org.hito.platform.web.DateFormatter;
 import org.hito.workflow.draft.FormDraftView.ChangeView;
 import org.hito.workflow.draft.FormDraftView.ConflictView;
 import org.hito.workflow.draft.FormDraftView.Side;
@@ -35,7 +37,7 @@ public class FormDraftViews {
      *
      * @param base the page's next {@link PageState#base}
      * @param state {@code saved}, {@code changed} or {@code conflict}
-     * @param message says who wrote what; empty if nobody else did
+     * @param message says when it was saved, or who else wrote what
      */
     record Autosaved(String base, String state, String message) {}
 
@@ -44,11 +46,15 @@ public class FormDraftViews {
     private final People people;
     private final CurrentUser currentUser;
     private final MessageSource messages;
+    private final DateFormatter dates;
+    private final Clock clock;
 
-    FormDraftViews(People people, CurrentUser currentUser, MessageSource messages) {
+    FormDraftViews(People people, CurrentUser currentUser, MessageSource messages, DateFormatter dates, Clock clock) {
         this.people = people;
         this.currentUser = currentUser;
         this.messages = messages;
+        this.dates = dates;
+        this.clock = clock;
     }
 
     /** A page that shows the draft. */
@@ -99,7 +105,7 @@ public class FormDraftViews {
             return ResponseEntity.ok(new Autosaved(base, "conflict", text("draft.status.conflict", list(labels))));
         }
         if (merged.unseen().isEmpty()) {
-            return ResponseEntity.ok(new Autosaved(base, "saved", ""));
+            return ResponseEntity.ok(new Autosaved(base, "saved", text("inbox.draft.at", dates.time(clock.instant()))));
         }
         Map<UUID, PersonView> authors = people(merged.unseen().stream().map(Change::author));
         String message = text(
