@@ -155,6 +155,10 @@ logging:
     com.zaxxer.hikari: ERROR
     # warns about emoji variants in Noto Emoji that Hito never prints
     org.apache.fontbox.ttf: ERROR
+    # reports every flaw of an uploaded PDF; the person who uploads it gets the verdict
+    org.apache.pdfbox.pdfparser: "OFF"
+    org.apache.pdfbox.cos.COSObject: "OFF"
+    org.apache.pdfbox.filter: "OFF"
     org.springdoc: ERROR
     # warns on every start that migrations may run out of order
     org.flywaydb.core.internal.command.DbMigrate: ERROR

@@ -8,14 +8,22 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.apache.tika.Tika;
+import org.hito.document.format.Candidate;
+import org.hito.document.format.Inspection;
+import org.hito.document.format.MailCheck;
+import org.hito.document.format.PdfCheck;
+import org.hito.document.format.XmlCheck;
+import org.hito.document.format.ZipCheck;
 import org.hito.platform.BadInput;
 import org.hito.platform.Sha256;
 import org.hito.platform.file.FileNames;
@@ -28,22 +36,22 @@ import org.springframework.core.io.InputStreamSource;
 import org.springframework.stereotype.Component;
 
 /**
- * Checks an uploaded file by its content, not by its name, and rejects whatever a browser could run. Every rejection gives its
- * reason. The content is streamed several times and never held in memory.
+ * Checks an uploaded file, and every file inside it, by its content and not by its name. It rejects whatever a browser or
+ * viewer could run, and every rejection gives its reason. The content is streamed several times and never held in memory.
  */
 @Component
-public class FileCheck {
+class FileCheck {
 
-    private static final long MAX_UNPACKED = 300L << 20;
+    /** The bytes that suggest a program or an attachment in a PDF that cannot be parsed. */
     private static final List<String> ACTS = List.of("/JavaScript", "/JS ", "/JS(", "/Launch", "/RichMedia");
+
     private static final String EMBEDDED = "/EmbeddedFile";
-    private static final String TEST_VIRUS = "EICAR-STANDARD-ANTIVIRUS-TEST-FILE";
     private static final String NUL = "\0";
     private static final String HTML = "<html";
     private static final String SCRIPT = "<script";
     private static final List<String> MARKERS = Stream.of(
                     ACTS.stream(),
-                    Stream.of(EMBEDDED, TEST_VIRUS, NUL),
+                    Stream.of(EMBEDDED, Candidate.TEST_VIRUS, NUL),
                     Stream.of(FileType.values()).flatMap(it -> it.marker().stream()))
             .flatMap(it -> it)
             .toList();
@@ -54,8 +62,26 @@ public class FileCheck {
     /** Loaded in the background during startup, because reading its type list takes half a second. */
     private final CompletableFuture<Tika> tika = CompletableFuture.supplyAsync(Tika::new);
 
-    /** @param content must return a new stream on each call */
-    public CheckedFile accept(String fileName, InputStreamSource content) {
+    private final Semaphore memory = new Semaphore(1, true);
+    private final Duration timeLimit;
+
+    /** @param damaged whether it is a PDF that cannot be parsed */
+    private record Verdict(FileType type, boolean damaged) {}
+
+    FileCheck() {
+        this(Inspection.MAX_TIME);
+    }
+
+    FileCheck(Duration timeLimit) {
+        this.timeLimit = timeLimit;
+    }
+
+    /**
+     * Throws {@link WrongFileType} if the name is not allowed or the content is something else.
+     *
+     * @param content must return a new stream on each call
+     */
+    CheckedFile accept(String fileName, InputStreamSource content) {
         MessageDigest digest = Sha256.digest();
         try (InputStream in = new DigestInputStream(content.getInputStream(), digest)) {
             long size = in.transferTo(OutputStream.nullOutputStream());
@@ -63,35 +89,51 @@ public class FileCheck {
                 throw new BadInput("problem.file-empty");
             }
             String name = FileNames.safe(fileName);
-            FileType type = check(name, content);
-            return new CheckedFile(
-                    FileNames.safe(type.withExtension(name)),
-                    type.mediaType,
-                    size,
-                    HexFormat.of().formatHex(digest.digest()),
-                    content);
+            try (Inspection inspection = new Inspection(name, memory, timeLimit)) {
+                Verdict verdict = check(Candidate.uploaded(name, content, inspection));
+                return new CheckedFile(
+                        FileNames.safe(verdict.type().withExtension(name)),
+                        verdict.type().mediaType,
+                        size,
+                        HexFormat.of().formatHex(digest.digest()),
+                        verdict.damaged(),
+                        content);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** The type of the file; {@link WrongFileType} if its name is not allowed or its content is something else. */
-    FileType check(String name, InputStreamSource content) throws IOException {
-        String extension = FileType.extension(name);
+    private Verdict check(Candidate file) throws IOException {
+        String extension = FileType.extension(file.name());
         if (WITH_MACROS.contains(extension)) {
-            throw new WrongFileType(OfficeFileValidator.MACROS, name);
+            throw file.refused(OfficeFileValidator.MACROS);
         }
         if (OLD_OFFICE.contains(extension)) {
-            throw new WrongFileType(LegacyOfficeDetector.REFUSED, name);
+            throw file.refused(LegacyOfficeDetector.REFUSED);
         }
-        TextScan bytes = TextScan.ofBytes(content, MARKERS, List.of(HTML, SCRIPT));
-        FileType named = (FileType.hasExtension(name) ? FileType.ofName(name) : detect(bytes))
-                .orElseThrow(() -> new WrongFileType("problem.file-type", name));
+        TextScan bytes = TextScan.ofBytes(file.content(), MARKERS, List.of(HTML, SCRIPT));
+        FileType named = (FileType.hasExtension(file.name()) ? FileType.ofName(file.name()) : detect(bytes))
+                .orElseThrow(() -> file.refused("problem.file-type"));
         FileType type = named.image() ? image(bytes).orElse(named) : named;
-        rejectionReason(name, type, content, bytes).ifPresent(reason -> {
-            throw new WrongFileType(reason, name);
-        });
-        return type;
+        if (bytes.contains(Candidate.TEST_VIRUS)) {
+            throw file.refused("problem.file-virus");
+        }
+        if (type != FileType.PDF) {
+            requireContent(file, type, bytes);
+            return new Verdict(type, false);
+        }
+        boolean parsed = PdfCheck.inspect(file, bytes, this::requireInner);
+        if (!parsed) {
+            requireHarmlessBytes(file, bytes);
+        }
+        return new Verdict(type, !parsed);
+    }
+
+    private void requireInner(Candidate file) throws IOException {
+        if (check(file).damaged()) {
+            throw file.damaged();
+        }
     }
 
     /** The type of a file whose name has no extension. Any script would pass as plain text, so text is not detected. */
@@ -104,7 +146,8 @@ public class FileCheck {
         }
         return Arrays.stream(FileType.values())
                 .filter(it -> it.marker().filter(bytes::contains).isPresent())
-                .findFirst();
+                .findFirst()
+                .or(() -> Optional.of(FileType.ZIP));
     }
 
     /** Detects an image's type from its content, because phones and messaging apps often use the wrong image extension. */
@@ -115,35 +158,35 @@ public class FileCheck {
                 .findFirst();
     }
 
-    /** The message key of the reason to reject the file. */
-    private Optional<String> rejectionReason(String name, FileType type, InputStreamSource content, TextScan bytes)
-            throws IOException {
-        if (bytes.contains(TEST_VIRUS)) {
-            return Optional.of("problem.file-virus");
-        }
+    private void requireContent(Candidate file, FileType type, TextScan bytes) throws IOException {
         if (type.main != null) {
-            return OfficeFileValidator.rejectionReason(name, content, type.main, MAX_UNPACKED);
+            Optional<String> reason = OfficeFileValidator.rejectionReason(
+                    file.label(), file.content(), type.main, Inspection.MAX_UNPACKED);
+            if (reason.isPresent()) {
+                throw file.refused(reason.get());
+            }
+        } else if (type == FileType.ZIP) {
+            ZipCheck.require(file, this::requireInner);
+        } else if (type == FileType.MAIL) {
+            MailCheck.require(file, bytes, this::requireInner);
+        } else if (type == FileType.XML) {
+            XmlCheck.require(file);
+        } else if (type.image() ? image(bytes).isEmpty() : !text(file.content(), bytes)) {
+            throw file.damaged();
         }
-        if (type == FileType.PDF) {
-            return pdf(bytes);
-        }
-        boolean fits = type.plain() ? text(content, bytes) : image(bytes).isPresent();
-        return fits ? Optional.empty() : Optional.of(OfficeFileValidator.OTHER);
     }
 
-    /** A PDF has nothing before its header, no room for another file after its end, and no active content. */
-    private Optional<String> pdf(TextScan bytes) {
-        boolean whole = bytes.head().startsWith("%PDF-")
-                && (bytes.length() < TextScan.TAIL || bytes.tail().contains("%%EOF"))
+    /** A PDF that cannot be parsed can only be judged by its raw bytes. */
+    private void requireHarmlessBytes(Candidate pdf, TextScan bytes) {
+        boolean looksWhole = (bytes.length() < TextScan.TAIL || bytes.tail().contains("%%EOF"))
                 && !bytes.contains(HTML)
                 && tika.join().detect(head(bytes)).equals(FileType.PDF.mediaType);
-        if (!whole) {
-            return Optional.of(OfficeFileValidator.OTHER);
+        if (looksWhole && ACTS.stream().anyMatch(bytes::contains)) {
+            throw pdf.refused(PdfCheck.PROGRAM);
         }
-        if (ACTS.stream().anyMatch(bytes::contains)) {
-            return Optional.of("problem.file-acts");
+        if (!looksWhole || bytes.contains(EMBEDDED)) {
+            throw pdf.damaged();
         }
-        return bytes.contains(EMBEDDED) ? Optional.of("problem.file-inside") : Optional.empty();
     }
 
     /** Text in any encoding. In a legacy encoding, only the absence of control characters shows that it is text. */

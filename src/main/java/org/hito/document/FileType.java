@@ -21,14 +21,17 @@ enum FileType {
     ODS("application/vnd.oasis.opendocument.spreadsheet", OfficeFileValidator.OPEN_DOCUMENT, "ods"),
     ODP("application/vnd.oasis.opendocument.presentation", OfficeFileValidator.OPEN_DOCUMENT, "odp"),
     CSV("text/csv", null, "csv"),
-    TEXT("text/plain", null, "txt");
+    TEXT("text/plain", null, "txt"),
+    XML("application/xml", null, "xml"),
+    ZIP("application/zip", null, "zip"),
+    MAIL("message/rfc822", null, "eml");
 
     final String mediaType;
 
     /** The main part of an office file's ZIP package. */
     final @Nullable String main;
 
-    private final List<String> extensions;
+    final List<String> extensions;
 
     FileType(String mediaType, @Nullable String main, String... extensions) {
         this.mediaType = mediaType;
@@ -64,9 +67,5 @@ enum FileType {
 
     boolean image() {
         return mediaType.startsWith("image/");
-    }
-
-    boolean plain() {
-        return this == CSV || this == TEXT;
     }
 }

@@ -1,6 +1,7 @@
 package org.hito.document;
 
 import io.swagger.v3.oas.models.Operation;
+import io.swagger.v3.oas.models.media.BinarySchema;
 import io.swagger.v3.oas.models.media.Content;
 import io.swagger.v3.oas.models.media.MediaType;
 import io.swagger.v3.oas.models.responses.ApiResponse;
@@ -20,7 +21,7 @@ class UploadedFileResponses implements GlobalOperationCustomizer {
         if (handler.hasMethodAnnotation(ReturnsUploadedFile.class)) {
             Content content = new Content();
             for (FileType type : FileType.values()) {
-                content.addMediaType(type.mediaType, new MediaType());
+                content.addMediaType(type.mediaType, new MediaType().schema(new BinarySchema()));
             }
             operation
                     .getResponses()

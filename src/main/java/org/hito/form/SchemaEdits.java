@@ -15,7 +15,7 @@ final class SchemaEdits {
 
     private SchemaEdits() {}
 
-    /** Writes the default maximum lengths and row counts into the schema, so that clients know what will be rejected. */
+    /** Writes the default maximum lengths, row counts and file types into the schema, so that clients know what will be rejected. */
     static void addDefaults(JsonNode form) {
         for (JsonNode node : form.path("components")) {
             ObjectNode component = (ObjectNode) node;
@@ -27,6 +27,10 @@ final class SchemaEdits {
             }
             if (type == FieldType.TEXTFIELD) {
                 ModelerDefaults.addExplicitPattern(component);
+            }
+            if (type == FieldType.FILES
+                    && FileRule.meansAnyEvidence(component.path("accept").asString(""))) {
+                component.put("accept", FileRule.ANY_EVIDENCE);
             }
             if (type == FieldType.LIST) {
                 component.put(

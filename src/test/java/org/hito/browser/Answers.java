@@ -1,15 +1,14 @@
 package org.hito.browser;
 
 import com.microsoft.playwright.options.FilePayload;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.hito.testing.Pdfs;
 import org.hito.testing.TestClock;
 
 /** Fills in forms with whatever answers are needed to continue. */
 final class Answers {
 
-    static final FilePayload PDF = new FilePayload(
-            "soporte.pdf", "application/pdf", "%PDF-1.4\ntrailer\n%%EOF\n".getBytes(StandardCharsets.US_ASCII));
+    static final FilePayload PDF = new FilePayload("soporte.pdf", "application/pdf", Pdfs.blank());
 
     private static final int MOST_TRIES = 5;
 

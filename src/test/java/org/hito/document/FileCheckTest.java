@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -14,6 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.hito.form.FileRule;
 import org.hito.platform.TooLarge;
 import org.hito.platform.file.TextScan;
 import org.hito.platform.file.WrongFileType;
@@ -27,6 +27,7 @@ import org.springframework.core.io.ClassPathResource;
 /** Checks that a file's type is determined by its content, not its name. */
 class FileCheckTest {
 
+    /** Without pages, so it cannot be parsed and is judged by its bytes. */
     private static final String PDF = "%PDF-1.4\n1 0 obj<</Type/Catalog>>endobj\ntrailer<</Root 1 0 R>>\n%%EOF\n";
 
     private final FileCheck check = new FileCheck();
@@ -48,8 +49,9 @@ class FileCheckTest {
     }
 
     @Test
-    void aPlainPdfIsAccepted() {
-        assertThat(check("acta.pdf", bytes(PDF))).isEqualTo(FileType.PDF);
+    void aPdfWithoutPagesIsMarkedAsDamaged() {
+        assertThat(check.accept("acta.pdf", new ByteArrayResource(bytes(PDF))).damaged())
+                .isTrue();
     }
 
     @ParameterizedTest
@@ -62,7 +64,7 @@ class FileCheckTest {
                 "/Names<</EmbeddedFiles 2 0 R>>/EmbeddedFile",
                 "/RichMedia 3 0 R"
             })
-    void aPdfWithActiveContentIsRejected(String act) {
+    void aDamagedPdfWhoseBytesSuggestActiveContentIsRejected(String act) {
         refused("acta.pdf", PDF.replace("/Type/Catalog", "/Type/Catalog" + act));
     }
 
@@ -176,7 +178,7 @@ class FileCheckTest {
         refused("problem.file-locked", "acta.docx", locked);
         refused("problem.file-macros", "cuentas.xlsm", old);
         refused("problem.file-type", "acta.exe", old);
-        refused("problem.file-inside", "factura.pdf", bytes(PDF.replace("/Catalog", "/Catalog/EmbeddedFiles 2 0 R")));
+        refused("problem.file-content", "factura.pdf", bytes(PDF.replace("/Catalog", "/Catalog/EmbeddedFiles 2 0 R")));
         refused("problem.file-acts", "factura.pdf", bytes(PDF.replace("/Catalog", "/Catalog/OpenAction<</S/Launch>>")));
     }
 
@@ -226,12 +228,21 @@ class FileCheckTest {
         });
     }
 
+    @Test
+    void filePickersOfferEveryAcceptedType() {
+        assertThat(FileRule.ANY_EVIDENCE.split(","))
+                .containsExactlyInAnyOrderElementsOf(Arrays.stream(FileType.values())
+                        .flatMap(it -> it.extensions.stream())
+                        .map(it -> "." + it)
+                        .toList());
+    }
+
     private FileType check(String name, byte[] content) {
-        try {
-            return check.check(name, new ByteArrayResource(content));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        String mediaType = check.accept(name, new ByteArrayResource(content)).mediaType();
+        return Arrays.stream(FileType.values())
+                .filter(it -> it.mediaType.equals(mediaType))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static String[] with(String[] parts, String name, String content) {
@@ -272,7 +283,7 @@ class FileCheckTest {
     @ValueSource(strings = {"all-cell-types.xlsx", "all-cell-types.ods", "all-cell-types.xls", "all-cell-types.csv"})
     void aDamagedFileIsAcceptedOrExplained(String name) throws IOException {
         byte[] valid = new ClassPathResource("spreadsheets/" + name).getContentAsByteArray();
-        Mutator.check(it -> it.file(valid), it -> check.check(name, new ByteArrayResource(it)));
+        Mutator.check(it -> it.file(valid), it -> check.accept(name, new ByteArrayResource(it)));
     }
 
     private static byte[] zip(String name, byte[] content) throws IOException {

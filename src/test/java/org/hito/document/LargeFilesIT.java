@@ -39,6 +39,7 @@ import org.hito.testing.AtDepth;
 import org.hito.testing.ChildJvm;
 import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
+import org.hito.testing.Pdfs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -84,7 +85,7 @@ class LargeFilesIT {
         Stage stage = fixture.registered();
         bearer = "Bearer " + tokens.make(stage.director()).token();
         Path csv = filled("list.csv", "Nombre;Tipo\n", "\n");
-        List<Path> files = List.of(filled("study.pdf", "%PDF-1.4\n", "\n%%EOF\n"), csv, docx());
+        List<Path> files = List.of(pdf(), csv, docx());
         List<String> hashes = new ArrayList<>();
         for (Path file : files) {
             hashes.add(sha256(Files.newInputStream(file)));
@@ -203,6 +204,11 @@ class LargeFilesIT {
 
     private Path filled(String name, String start, String end) throws IOException {
         return Files.writeString(folder.resolve(name), start + lines(SIZE - start.length() - end.length()) + end);
+    }
+
+    private Path pdf() throws IOException {
+        return Files.write(
+                folder.resolve("study.pdf"), Pdfs.page("", "/Contents 4 0 R", Pdfs.stream("", lines(SIZE - 1_000))));
     }
 
     private Path docx() throws IOException {

@@ -105,6 +105,22 @@ class ChoiceAnswersTest {
     }
 
     @Test
+    void aDeployedListOfAllFileTypesGainsTheNewOnesAndANarrowListDoesNot() {
+        String first = ".pdf,.docx,.xlsx,.pptx,.odt,.ods,.csv,.txt,.png,.jpg,.jpeg";
+        String second = ".pdf,.docx,.xlsx,.pptx,.odt,.ods,.odp,.csv,.txt,.png,.jpg,.jpeg,.heic,.heif,.webp";
+
+        assertThat(offeredTypes(first)).isEqualTo(offeredTypes(second)).contains(".xml", ".zip", ".eml", ".heic");
+        assertThat(offeredTypes(".pdf,.png")).isEqualTo(".pdf,.png");
+    }
+
+    private static String offeredTypes(String accept) {
+        FormSchema schema = form("{'type':'filepicker','key':'a','label':'A','accept':'" + accept + "'}");
+        String onPages = schema.fields().get(0).fileRule().accept();
+        assertThat(schema.json().at("/components/0/accept").asString()).isEqualTo(onPages);
+        return onPages;
+    }
+
+    @Test
     void aFileFieldChecksTheFileCountAndReturnsItsDocuments() {
         FormSchema one =
                 form("{'type':'filepicker','key':'a','label':'A','accept':'.pdf','validate':{'required':true}}");

@@ -6,6 +6,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.testing.Pdfs;
 import org.hito.testing.SendsTwice;
 import org.hito.workflow.teamwork.AddComment;
 import org.junit.jupiter.api.Test;
@@ -215,7 +216,7 @@ class TeamworkTest extends ProjectJourney {
 
     private MockHttpServletResponse attach(String subject, String text, String fileName) throws Exception {
         return mvc.perform(MockMvcRequestBuilders.multipart("/comments" + subject)
-                        .file(new MockMultipartFile("attachment", fileName, null, ApiClient.PDF))
+                        .file(new MockMultipartFile("attachment", fileName, null, Pdfs.blank()))
                         .param("text", text)
                         .param("back", subject)
                         .with(as.visitor("director")))

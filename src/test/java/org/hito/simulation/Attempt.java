@@ -17,8 +17,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.journey.ApiClient;
 import org.hito.journey.SchemaFiller;
+import org.hito.testing.Pdfs;
 import org.jspecify.annotations.Nullable;
 import org.springframework.mock.web.MockMultipartFile;
 import tools.jackson.databind.JsonNode;
@@ -33,7 +33,7 @@ final class Attempt {
     private static final List<String> NAMES = List.of("/name", "/item/title", "/title", "/purpose", "/subject");
 
     static final Operation UPLOAD = Operation.post("/documents?initiative={initiative}")
-            .with(it -> new MockMultipartFile("file", "soporte.pdf", null, ApiClient.PDF));
+            .with(it -> new MockMultipartFile("file", "soporte.pdf", null, Pdfs.blank()));
 
     final Chamber chamber;
 

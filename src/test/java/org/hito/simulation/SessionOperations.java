@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.hito.journey.ApiClient;
+import org.hito.testing.Pdfs;
 import org.springframework.mock.web.MockMultipartFile;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -174,7 +174,7 @@ final class SessionOperations {
 
     private static Operation attachPaper() {
         return before("/items/{point}/papers")
-                .with(it -> new MockMultipartFile("file", "anexo.pdf", null, ApiClient.PDF));
+                .with(it -> new MockMultipartFile("file", "anexo.pdf", null, Pdfs.blank()));
     }
 
     private static Operation showOfHands(Map<String, String> data) {

@@ -75,6 +75,9 @@ public final class OfficeFileValidator {
                 return Optional.of(LegacyOfficeDetector.reason(content));
             }
         }
+        if (ZipDirectory.isHuge(content)) {
+            throw new TooLarge("problem.file-parts", fileName, MAX_ENTRIES);
+        }
         // the directory of a ZIP archive needs random access, which a stream does not offer
         Path copy = Files.createTempFile("hito-upload", ".zip");
         try (FileChannel channel = FileChannel.open(copy, READ, WRITE, DELETE_ON_CLOSE);

@@ -51,8 +51,11 @@ public class CommandFormPage {
     private static final String ADOPT = "adopt";
 
     /** The error statuses that are shown with the form, because the user can fix them or should read them there. */
-    private static final Set<HttpStatus> BESIDE =
-            Set.of(HttpStatus.BAD_REQUEST, HttpStatus.CONFLICT, HttpStatus.UNSUPPORTED_MEDIA_TYPE);
+    private static final Set<HttpStatus> BESIDE = Set.of(
+            HttpStatus.BAD_REQUEST,
+            HttpStatus.CONFLICT,
+            HttpStatus.UNSUPPORTED_MEDIA_TYPE,
+            HttpStatus.CONTENT_TOO_LARGE);
 
     /**
      * The page elements around the form.

@@ -23,6 +23,7 @@ import org.apache.pdfbox.pdmodel.interactive.documentnavigation.outline.PDOutlin
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.hito.council.minutes.MinutesPdfText;
 import org.hito.council.rule.CouncilRule;
+import org.hito.testing.Pdfs;
 import org.junit.jupiter.api.Test;
 import org.springframework.mock.web.MockMultipartFile;
 
@@ -35,6 +36,7 @@ class MeetingPackTest extends SessionFixture {
         attach("cifrado.pdf", pdf(1, true));
         attach("largo.pdf", pdf(301, false));
         attach("roto.pdf", "%PDF-1.4\nnada\n%%EOF\n".getBytes(StandardCharsets.UTF_8));
+        attach("formato.pdf", Pdfs.sample("pdf-form-filled.pdf"));
         attach("cifras.csv", "a,b\n1,2\n".getBytes(StandardCharsets.UTF_8));
 
         try (PDDocument pack = pack(member(1))) {
@@ -47,6 +49,7 @@ class MeetingPackTest extends SessionFixture {
                             "cifrado.pdf PDF protegido",
                             "largo.pdf Demasiado extenso",
                             "roto.pdf No se pudo leer",
+                            "formato.pdf Tiene campos diligenciados",
                             "cifras.csv No es un PDF");
             PDOutlineItem attachment = pack.getDocumentCatalog()
                     .getDocumentOutline()
@@ -57,6 +60,23 @@ class MeetingPackTest extends SessionFixture {
             assertThat(pack.getPage(1).getAnnotations()).hasSizeGreaterThanOrEqualTo(5);
             assertThat(pack.getDocumentCatalog().getOpenAction()).isNull();
         }
+    }
+
+    @Test
+    void theApiWarnsOfADamagedDocumentAndThePageRefusesIt() throws Exception {
+        convene(CouncilRule.SIMPLE);
+        byte[] damaged = Pdfs.sample("pdf-not-a-pdf.pdf");
+
+        assertThat(attach("por-api.pdf", damaged)).contains("DAMAGED_PDF");
+        var flash = mvc.perform(multipart("/sessions/" + client.id(session) + "/items/1/papers")
+                        .file(new MockMultipartFile("file", "por-pagina.pdf", null, damaged))
+                        .with(as.visitor(secretary)))
+                .andExpect(status().is3xxRedirection())
+                .andReturn()
+                .getFlashMap();
+
+        assertThat(flash.values().toString()).contains("«por-pagina.pdf» está dañado");
+        assertThat(page(secretary, session)).contains("por-api.pdf").doesNotContain("por-pagina.pdf");
     }
 
     @Test
@@ -137,11 +157,14 @@ class MeetingPackTest extends SessionFixture {
         return URLDecoder.decode(link.group(1), StandardCharsets.UTF_8);
     }
 
-    private void attach(String name, byte[] content) throws Exception {
-        mvc.perform(multipart(session + "/items/1/papers")
+    private String attach(String name, byte[] content) throws Exception {
+        return mvc.perform(multipart(session + "/items/1/papers")
                         .file(new MockMultipartFile("file", name, null, content))
                         .header("Authorization", "Bearer " + client.token(secretary)))
-                .andExpect(status().is2xxSuccessful());
+                .andExpect(status().is2xxSuccessful())
+                .andReturn()
+                .getResponse()
+                .getContentAsString(StandardCharsets.UTF_8);
     }
 
     private PDDocument pack(UUID person) throws Exception {
@@ -164,7 +187,7 @@ class MeetingPackTest extends SessionFixture {
             }
             document.getDocumentCatalog().setOpenAction(new PDActionURI());
             if (encrypted) {
-                document.protect(new StandardProtectionPolicy("owner", "user", new AccessPermission()));
+                document.protect(new StandardProtectionPolicy("owner", "", new AccessPermission()));
             }
             ByteArrayOutputStream out = new ByteArrayOutputStream();
             document.save(out);

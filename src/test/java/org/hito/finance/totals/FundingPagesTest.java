@@ -15,6 +15,7 @@ import org.hito.testing.Answer;
 import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.Pdfs;
 import org.hito.testing.TestClock;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,11 +61,7 @@ class FundingPagesTest {
         Contribution made = contributions.of(stage.initiative()).get(0);
         assertThat(page(200, get(path("")))).contains("Alcaldía", "1.500.000 COP", "Comprometido");
 
-        MockMultipartFile receipt = new MockMultipartFile(
-                "evidence",
-                "recibo.pdf",
-                "application/pdf",
-                "%PDF-1.4\n1 0 obj<</Type/Catalog>>endobj\ntrailer<</Root 1 0 R>>\n%%EOF\n".getBytes());
+        MockMultipartFile receipt = new MockMultipartFile("evidence", "recibo.pdf", "application/pdf", Pdfs.blank());
         page(
                 302,
                 multipart("/contributions/" + made.id() + "/receipts")

@@ -1,6 +1,5 @@
 package org.hito.firms.service;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.multipart;
@@ -24,6 +23,7 @@ import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
+import org.hito.testing.Pdfs;
 import org.hito.testing.SendsTwice;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -204,8 +204,7 @@ class ChargeTest {
     void theHistoryNamesTheFormInWhichAFileWasAttached() throws Exception {
         String charge = delivered("CHARGED", "");
         mvc.perform(multipart("/charges/" + charge + "/payments")
-                        .file(new MockMultipartFile(
-                                "evidence", "consignación.pdf", "application/pdf", "%PDF-1.4\n%%EOF\n".getBytes(UTF_8)))
+                        .file(new MockMultipartFile("evidence", "consignación.pdf", "application/pdf", Pdfs.blank()))
                         .param("amount", "5000")
                         .param("day", "2025-04-10")
                         .with(as.visitor(stage.director())))

@@ -10,6 +10,7 @@ import org.hito.council.session.AgendaDocumentTable;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionAccess;
 import org.hito.document.ReturnsUploadedFile;
+import org.hito.document.UploadCheck;
 import org.hito.platform.Ids;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -41,7 +42,7 @@ class AgendaApi {
 
     @NotACommand(NotACommand.Reason.UPLOAD)
     @PostMapping(path = "/api/sessions/{id}/items/{number}/papers", consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
-    @Operation(summary = "Attach a file to an agenda point")
+    @Operation(summary = "Attach a file to an agenda point", description = UploadCheck.API_DESCRIPTION)
     SessionView add(@PathVariable String id, @PathVariable int number, @RequestParam MultipartFile file) {
         attachments.add(seen(id).id(), number, name(file), file);
         return views.of(seen(id));

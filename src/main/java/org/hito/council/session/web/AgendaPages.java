@@ -21,6 +21,8 @@ import org.hito.platform.AfterRequest;
 import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
 import org.hito.platform.StateConflict;
+import org.hito.platform.TooLarge;
+import org.hito.platform.file.WrongFileType;
 import org.hito.platform.past.TodayOnly;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -124,7 +126,7 @@ class AgendaPages {
         try {
             attachments.add(session.id(), number, AgendaApi.name(file), file);
             return back.notice("council.agenda.paper-added").send(flash);
-        } catch (BadInput | StateConflict rejected) {
+        } catch (BadInput | StateConflict | WrongFileType | TooLarge rejected) {
             AfterRequest.rememberRejection(rejected);
             return back.notice(messages.getMessage(rejected.messageKey(), rejected.args(), locale), "bad")
                     .send(flash);

@@ -148,6 +148,7 @@ class TaskSubmissionPages {
         } catch (ProblemException refused) {
             boolean correctable = refused instanceof ModelFailure
                     || refused.status() == HttpStatus.UNSUPPORTED_MEDIA_TYPE
+                    || refused.status() == HttpStatus.CONTENT_TOO_LARGE
                     || refused.status() == HttpStatus.BAD_REQUEST;
             if (!correctable) {
                 if (refused.status() != HttpStatus.CONFLICT

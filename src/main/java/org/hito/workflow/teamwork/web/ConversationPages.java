@@ -16,6 +16,8 @@ import org.hito.initiative.document.UploadDocument;
 import org.hito.platform.BadInput;
 import org.hito.platform.InvalidData;
 import org.hito.platform.RequestCache;
+import org.hito.platform.StateConflict;
+import org.hito.platform.TooLarge;
 import org.hito.platform.file.WrongFileType;
 import org.hito.workflow.teamwork.AddComment;
 import org.hito.workflow.teamwork.CommentSubject;
@@ -127,7 +129,7 @@ class ConversationPages {
         try {
             ids.add(uploads.stream(subject.initiative(), name, file, null).id().toString());
             return List.of();
-        } catch (WrongFileType | BadInput rejected) {
+        } catch (WrongFileType | BadInput | TooLarge | StateConflict rejected) {
             String reason =
                     messages.getMessage(rejected.messageKey(), rejected.args(), LocaleContextHolder.getLocale());
             return List.of(new InvalidData.Error("files", "document", reason));

@@ -1,0 +1,21 @@
+package org.hito.document;
+
+import org.hito.platform.ProblemException;
+import org.springframework.core.io.ByteArrayResource;
+
+/** States what {@link FileCheck} decides in one word. */
+final class Verdicts {
+
+    static final FileCheck CHECK = new FileCheck();
+
+    private Verdicts() {}
+
+    /** "accepted", "damaged" for a PDF that only the API stores, or the end of the rejection's message key. */
+    static String of(String name, byte[] content) {
+        try {
+            return CHECK.accept(name, new ByteArrayResource(content)).damaged() ? "damaged" : "accepted";
+        } catch (ProblemException rejected) {
+            return rejected.messageKey().replace("problem.file-", "");
+        }
+    }
+}
