@@ -12,6 +12,7 @@ record PackDocument(String name, String path, @Nullable PdfPart part, @Nullable 
         NOT_PDF,
         ENCRYPTED,
         UNREADABLE,
+        FILLED_IN,
         TOO_LARGE,
         CHANGED,
         RESTRICTED,

@@ -77,6 +77,9 @@ final class PackFiles implements AutoCloseable {
             if (pages > Math.min(MAX_FILE_PAGES, MAX_TOTAL_PAGES - attachedPages)) {
                 return PackDocument.linked(upload.name(), path, Omission.TOO_LARGE);
             }
+            if (PdfAppearances.areIncomplete(document)) {
+                return PackDocument.linked(upload.name(), path, Omission.FILLED_IN);
+            }
             PdfSanitiser.copy(document, copy);
             attachedBytes += upload.content().length();
             attachedPages += pages;

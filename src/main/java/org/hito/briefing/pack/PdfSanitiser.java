@@ -12,7 +12,10 @@ import org.apache.pdfbox.io.IOUtils;
 import org.apache.pdfbox.multipdf.PDFMergerUtility;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
+import org.apache.pdfbox.pdmodel.PDResources;
 import org.apache.pdfbox.pdmodel.interactive.annotation.PDAnnotation;
+import org.apache.pdfbox.pdmodel.interactive.annotation.PDAppearanceStream;
+import org.apache.pdfbox.pdmodel.interactive.form.PDAcroForm;
 
 /** Copies the visible pages of an uploaded PDF without its scripts, actions and embedded files. */
 final class PdfSanitiser {
@@ -28,18 +31,24 @@ final class PdfSanitiser {
             COSName.ROTATE,
             COSName.GROUP,
             COSName.USER_UNIT);
-    private static final Set<COSName> ANNOTATION_KEYS =
-            Set.of(COSName.TYPE, COSName.RECT, COSName.AP, COSName.AS, COSName.F, COSName.CONTENTS);
+    private static final Set<COSName> ANNOTATION_KEYS = Set.of(
+            COSName.TYPE, COSName.RECT, COSName.AP, COSName.AS, COSName.F, COSName.CONTENTS, COSName.CA, COSName.BM);
 
     private PdfSanitiser() {}
 
     static void copy(PDDocument source, Path target) throws IOException {
+        PDAcroForm form = source.getDocumentCatalog().getAcroForm(null);
+        PDResources formFonts = form == null ? null : form.getDefaultResources();
         source.getDocumentCatalog().getCOSObject().keySet().retainAll(CATALOG_KEYS);
         source.getDocumentInformation().getCOSObject().clear();
         for (PDPage page : source.getPages()) {
             // Filled fields and signatures stay visible as stamps.
             List<PDAnnotation> visible = List.copyOf(page.getAnnotations(it -> it.getAppearance() != null));
             for (PDAnnotation annotation : visible) {
+                PDAppearanceStream appearance = annotation.getNormalAppearanceStream();
+                if (formFonts != null && appearance != null) {
+                    addMissingFonts(appearance, formFonts);
+                }
                 annotation.getCOSObject().keySet().retainAll(ANNOTATION_KEYS);
                 annotation.getCOSObject().setName(COSName.SUBTYPE, "Stamp");
             }
@@ -53,6 +62,16 @@ final class PdfSanitiser {
                 throw new IOException("The page tree is empty or inconsistent");
             }
             copy.save(out);
+        }
+    }
+
+    /** The appearance of a field may rely on the fonts of its form, which is not copied. */
+    private static void addMissingFonts(PDAppearanceStream appearance, PDResources formFonts) {
+        PDResources own = appearance.getResources();
+        if (own == null) {
+            appearance.setResources(formFonts);
+        } else if (!own.getCOSObject().containsKey(COSName.FONT)) {
+            own.getCOSObject().setItem(COSName.FONT, formFonts.getCOSObject().getItem(COSName.FONT));
         }
     }
 }
