@@ -24,6 +24,8 @@ const FONTS = {
   "dmn.woff2": "dmn-js/dist/assets/dmn-font/font/dmn.woff2",
 };
 
+const SYMBOL_FONT = join(root, "src/main/resources/pdf/WordSymbols.ttf");
+
 /** The editors are large and rarely loaded, so their files use a Brotli level that keeps the build fast. */
 const FAST_BROTLI = 5;
 
@@ -71,6 +73,7 @@ async function buildIfChanged(target, classPath) {
   for (const [font, file] of Object.entries(FONTS)) {
     assets.add(font, readFileSync(join(here, "node_modules", file)));
   }
+  assets.add("symbols.ttf", readFileSync(SYMBOL_FONT));
   for (const script of ["app.js", "diagram.js", "charts.js", "door.js", "door-worker.js"]) {
     assets.add(script, await bundleScript(esbuild, join(here, "js", script)));
   }
@@ -143,7 +146,7 @@ function fingerprint(words, jars) {
   const tabler = wordsOf(join(here, "node_modules/@tabler/core/dist/css/tabler.css"));
   const hash = createHash("sha256").update(tabler.filter((word) => words.has(word)).join(" "));
   hash.update(jars.join());
-  for (const file of [...files(here, ""), ...files(join(root, "src/main/resources/pdf"), ".txt")]) {
+  for (const file of [...files(here, ""), ...files(join(root, "src/main/resources/pdf"), ".txt"), SYMBOL_FONT]) {
     const stat = statSync(file);
     hash.update(relative(root, file) + "|" + stat.size + "|" + stat.mtimeMs + "\n");
   }
@@ -192,7 +195,7 @@ async function bundleScript(esbuild, entry) {
 async function bundleStyle(esbuild, entry, assets, words) {
   const bundled = await bundleSheet(esbuild, dirname(entry), styleSource(entry));
   const base = basename(entry) === "app.css" ? await usedOfTabler(esbuild, words) : "";
-  const text = base + bundled.replace(/\/assets\/(\w+\.woff2)/g, (path, font) => assets.names[font]);
+  const text = base + bundled.replace(/\/assets\/(\w+\.(?:woff2|ttf))/g, (path, font) => assets.names[font]);
   return (await esbuild.transform(text, { loader: "css", minify: true })).code;
 }
 

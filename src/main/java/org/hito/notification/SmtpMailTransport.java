@@ -21,6 +21,7 @@ import org.hito.notification.smtp.MailErrorText;
 import org.hito.notification.smtp.SendFailed;
 import org.hito.notification.smtp.SmtpSender;
 import org.hito.platform.CommunityProfile;
+import org.hito.platform.WordSymbols;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.stereotype.Component;
@@ -99,7 +100,7 @@ class SmtpMailTransport implements MailTransport {
         message.setFrom(from);
         message.setRecipient(
                 MimeMessage.RecipientType.TO, new InternetAddress(reader.email(), reader.displayName(), UTF_8));
-        message.setSubject(mail.subject(), UTF_8);
+        message.setSubject(WordSymbols.toStandard(mail.subject()), UTF_8);
         message.setSentDate(Date.from(mail.at()));
         message.setHeader("Content-Language", mail.language());
         message.setHeader("Auto-Submitted", "auto-generated");
@@ -164,7 +165,7 @@ class SmtpMailTransport implements MailTransport {
 
     private static MimeBodyPart text(String text, String type) throws MessagingException {
         MimeBodyPart part = new MimeBodyPart();
-        part.setText(text, UTF_8, type);
+        part.setText(WordSymbols.toStandard(text), UTF_8, type);
         return part;
     }
 }

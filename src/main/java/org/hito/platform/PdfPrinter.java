@@ -24,7 +24,6 @@ import java.util.TimeZone;
 import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
 import java.util.logging.Level;
-import java.util.regex.Pattern;
 import org.apache.pdfbox.cos.COSArray;
 import org.apache.pdfbox.cos.COSName;
 import org.apache.pdfbox.cos.COSString;
@@ -39,7 +38,8 @@ import org.thymeleaf.context.Context;
 
 /**
  * Renders templates as tagged PDFs (PDF/UA-1, for screen readers) with embedded fonts: Figtree, Noto Sans for characters
- * that Figtree lacks, and Noto Emoji. The same input gives the same bytes. External resources are never fetched.
+ * that Figtree lacks, and fallback fonts. A character that none of them has is printed as U+FFFD.
+ * The same input gives the same bytes. External resources are never fetched.
  */
 @Component
 public class PdfPrinter {
@@ -49,9 +49,6 @@ public class PdfPrinter {
 
     /** A template with this element enables {@link PdfLastPage}. */
     private static final String BALANCED = "<style id=\"compact\">";
-
-    private static final Pattern NOT_XML =
-            Pattern.compile("[^\\t\\n\\r\\x20-\\x{D7FF}\\x{E000}-\\x{FFFD}\\x{10000}-\\x{10FFFF}]");
 
     private final ITemplateEngine templates;
 
@@ -85,7 +82,7 @@ public class PdfPrinter {
 
     private static byte[] print(PdfSheet sheet, String page, IntConsumer begun) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        String xml = NOT_XML.matcher(page).replaceAll("\uFFFD");
+        String xml = PdfCharacters.printable(page);
         try (PdfBoxRenderer renderer =
                 xml.contains(BALANCED) ? PdfLastPage.balance(xml, it -> fitted(it, begun)) : fitted(xml, begun)) {
             PDDocument printed = renderer.createPDFKeepOpen();
@@ -122,7 +119,7 @@ public class PdfPrinter {
         builder.usePdfUaAccessibility(true);
         builder.withProducer(PRODUCER);
         builder.useUnicodeLineBreaker(new WordLineBreaker());
-        builder.useReplacementText("\uFFFD");
+        builder.useReplacementText(PdfCharacters.REPLACEMENT);
         for (ExternalResourceControlPriority when : ExternalResourceControlPriority.values()) {
             builder.useExternalResourceAccessControl((address, type) -> isPicture(address), when);
         }
@@ -130,6 +127,7 @@ public class PdfPrinter {
         font(builder, "Figtree", 600, FontStyle.NORMAL, "Figtree-SemiBold");
         font(builder, "Figtree", 400, FontStyle.ITALIC, "Figtree-Italic");
         font(builder, "Noto Sans", 400, FontStyle.NORMAL, "NotoSans-Regular");
+        fallbackFont(builder, "Word Symbols", "WordSymbols");
         fallbackFont(builder, "Noto Emoji", "NotoEmoji-Regular");
         fallbackFont(builder, "Droid Sans Fallback", "DroidSansFallback");
         builder.usePageSupplier((document, width, height, number, part) -> {

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 class MailEncodingIT {
 
     private static final String TEXT = "Sesión de Ñandú, 5 €";
+    private static final String WORD_TICK = "\uF0FC";
 
     @Test
     void accentsSurviveAnAsciiDefaultCharset() throws Exception {
@@ -45,12 +46,13 @@ class MailEncodingIT {
             String raw = server.messages().get(0);
             assertThat(raw).isASCII();
             MimeMessage mail = new MimeMessage(null, new ByteArrayInputStream(raw.getBytes(StandardCharsets.UTF_8)));
-            assertThat(mail.getSubject()).isEqualTo(TEXT);
+            assertThat(mail.getSubject()).isEqualTo(TEXT + "✓");
             assertThat(((InternetAddress) mail.getFrom()[0]).getPersonal()).isEqualTo("Cámara");
             assertThat(((InternetAddress) mail.getAllRecipients()[0]).getPersonal())
                     .isEqualTo("Íñigo");
             Multipart parts = (Multipart) mail.getContent();
             assertThat(parts.getCount()).isEqualTo(3);
+            assertThat((String) parts.getBodyPart(0).getContent()).contains(TEXT + "✓");
             assertThat(parts.getBodyPart(2).getContentType()).contains("text/calendar", "UTF-8", "method=REQUEST");
             for (int i = 0; i < 3; i++) {
                 assertThat(new String(parts.getBodyPart(i).getInputStream().readAllBytes(), StandardCharsets.UTF_8))
@@ -84,9 +86,9 @@ class MailEncodingIT {
                 null,
                 "ANY",
                 "es",
-                TEXT,
-                TEXT,
-                TEXT,
+                TEXT + WORD_TICK,
+                TEXT + WORD_TICK,
+                TEXT + WORD_TICK,
                 calendar,
                 now,
                 Mail.State.WAITING,

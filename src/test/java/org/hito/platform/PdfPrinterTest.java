@@ -8,17 +8,20 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
 import org.apache.pdfbox.pdmodel.documentinterchange.logicalstructure.PDStructureElement;
 import org.apache.pdfbox.pdmodel.documentinterchange.logicalstructure.PDStructureNode;
 import org.apache.pdfbox.text.PDFTextStripper;
+import org.hito.testing.PastedTexts;
 import org.hito.testing.PdfText;
 import org.hito.testing.PdfUa;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.thymeleaf.spring6.SpringTemplateEngine;
 import org.thymeleaf.templateresolver.StringTemplateResolver;
 
@@ -125,10 +128,37 @@ class PdfPrinterTest {
     }
 
     @Test
+    void wordsBulletsTicksAndArrowsArePrinted() throws IOException {
+        assertThat(text(PastedTexts.wordBullets()))
+                .containsSubsequence("• Madera", "▪ Talleres", "✓ Puerto", "➢ Ventas → exportación");
+    }
+
+    @Test
+    void everySymbolOfWordIsPrintedInAValidArchivalPdf() throws IOException {
+        String symbols = WordSymbols.STANDARD.keySet().stream()
+                .sorted()
+                .map(it -> it + "x ")
+                .collect(Collectors.joining());
+
+        assertThat(text(symbols).replaceAll("\\s", ""))
+                .contains(WordSymbols.toStandard(symbols).replace(" ", ""));
+        PdfUa.assertArchival(
+                printer.print(new PdfSheet(SHEET, Map.of("words", symbols + "\uE000"), Locale.ROOT, ID, AT, true)));
+    }
+
+    /** Private use in all three ranges, unassigned codes, and scripts that no bundled font has. */
+    @ParameterizedTest
+    @ValueSource(ints = {0xE000, 0xF06D, 0xF0000, 0x100001, 0x0378, 0x1FAFF, 0x0645, 0x1200, 0x20000})
+    void aCharacterWithoutAGlyphLeavesATrace(int character) throws IOException {
+        assertThat(text("antes " + Character.toString(character) + " después")).contains("antes \uFFFD después");
+    }
+
+    @Test
     void emojiCanBeExtractedFromThePdf() throws IOException {
         String words = "de acuerdo 👍 ✅ ❤ 🎉 listo";
 
         assertThat(text(words)).contains(words);
+        assertThat(text("\uD83E\uDEF6")).as("newer than Java 17").contains("\uD83E\uDEF6");
         assertThat(text("❤️ 👍🏽 👩‍🌾 🇨🇴 así")).doesNotContain("\uFFFD").contains("así");
     }
 

@@ -13,6 +13,7 @@ import org.dhatim.fastexcel.Worksheet;
 import org.hito.dashboard.goal.GoalProgress;
 import org.hito.dashboard.status.Health;
 import org.hito.initiative.Phase;
+import org.hito.platform.WordSymbols;
 import org.hito.platform.web.XlsxText;
 import org.hito.results.reading.RatedIndicator;
 import org.springframework.stereotype.Component;
@@ -220,7 +221,7 @@ public class ReportWorkbook {
         } else if (value instanceof Number number) {
             sheet.value(row, column, number);
         } else if (!value.equals(ReportRows.BLANK)) {
-            sheet.inlineString(row, column, XlsxText.escape(text.format(value)));
+            sheet.inlineString(row, column, XlsxText.escape(WordSymbols.toStandard(text.format(value))));
         }
     }
 

@@ -10,6 +10,8 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import org.dhatim.fastexcel.Worksheet;
+import org.hito.platform.Excerpts;
+import org.hito.platform.WordSymbols;
 import org.jspecify.annotations.Nullable;
 
 /** Writes typed rows to a worksheet and keeps few of them in memory. Text is always stored as text, so it is never a formula. */
@@ -89,9 +91,8 @@ public final class XlsxSheet {
             sheet.value(row, column, LocalDateTime.ofInstant(time, zone));
             sheet.style(row, column).format("yyyy-mm-dd hh:mm").set();
         } else if (value != null) {
-            String text = value.toString();
-            sheet.inlineString(
-                    row, column, XlsxText.escape(text.substring(0, Math.min(text.length(), MAX_CELL_LENGTH))));
+            String text = WordSymbols.toStandard(value.toString());
+            sheet.inlineString(row, column, XlsxText.escape(Excerpts.within(text, MAX_CELL_LENGTH)));
             widths[column] = Math.max(widths[column], Math.min(MAX_WIDTH, text.length() + FILTER_BUTTON_WIDTH));
             sheet.width(column, widths[column]);
         }

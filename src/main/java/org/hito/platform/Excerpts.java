@@ -1,0 +1,19 @@
+package org.hito.platform;
+
+/** Fits a copy of a text into a place with a limit, and shows that the rest is missing. */
+public final class Excerpts {
+
+    private static final String OMISSION = " […]";
+
+    private Excerpts() {}
+
+    /** Returns the text if it fits. Otherwise the result has at most that length, and ends with "[…]". */
+    public static String within(String text, int maxLength) {
+        if (text.length() <= maxLength) {
+            return text;
+        }
+        int end = maxLength - OMISSION.length();
+        boolean splitsCharacter = Character.isLowSurrogate(text.charAt(end));
+        return text.substring(0, splitsCharacter ? end - 1 : end).stripTrailing() + OMISSION;
+    }
+}
