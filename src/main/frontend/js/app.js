@@ -19,9 +19,9 @@ import "./passkey.js";
 import "./pictures.js";
 import "./refresh.js";
 import "./row-edit.js";
-import "./refused.js";
 import "./search.js";
 import "./steps.js";
+import "./text-length.js";
 import { csrf } from "./csrf.js";
 
 document.addEventListener("htmx:configRequest", (event) => Object.assign(event.detail.headers, csrf()));

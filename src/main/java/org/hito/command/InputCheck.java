@@ -57,8 +57,9 @@ public final class InputCheck {
             add(FieldError.of(field, "required"));
             return "";
         }
-        if (sent.length() > maxLength) {
-            add(new FieldError(field, "maxLength", Map.of("limit", maxLength, "actual", sent.length())));
+        int length = sent.codePointCount(0, sent.length());
+        if (length > maxLength) {
+            add(new FieldError(field, "maxLength", Map.of("limit", maxLength, "actual", length)));
         }
         return sent;
     }

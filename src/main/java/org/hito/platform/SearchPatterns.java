@@ -14,7 +14,12 @@ import org.springframework.jdbc.support.SqlValue;
 /** Converts search input into SQL patterns for text that is stored in lower case and without accents. */
 public final class SearchPatterns {
 
-    private static final int LONGEST = 100;
+    /** How many characters of a search are used. */
+    public static final int LONGEST = 100;
+
+    /** The same for the words of an audit search. */
+    public static final int LONGEST_IN_AUDIT = 400;
+
     private static final int TELLING = 3;
     private static final int NEVER_KEPT = 0;
     private static final Pattern TRIGRAM = Pattern.compile("[\\p{L}\\p{N}]{3}");

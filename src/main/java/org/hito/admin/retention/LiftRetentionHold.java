@@ -65,7 +65,9 @@ class LiftRetentionHold implements InputCommand<UUID, LiftRetentionHold.Lifting,
 
     @Override
     public None execute(UUID hold, Lifting input, InputCheck check) {
-        holds.lift(hold, Objects.requireNonNullElse(input.grounds, ""));
+        String grounds = check.optionalGrounds(input.grounds);
+        check.validate();
+        holds.lift(hold, Objects.requireNonNullElse(grounds, ""));
         return None.NONE;
     }
 }

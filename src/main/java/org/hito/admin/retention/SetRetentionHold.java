@@ -48,6 +48,8 @@ public class SetRetentionHold implements InputCommand<None, SetRetentionHold.New
 
     @Override
     public CreatedHold execute(None none, NewHold input, InputCheck check) {
-        return new CreatedHold(holds.set(input.about, Objects.requireNonNullElse(input.grounds, "")));
+        String grounds = check.optionalGrounds(input.grounds);
+        check.validate();
+        return new CreatedHold(holds.set(input.about, Objects.requireNonNullElse(grounds, "")));
     }
 }

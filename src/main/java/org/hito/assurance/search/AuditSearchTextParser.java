@@ -51,7 +51,7 @@ final class AuditSearchTextParser {
      * Limits on characters and terms. A pasted sentence is longer than typed input, and this many of its words are enough to
      * find it.
      */
-    private static final int LONGEST = 400;
+    private static final int LONGEST = SearchPatterns.LONGEST_IN_AUDIT;
 
     private static final int MOST = 12;
 

@@ -86,7 +86,7 @@ public class AddBody implements InputCommand<None, AddBody.NewBody, Body> {
     public Body execute(None subject, NewBody input, InputCheck check) {
         return add(
                 RequiredFields.value(input.kind(), "kind"),
-                RequiredFields.text(input.name(), "name"),
+                RequiredFields.name(input.name(), "name", check),
                 Objects.requireNonNullElse(input.settings(), CouncilRule.SIMPLE),
                 input.initiative(),
                 false);

@@ -69,7 +69,7 @@ public class AddSeat implements InputCommand<Body, AddSeat.NewSeat, Body> {
         addTo(
                 body,
                 RequiredFields.value(input.position(), "position"),
-                RequiredFields.text(input.institution(), "institution"),
+                RequiredFields.name(input.institution(), "institution", check),
                 RequiredFields.value(input.sector(), "sector"));
         return body;
     }

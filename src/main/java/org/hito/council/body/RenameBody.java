@@ -72,7 +72,7 @@ class RenameBody implements InputCommand<Body, RenameBody.BodyName, Body>, Inlin
 
     @Override
     public Body execute(Body body, BodyName input, InputCheck check) {
-        String name = RequiredFields.text(input.name(), "name").strip();
+        String name = RequiredFields.name(input.name(), "name", check);
         if (name.equals(body.name())) {
             return body;
         }

@@ -72,8 +72,7 @@ class RenameSeat implements InputCommand<SeatContext, RenameSeat.SeatName, Body>
     @Override
     public Body execute(SeatContext context, SeatName input, InputCheck check) {
         Seat seat = context.seat();
-        String institution =
-                RequiredFields.text(input.institution(), "institution").strip();
+        String institution = RequiredFields.name(input.institution(), "institution", check);
         Sector sector = Objects.requireNonNullElse(input.sector(), seat.sector());
         if (!institution.equals(seat.institution()) || sector != seat.sector()) {
             table.renameSeat(seat.id(), institution, sector);

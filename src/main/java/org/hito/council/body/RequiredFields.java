@@ -1,5 +1,6 @@
 package org.hito.council.body;
 
+import org.hito.command.InputCheck;
 import org.hito.platform.BadInput;
 import org.hito.platform.InvisibleCharacters;
 import org.jspecify.annotations.Nullable;
@@ -14,11 +15,20 @@ final class RequiredFields {
     static String text(@Nullable String value, String field) {
         if (value == null
                 || value.isBlank()
-                || value.length() > MAX_LENGTH
+                || value.codePointCount(0, value.length()) > MAX_LENGTH
                 || InvisibleCharacters.hasForbiddenInLine(value)) {
             throw new BadInput("problem.missing", field);
         }
         return value.strip();
+    }
+
+    /** A name that a person types. If it is too long, the error says by how much. */
+    static String name(@Nullable String value, String field, InputCheck check) {
+        if (value != null && !value.isBlank()) {
+            check.verbatim(field, value, MAX_LENGTH);
+            check.validate();
+        }
+        return text(value, field);
     }
 
     static <T> T value(@Nullable T value, String field) {

@@ -19,8 +19,7 @@ import org.springframework.transaction.support.TransactionTemplate;
         summary = "End the term of the acting director early",
         page = "/initiatives/{id}/direction/end",
         operation = "direction_end",
-        may = "end-stand-in",
-        errors = CommandRoute.Errors.NONE)
+        may = "end-stand-in")
 @Irreversible("confirm.end-stand-in")
 class EndActingDirector implements InputCommand<DirectedInitiative, ReasonRequest, DirectedInitiative> {
 

@@ -35,8 +35,7 @@ import org.springframework.beans.SimpleTypeConverter;
         page = "/encounters/{id}/door",
         api = "POST /api/encounters/{id}/guests",
         operation = "door_mark",
-        back = "/encounters/{id}/door",
-        errors = CommandRoute.Errors.NONE)
+        back = "/encounters/{id}/door")
 public class CheckInGuests implements InputCommand<FirmEvent, CheckInRequest, CheckInGuests.Guests> {
 
     private static final int MAX_NAME_LENGTH = 200;

@@ -43,8 +43,7 @@ import org.springframework.transaction.annotation.Transactional;
         page = "/services/{id}/overrides",
         operation = "delivery_ask",
         status = HttpStatus.CREATED,
-        notice = "delivery.override.asked",
-        errors = CommandRoute.Errors.NONE)
+        notice = "delivery.override.asked")
 class RequestFreeServiceOverride implements InputCommand<ClusterService, ServiceOverrideRequest, ServiceOverride> {
 
     private static final List<String> TEAM = List.of("director", "professional");

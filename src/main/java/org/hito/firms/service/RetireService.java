@@ -18,8 +18,7 @@ import org.hito.platform.StateConflict;
         summary = "Remove a service from the catalogue, with reasons",
         page = "/services/{id}/retire",
         operation = "service_retire",
-        notice = "delivery.retired",
-        errors = CommandRoute.Errors.NONE)
+        notice = "delivery.retired")
 @Irreversible("confirm.retire-service")
 class RetireService implements InputCommand<ClusterService, ReasonRequest, None> {
 

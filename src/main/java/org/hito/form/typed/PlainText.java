@@ -27,6 +27,12 @@ public final class PlainText {
         return text.substring(start, end);
     }
 
+    /** The length that limits apply to: the code points that are stored. {@code text-length.js} counts the same way. */
+    public static int length(String typed) {
+        String text = of(InvisibleCharacters.clean(typed));
+        return text.codePointCount(0, text.length());
+    }
+
     /** Whether a text has a forbidden character. A line break is one unless the field has several lines. */
     public static boolean hasControls(String text, boolean manyLines) {
         return InvisibleCharacters.hasForbiddenInText(text) || (!manyLines && text.indexOf('\n') >= 0);

@@ -12,7 +12,11 @@ record TextSetting(String name, Part part, Kind kind, String configured, UnaryOp
     /** One line of text. */
     static String line(String typed, int shortest, int longest) {
         String line = typed.replaceAll("\\s+", " ");
-        if (line.length() < shortest || line.length() > longest || InvisibleCharacters.hasForbiddenInLine(line)) {
+        int length = line.codePointCount(0, line.length());
+        if (length > longest) {
+            throw new BadInput("form.error.maxLength", longest, length);
+        }
+        if (length < shortest || InvisibleCharacters.hasForbiddenInLine(line)) {
             throw new BadInput("problem.setting-text", shortest, longest);
         }
         return line;

@@ -3,6 +3,7 @@ package org.hito.operation.year;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.hito.platform.Excerpts;
 import org.springframework.stereotype.Component;
 
 /** Drafts the summary of the annual report from what was entered during the year. */
@@ -48,6 +49,6 @@ public class ReportDraft {
                 .map(it -> text.say("operation.weak", text.say("operation.factor." + it.factor()), it.evidence()))
                 .forEach(lines::add);
         String draft = String.join("\n", lines);
-        return draft.substring(0, Math.min(draft.length(), LONGEST));
+        return Excerpts.within(draft, LONGEST);
     }
 }

@@ -22,8 +22,7 @@ import org.hito.platform.StateConflict;
         page = "/enrolments/{id}/keep",
         operation = "enrolment_keep",
         may = "keep",
-        notice = "actor.enrolment.kept",
-        errors = CommandRoute.Errors.NONE)
+        notice = "actor.enrolment.kept")
 class KeepFirm implements InputCommand<Enrolment, ReasonRequest, None> {
 
     private final EnrolmentTable table;

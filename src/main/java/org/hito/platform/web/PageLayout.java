@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.hito.platform.AsOfTime;
@@ -13,6 +14,7 @@ import org.hito.platform.LayoutUserProvider;
 import org.hito.platform.MenuEntry;
 import org.hito.platform.MovableClock;
 import org.hito.platform.OpenTaskCounter;
+import org.hito.platform.SearchPatterns;
 import org.hito.platform.StoredEnum;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -27,6 +29,10 @@ import org.springframework.web.util.UriComponentsBuilder;
  */
 @Component("pageLayout")
 public class PageLayout {
+
+    /** The parameters of search fields, and how many of their characters are used. */
+    private static final Map<String, Integer> SEARCH_LIMITS = Map.of(
+            "q", SearchPatterns.LONGEST, "called", SearchPatterns.LONGEST, "words", SearchPatterns.LONGEST_IN_AUDIT);
 
     /** The request attribute with the requested as-of time, on a page that can only show current data. */
     public static final String NOT_SHOWN = PageLayout.class.getName() + ".not-shown";
@@ -111,6 +117,16 @@ public class PageLayout {
     /** The database values that this page could not parse. */
     public Set<String> getUnknownWords() {
         return StoredEnum.unknown();
+    }
+
+    /** How many characters of this page's search were used, or null if all were. */
+    public @Nullable Integer getSearchCutAt() {
+        return SEARCH_LIMITS.entrySet().stream()
+                .filter(it -> request.getParameter(it.getKey()) != null)
+                .filter(it -> request.getParameter(it.getKey()).length() > it.getValue())
+                .map(Map.Entry::getValue)
+                .min(Integer::compare)
+                .orElse(null);
     }
 
     public String getLanguage() {

@@ -20,8 +20,7 @@ import org.hito.project.register.WorkingGroups;
         summary = "Close a working group, with reasons",
         page = "/groups/{id}/close",
         operation = "workingGroup_close",
-        notice = "project.group.closed",
-        errors = CommandRoute.Errors.NONE)
+        notice = "project.group.closed")
 @Irreversible("confirm.close-group")
 class CloseWorkingGroup implements InputCommand<WorkingGroup, ReasonRequest, None> {
 

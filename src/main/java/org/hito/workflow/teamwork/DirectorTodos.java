@@ -8,6 +8,7 @@ import org.hito.annulment.Annulments;
 import org.hito.audit.AuditLog;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Excerpts;
 import org.hito.platform.WorkingDays;
 import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.task.InAppNotifications;
@@ -59,7 +60,7 @@ public class DirectorTodos {
         }
         UUID director = initiatives.get(initiative).directing();
         Recurrence.Occurrence due = new Recurrence.Occurrence(days.plus(calendar.today(), WORKING_DAYS), null);
-        String text = details.substring(0, Math.min(details.length(), MAX_DETAILS));
+        String text = Excerpts.within(details, MAX_DETAILS);
         Todo todo = writer.add(id, new NewTodo(initiative, title, text, director, due, null, null, director));
         notifications.put(
                 List.of(InAppNotifications.key("person", director)),

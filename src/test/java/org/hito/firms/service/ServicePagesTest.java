@@ -3,6 +3,7 @@ package org.hito.firms.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.flash;
 
 import com.jayway.jsonpath.JsonPath;
 import java.util.List;
@@ -35,7 +36,7 @@ class ServicePagesTest {
     CreationFixture fixture;
 
     @Test
-    void aServiceIsRegisteredDeliveredRefusedAndAskedOfTheCouncil() {
+    void aServiceIsRegisteredDeliveredRefusedAndAskedOfTheCouncil() throws Exception {
         Stage stage = fixture.registered();
         UUID director = stage.director();
         String path = "/initiatives/" + stage.initiative() + "/services";
@@ -83,7 +84,8 @@ class ServicePagesTest {
         String refused = page(409, delivery(id, firm), director);
 
         assertThat(refused).contains("ya recibió sin costo", "Curso de costos", "Pedir una excepción al consejo", firm);
-        page(422, post("/services/" + id + "/overrides").param("firm", firm), director);
+        mvc.perform(post("/services/" + id + "/overrides").param("firm", firm).with(as.visitor(director)))
+                .andExpect(flash().attribute("noticeTone", "bad"));
         page(
                 302,
                 post("/services/" + id + "/overrides").param("firm", firm).param("grounds", "Cambió de dueño"),

@@ -7,6 +7,7 @@ import org.hito.creation.milestone.ReopenMilestone;
 import org.hito.creation.milestone.ReturnedMilestoneLoader;
 import org.hito.creation.phase.ReopenedMilestones;
 import org.hito.creation.phase.Reopening;
+import org.hito.platform.Excerpts;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
@@ -46,7 +47,7 @@ class AnswerLapseHandler implements FormHandler<AnswerLapseForm> {
                 .collect(Collectors.joining("\n"));
         return FormPrefill.of(json.createObjectNode()
                 .put("condition", reopening.text())
-                .put("remarks", remarks.substring(0, Math.min(remarks.length(), LONGEST))));
+                .put("remarks", Excerpts.within(remarks, LONGEST)));
     }
 
     @Override

@@ -10,6 +10,7 @@ import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentUser;
+import org.hito.platform.Excerpts;
 import org.hito.project.document.GateFindings;
 import org.hito.project.gate.DecideGate;
 import org.hito.project.gate.DecideGate.Verdict;
@@ -60,8 +61,7 @@ class GateFormSupport {
 
     FormPrefill prefill(TaskFacts task) {
         String text = releaseBlockedReason(task).map(it -> it + "\n\n").orElse("") + findings.of(ProjectKey.of(task));
-        return FormPrefill.of(
-                json.createObjectNode().put("findings", text.substring(0, Math.min(text.length(), LONGEST))));
+        return FormPrefill.of(json.createObjectNode().put("findings", Excerpts.within(text, LONGEST)));
     }
 
     /** Names the stage and the money at stake, and labels the option to cancel. Older copies of the form call it "Terminar", which reads as "finish". */
