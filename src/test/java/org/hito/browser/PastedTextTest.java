@@ -113,9 +113,11 @@ class PastedTextTest {
                 404,
                 post("/bodies/" + UUID.randomUUID() + "/rename")
                         .param("name", "Consejo <b>del</b> sur")
+                        .param("_author", admin.toString())
+                        .header("Referer", "http://localhost/bodies")
                         .with(as.visitor(admin)));
 
-        assertThat(page).contains(UNSAVED, "Texto de 22 caracteres", ">Consejo &lt;b&gt;del&lt;/b&gt; sur</textarea>");
+        assertThat(page).contains("No se guardó su texto", ">Consejo &lt;b&gt;del&lt;/b&gt; sur</p>");
     }
 
     @Test

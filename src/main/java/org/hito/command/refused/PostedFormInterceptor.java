@@ -1,5 +1,6 @@
 package org.hito.command.refused;
 
+import org.hito.platform.web.UnsentForm;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -20,11 +21,10 @@ import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.support.RequestContextUtils;
 
-/** Passes the input of a refused form on to the page that reports the refusal. A form with a password is never kept. */
+/** Passes the input of a refused form on to the page that reports the refusal. A password or a secret ballot is never kept. */
 final class PostedFormInterceptor implements HandlerInterceptor {
 
-    /** The request attribute from which the error page shows the texts. */
-    private static final String POSTED = "postedForm";
+    private static final String POSTED = PostedForm.class.getName();
 
     /** The flash attribute for the page after a redirect. The layout shows its texts if that page lacks the form. */
     static final String REDIRECTED = "refusedForm";
@@ -46,6 +46,7 @@ final class PostedFormInterceptor implements HandlerInterceptor {
     public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
         if (request.getMethod().equals("POST")
                 && request.getDispatcherType() == DispatcherType.REQUEST
+                && request.getParameter(UnsentForm.SECRET_MARK) == null
                 && handler instanceof HandlerMethod method
                 && traits.inputs(method).stream().noneMatch(PostedFormInterceptor::hasSecret)) {
             request.setAttribute(POSTED, read(request));
@@ -70,7 +71,7 @@ final class PostedFormInterceptor implements HandlerInterceptor {
         }
     }
 
-    /** Such a form shows its own input again. Ballots are among them, and must never be stored in the session. */
+    /** Such a form shows its own input again. */
     private static boolean isCamundaForm(HttpServletRequest request) {
         return request.getParameter("_action") != null;
     }

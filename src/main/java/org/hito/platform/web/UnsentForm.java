@@ -25,7 +25,10 @@ public record UnsentForm(String author, String target, boolean multipart, Map<St
     /** The hidden field that every form of a signed-in person has. */
     public static final String AUTHOR = "_author";
 
-    /** A form with one of these fields is never shown again. A secret ballot has the field {@code _secret}. */
+    /** The hidden field of a form whose answers are secret, such as a ballot. */
+    public static final String SECRET_MARK = "_secret";
+
+    /** A form with one of these fields is never shown again. */
     private static final Pattern SECRET = Pattern.compile("(?i).*(password|secret|token)|current");
 
     /** Ids, constants and paths come from hidden fields and choices. */
