@@ -13,4 +13,8 @@ import java.lang.annotation.Target;
 @Documented
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
-public @interface WithoutWarnings {}
+public @interface WithoutWarnings {
+
+    /** The codes that are added all the same, because the caller could not otherwise know what was stored. */
+    String[] except() default {};
+}

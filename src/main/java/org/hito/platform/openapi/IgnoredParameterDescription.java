@@ -11,6 +11,8 @@ import io.swagger.v3.oas.models.media.Schema;
 import io.swagger.v3.oas.models.media.StringSchema;
 import io.swagger.v3.oas.models.responses.ApiResponse;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.hito.platform.ApiWarning;
 import org.hito.platform.WithoutWarnings;
 import org.hito.platform.web.LenientRoutes;
@@ -61,15 +63,21 @@ class IgnoredParameterDescription implements GlobalOpenApiCustomizer {
         }
         String name = SchemaClasses.referencedName(json.getSchema());
         Schema<?> body = components.getSchemas().get(name);
-        if (body != null
-                && SchemaClasses.named(name).stream().noneMatch(it -> it.isAnnotationPresent(WithoutWarnings.class))
-                && body.getProperties() != null
-                && !body.getProperties().containsKey(ApiWarning.FIELD)) {
+        if (body == null || body.getProperties() == null || body.getProperties().containsKey(ApiWarning.FIELD)) {
+            return;
+        }
+        Optional<String> onlyCodes = SchemaClasses.named(name).stream()
+                .flatMap(it -> Stream.ofNullable(it.getAnnotation(WithoutWarnings.class)))
+                .map(it -> String.join(", ", it.except()))
+                .findFirst();
+        if (onlyCodes.filter(String::isEmpty).isEmpty()) {
             body.addProperty(
                     ApiWarning.FIELD,
                     new ArraySchema()
                             .items(new JsonSchema().$ref(WARNING))
-                            .description("Present if a query parameter was ignored or a value is implausible"));
+                            .description(onlyCodes
+                                    .map(it -> "Present only with these codes: " + it)
+                                    .orElse("Present if a query parameter was ignored or a value is implausible")));
         }
     }
 }

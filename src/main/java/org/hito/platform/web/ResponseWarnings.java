@@ -56,9 +56,14 @@ class ResponseWarnings implements ResponseBodyAdvice<Object> {
                     texts.getMessage("problem.parameter-ignored", new Object[] {name}, LocaleContextHolder.getLocale());
             warnings.add(new ApiWarning("IGNORED_PARAMETER", text));
         }
-        if (warnings.isEmpty()
-                || !(body instanceof Record)
-                || body.getClass().isAnnotationPresent(WithoutWarnings.class)) {
+        if (!(body instanceof Record)) {
+            return body;
+        }
+        WithoutWarnings without = body.getClass().getAnnotation(WithoutWarnings.class);
+        if (without != null) {
+            warnings.removeIf(it -> !List.of(without.except()).contains(it.code()));
+        }
+        if (warnings.isEmpty()) {
             return body;
         }
         Class<?> warningType = warningType(body.getClass());

@@ -27,7 +27,7 @@ class CorrectionApi {
     /** @param data the current answers */
     record CorrectionForm(@Schema(implementation = FormDefinition.class) ObjectNode schema, ObjectNode data) {}
 
-    @WithoutWarnings
+    @WithoutWarnings(except = {"SEVERAL_PLEDGES", "PLEDGE_PARTLY_RECEIVED"})
     record CorrectionResult(boolean corrected) {}
 
     private final DossierCorrections dossierCorrections;
