@@ -69,6 +69,25 @@ class WorkbookReviewTest {
     }
 
     @Test
+    void cashThatIsLeftOutTakesOnlyOneCommitmentWithIt() {
+        TestWorkbook workbook = secondCommitment(commitment(cash(pledged(), 9_000_000, "Firmado", day)));
+
+        assertThat(total(preview(workbook, ""))).isEqualTo(11_000_000);
+    }
+
+    @Test
+    void warnsIfCashCouldReplaceSeveralCommitments() {
+        TestWorkbook workbook = secondCommitment(commitment(cash(pledged(), 8_000_000, "Firmado", day)));
+
+        JsonNode preview = preview(workbook, "");
+
+        assertThat(total(preview))
+                .as("9 dated, 8 in cash and the commitment of 2")
+                .isEqualTo(19_000_000);
+        assertThat(warnings(preview, "SEVERAL_PLEDGES")).hasSize(1);
+    }
+
+    @Test
     void asksAboutTheSameAmountWithOtherDates() {
         asks(cash(pledged(), 9_000_000, "Firmado", day.plusMonths(1)), "PLEDGE_ON_TWO_SHEETS", 18_000_000, 9_000_000);
     }
@@ -255,6 +274,10 @@ class WorkbookReviewTest {
     private TestWorkbook commitment(TestWorkbook workbook) {
         return workbook.sheet("Compromisos", "actor;kindOfCommitment;description;amount;currency;signatory;until")
                 .row("Compromisos", funder(), "Dinero", "Convenio 7", 9_000_000, "COP", "Luz", day.plusYears(2));
+    }
+
+    private TestWorkbook secondCommitment(TestWorkbook workbook) {
+        return workbook.row("Compromisos", funder(), "Dinero", "Feria", 2_000_000, "COP", "Luz", day.plusYears(2));
     }
 
     private JsonNode preview(TestWorkbook workbook, String query) {

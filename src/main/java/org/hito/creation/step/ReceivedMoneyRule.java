@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.Contributions;
+import org.hito.finance.contribution.PhaseContributions;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
@@ -14,15 +15,17 @@ import org.springframework.stereotype.Component;
 
 /**
  * Prevents a correction from reducing a pledged contribution below the money already received for it. The pledge may still
- * grow.
+ * grow. A row of phase III can still be removed if that restores a pledge of phase I, which keeps the receipts.
  */
 @Component
 public class ReceivedMoneyRule {
 
     private final Contributions contributions;
+    private final PhaseContributions phases;
     private final ParticipantRegister register;
 
-    ReceivedMoneyRule(Contributions contributions, ParticipantRegister register) {
+    ReceivedMoneyRule(Contributions contributions, PhaseContributions phases, ParticipantRegister register) {
+        this.phases = phases;
         this.contributions = contributions;
         this.register = register;
     }
@@ -51,8 +54,8 @@ public class ReceivedMoneyRule {
                 .filter(it -> it.toldBy().equals(form) && hasMoved(it))
                 .filter(it -> matchingRow(initiative, changed, it).isPresent())
                 .filter(it -> matchingRow(initiative, after, it)
-                        .filter(now -> now.amount().compareTo(it.fulfilled().min(it.amount())) >= 0)
-                        .isEmpty())
+                        .map(now -> now.amount().compareTo(it.fulfilled().min(it.amount())) < 0)
+                        .orElseGet(() -> !phases.restorable(initiative).contains(it.id())))
                 .toList();
         return Permission.granted().unless(moved.stream().findFirst(), ReceivedMoneyRule::rejection);
     }

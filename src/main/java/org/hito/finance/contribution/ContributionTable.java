@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.hito.annulment.Annulments;
 import org.hito.initiative.InitiativeAccess;
@@ -142,6 +143,29 @@ class ContributionTable {
                 .list();
     }
 
+    /** All that these forms have entered, oldest first, including the withdrawn and annulled ones. */
+    List<Contribution> everEntered(UUID initiative, String... forms) {
+        return jdbc.sql(select() + " WHERE initiative = ? AND told_by = ANY (?)"
+                        + " ORDER BY promised_at, withdrawn_at NULLS LAST, id")
+                .param(initiative)
+                .param(forms)
+                .query(ROW)
+                .list();
+    }
+
+    /** The withdrawn contributions that a form has dropped. Only the audit log tells them from those that a user withdrew. */
+    Set<UUID> droppedByForms(UUID initiative) {
+        return jdbc.sql(
+                        """
+                        SELECT c.id FROM audit_entry e JOIN audit_value v USING (stream, seq)
+                        JOIN contribution c ON c.initiative = ? AND c.id::text = audit_readable(v.data) ->> 'contribution'
+                        WHERE e.stream = ? AND e.event = 'actor.contribution-dropped'
+                        """)
+                .params(initiative, "initiative:" + initiative)
+                .query(UUID.class)
+                .set();
+    }
+
     List<Contribution> ofProject(UUID project) {
         return RequestCache.read(new OfProject(project), () -> active("project = ?", project));
     }
@@ -230,6 +254,12 @@ class ContributionTable {
                         WHERE id = ?
                         """)
                 .params(values)
+                .update();
+    }
+
+    void moveToForm(UUID id, String form) {
+        jdbc.sql("UPDATE contribution SET told_by = ? WHERE id = ?")
+                .params(form, id)
                 .update();
     }
 

@@ -152,6 +152,16 @@ public class Contributions {
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public void syncWithForm(UUID initiative, @Nullable UUID project, String form, Collection<PledgeTerms> submitted) {
+        Unmatched unmatched = updateListed(initiative, project, form, submitted);
+        unmatched.rows().forEach(pledgeTerms -> pledge(initiative, project, form, pledgeTerms));
+        dropUnused(unmatched.stored());
+    }
+
+    /** A form's contributions that have no row, and its rows that have no contribution. */
+    record Unmatched(List<Contribution> stored, List<PledgeTerms> rows) {}
+
+    /** Applies a form's rows to the contributions that they describe. It adds and drops nothing. */
+    Unmatched updateListed(UUID initiative, @Nullable UUID project, String form, Collection<PledgeTerms> submitted) {
         List<Contribution> known = new ArrayList<>(table.enteredInForm(initiative, project, form));
         List<PledgeTerms> rest = new ArrayList<>(submitted);
         Map<UUID, Set<String>> earlier =
@@ -174,10 +184,22 @@ public class Contributions {
             rest.removeIf(pledgeTerms -> removeMatch(annulled, pledgeTerms, PledgeTerms::hasSameTerms)
                     .isPresent());
         }
-        rest.forEach(pledgeTerms -> pledge(initiative, project, form, pledgeTerms));
-        known.stream()
-                .filter(it -> movements.countOutsideForm(it.id(), form) == 0)
-                .forEach(this::drop);
+        return new Unmatched(known, rest);
+    }
+
+    /** Whether it has receipts or expenses that its form did not declare. */
+    boolean isUsed(Contribution it) {
+        return movements.countOutsideForm(it.id(), it.toldBy()) > 0;
+    }
+
+    void dropUnused(List<Contribution> unlisted) {
+        unlisted.stream().filter(it -> !isUsed(it)).forEach(this::drop);
+    }
+
+    /** Makes a contribution that of another form's row. It keeps its id, movements, write-offs and files. */
+    void handOver(Contribution it, String form, PledgeTerms row) {
+        table.moveToForm(it.id(), form);
+        changed(it, form, row.withEvidence(it.evidence()));
     }
 
     void drop(Contribution it) {
@@ -195,7 +217,8 @@ public class Contributions {
         return found;
     }
 
-    private Contribution changed(Contribution before, String form, PledgeTerms pledgeTerms) {
+    private Contribution changed(Contribution before, String form, PledgeTerms row) {
+        PledgeTerms pledgeTerms = row.withAmount(row.amount().max(lowestAmount(before)));
         closedYearGuard.requireOpen(
                 before.initiative(),
                 before.day(),
@@ -206,6 +229,13 @@ public class Contributions {
         Contribution after = get(before.id());
         auditLog.changed(before, after, movements.byForm(before.id()));
         return after;
+    }
+
+    /** Write-offs are deducted from the amount, so it must still cover them and the receipts. */
+    private static BigDecimal lowestAmount(Contribution it) {
+        return it.writtenOff().signum() == 0
+                ? BigDecimal.ZERO
+                : it.writtenOff().add(it.fulfilled()).min(it.amount());
     }
 
     /** Handles a row that differs at most in whether it was received, which no other audit entry would record. */

@@ -8,10 +8,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.Commitment;
-import org.hito.organisation.register.CommitmentKind;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
@@ -20,32 +18,28 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Creates contribution records from the funding that is entered in forms while an initiative is being set up. Money
- * that a participant promises in phase I counts as a pledge only until phase III records that participant's
- * contribution, so that nothing counts twice.
+ * Creates contribution records from the funding that is entered in forms while an initiative is being set up. A cash
+ * row of phase III replaces at most one pledge of phase I; see {@link PledgeReplacements}.
  */
 @Component
 public class PhaseContributions {
 
-    private static final String OF_PHASE_ONE = "record-commitments";
-    private static final String OF_PHASE_THREE = "secure-resources";
-    private static final String PESOS = "COP";
+    static final String OF_PHASE_ONE = "record-commitments";
+    static final String OF_PHASE_THREE = "secure-resources";
+    static final String PESOS = "COP";
 
     private final ParticipantRegister register;
-    private final Contributions contributions;
-    private final ContributionTable table;
+    private final PledgeReplacements replacements;
     private final ResourcePlans plans;
     private final CommunityCalendar calendar;
 
     PhaseContributions(
             ParticipantRegister register,
-            Contributions contributions,
-            ContributionTable table,
+            PledgeReplacements replacements,
             ResourcePlans plans,
             CommunityCalendar calendar) {
         this.register = register;
-        this.contributions = contributions;
-        this.table = table;
+        this.replacements = replacements;
         this.plans = plans;
         this.calendar = calendar;
     }
@@ -95,21 +89,14 @@ public class PhaseContributions {
     @Transactional(propagation = Propagation.MANDATORY)
     public void recordCommitments(UUID initiative, Collection<Commitment> commitments, @Nullable LocalDate pledgedOn) {
         register.commitments(initiative, commitments);
-        List<Commitment> money = commitments.stream()
-                .filter(it -> it.kind() == CommitmentKind.MONEY && it.amount() != null)
-                .toList();
+        List<Commitment> money =
+                commitments.stream().filter(PhaseOnePledges::isMoney).toList();
         Map<String, ParticipantRegister.Part> participants =
                 register.parts(initiative, money.stream().map(Commitment::actor).toList());
-        Set<UUID> known = table.enteredInForm(initiative, null, OF_PHASE_THREE).stream()
-                .map(Contribution::organisation)
-                .collect(Collectors.toSet());
-        contributions.syncWithForm(
+        replacements.syncPhaseOne(
                 initiative,
-                null,
-                OF_PHASE_ONE,
                 money.stream()
                         .map(it -> promise(it, participants.get(it.actor())).on(pledgedOn))
-                        .filter(it -> !known.contains(it.organisation()))
                         .toList());
     }
 
@@ -130,22 +117,17 @@ public class PhaseContributions {
         List<PledgeTerms> promises = securedResources.stream()
                 .map(it -> it.by(organisation(participants.get(it.contributor())), calendar.today()))
                 .toList();
-        contributions.syncWithForm(initiative, null, OF_PHASE_THREE, promises);
-        Set<UUID> now = promises.stream().map(PledgeTerms::organisation).collect(Collectors.toSet());
-        table.enteredInForm(initiative, null, OF_PHASE_ONE).stream()
-                .filter(it -> now.contains(it.organisation()) && it.fulfilled().signum() == 0)
-                .forEach(contributions::drop);
+        replacements.syncPhaseThree(initiative, promises);
+    }
+
+    /** The contributions of phase III whose row can be removed in spite of receipts, because the restored pledge keeps them. */
+    public Set<UUID> restorable(UUID initiative) {
+        return replacements.restorable(initiative);
     }
 
     private static PledgeTerms promise(Commitment it, ParticipantRegister.@Nullable Part participant) {
         ActorKind kind = participant == null ? null : participant.kind();
-        return PledgeTerms.cash(
-                organisation(participant),
-                ContributionSource.of(kind),
-                Objects.requireNonNull(it.amount()),
-                Objects.requireNonNullElse(it.currency(), PESOS),
-                it.until(),
-                it.description());
+        return PhaseOnePledges.terms(it, organisation(participant), ContributionSource.of(kind));
     }
 
     private static UUID organisation(ParticipantRegister.@Nullable Part participant) {

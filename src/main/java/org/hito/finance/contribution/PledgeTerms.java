@@ -134,6 +134,31 @@ public record PledgeTerms(
                 pledgedOn);
     }
 
+    PledgeTerms withAmount(BigDecimal other) {
+        return with(other, evidence);
+    }
+
+    PledgeTerms withEvidence(List<String> documents) {
+        return with(amount, documents);
+    }
+
+    private PledgeTerms with(BigDecimal otherAmount, List<String> documents) {
+        return new PledgeTerms(
+                organisation,
+                source,
+                inKind,
+                measure,
+                otherAmount,
+                currency,
+                told,
+                due,
+                from,
+                until,
+                purpose,
+                documents,
+                pledgedOn);
+    }
+
     /** The terms of a stored contribution. */
     static PledgeTerms of(Contribution it) {
         return new PledgeTerms(

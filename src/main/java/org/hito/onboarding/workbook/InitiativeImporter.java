@@ -14,6 +14,7 @@ import org.hito.initiative.Initiative;
 import org.hito.onboarding.past.HistoricalDataRecorder;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.BadInput;
+import org.hito.platform.PlausibilityWarnings;
 import org.hito.spreadsheet.mapping.ImportSchema;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.hito.spreadsheet.upload.ImportProgress;
@@ -164,7 +165,10 @@ public class InitiativeImporter implements Importer {
     /** Imports the initiative with valid answers, after warning of doubtful names. The council is not asked yet. */
     Initiative bringIn(Mapping mapping, ObjectNode data, WorkbookReport report) {
         importNameWarnings.warnings(data).forEach(it -> report.warn("DOUBTFUL_NAME", it));
-        return importInitiativeCommand.create(forms.input(schema(mapping).form(), data, null));
+        Initiative initiative =
+                importInitiativeCommand.create(forms.input(schema(mapping).form(), data, null));
+        PlausibilityWarnings.take().forEach(it -> report.warn(it.code(), it.text()));
+        return initiative;
     }
 
     /** Whether the form can take all that the upload holds. */

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.hito.finance.contribution.PledgeMatcher;
 import org.hito.form.typed.DateRange;
 import org.hito.platform.NameNormaliser;
 
@@ -15,6 +16,8 @@ final class RepeatedPledges {
 
     private static final String AMOUNT = "amount";
     private static final String ON_TWO_SHEETS = "PLEDGE_ON_TWO_SHEETS";
+    private static final PledgeMatcher<WorkbookRow> MATCHER =
+            new PledgeMatcher<>(RepeatedPledges::purpose, it -> it.amount(AMOUNT), (commitment, cash) -> true);
 
     private RepeatedPledges() {}
 
@@ -55,17 +58,18 @@ final class RepeatedPledges {
                 pledges.stream().filter(it -> it.isIn(WorkbookRow.CASH)).toList();
         List<WorkbookRow> commitments =
                 pledges.stream().filter(it -> it.isIn(WorkbookRow.COMMITMENTS)).toList();
-        if (cash.isEmpty()) {
-            return compare(commitments, dated);
-        }
         List<RowDoubt> doubts = compare(cash, dated);
-        // Cash replaces its contributor's commitments, so they must not count again once the cash is left out.
-        if (doubts.stream()
-                        .filter(it -> it.leavesOut() && it.row().isIn(WorkbookRow.CASH))
-                        .count()
-                == cash.size()) {
-            commitments.forEach(it -> doubts.add(onTwoSheets(it, dated.get(0)).asCertain()));
+        List<WorkbookRow> leftOut =
+                doubts.stream().filter(RowDoubt::leavesOut).map(RowDoubt::row).toList();
+        List<WorkbookRow> unreplaced = new ArrayList<>(commitments);
+        // A cash row replaces one commitment, which must not count again once that row is left out.
+        for (PledgeMatcher.Match<WorkbookRow> it : MATCHER.match(commitments, cash)) {
+            unreplaced.remove(it.pledge());
+            if (leftOut.contains(it.row())) {
+                doubts.add(onTwoSheets(it.pledge(), dated.get(0)).asCertain());
+            }
         }
+        doubts.addAll(compare(unreplaced, dated));
         return doubts;
     }
 

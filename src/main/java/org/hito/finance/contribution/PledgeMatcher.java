@@ -1,0 +1,75 @@
+package org.hito.finance.contribution;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import org.hito.platform.NameNormaliser;
+
+/**
+ * Decides which pledge of phase I each cash row of phase III replaces. A row replaces at most one pledge, and a pledge is
+ * replaced at most once. The same purpose decides first, then the nearest amount, and then the order of the lists.
+ *
+ * @param fits whether the row (its second argument) can replace the pledge at all
+ */
+public record PledgeMatcher<T>(Function<T, String> purpose, Function<T, BigDecimal> amount, BiPredicate<T, T> fits) {
+
+    /** @param guessed whether neither the purposes nor the amounts agree */
+    public record Match<T>(T pledge, T row, boolean guessed) {}
+
+    private enum Wording {
+        SAME,
+        /** A row's purpose has less room than a commitment's description, so it may be only its first words. */
+        SHORTENED,
+        OTHER
+    }
+
+    private record Candidate(int pledge, int row, Wording wording, BigDecimal difference) {}
+
+    public List<Match<T>> match(List<T> pledges, List<T> rows) {
+        List<Match<T>> matches = new ArrayList<>();
+        BitSet usedPledges = new BitSet();
+        BitSet usedRows = new BitSet();
+        for (Candidate it : bestFirst(pledges, rows)) {
+            if (!usedPledges.get(it.pledge()) && !usedRows.get(it.row())) {
+                usedPledges.set(it.pledge());
+                usedRows.set(it.row());
+                boolean guessed =
+                        it.wording() == Wording.OTHER && it.difference().signum() != 0;
+                matches.add(new Match<>(pledges.get(it.pledge()), rows.get(it.row()), guessed));
+            }
+        }
+        return matches;
+    }
+
+    private List<Candidate> bestFirst(List<T> pledges, List<T> rows) {
+        List<String> pledgePurposes = purposes(pledges);
+        List<String> rowPurposes = purposes(rows);
+        List<Candidate> candidates = new ArrayList<>();
+        for (int p = 0; p < pledges.size(); p++) {
+            for (int r = 0; r < rows.size(); r++) {
+                if (fits.test(pledges.get(p), rows.get(r))) {
+                    BigDecimal difference = amount.apply(pledges.get(p)).subtract(amount.apply(rows.get(r)));
+                    candidates.add(
+                            new Candidate(p, r, wording(pledgePurposes.get(p), rowPurposes.get(r)), difference.abs()));
+                }
+            }
+        }
+        candidates.sort(Comparator.comparing(Candidate::wording).thenComparing(Candidate::difference));
+        return candidates;
+    }
+
+    private List<String> purposes(List<T> items) {
+        return items.stream().map(purpose).map(NameNormaliser::of).toList();
+    }
+
+    private static Wording wording(String ofPledge, String ofRow) {
+        if (ofPledge.equals(ofRow)) {
+            return Wording.SAME;
+        }
+        return ofPledge.startsWith(ofRow + " ") ? Wording.SHORTENED : Wording.OTHER;
+    }
+}

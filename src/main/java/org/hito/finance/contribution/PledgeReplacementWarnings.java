@@ -1,0 +1,68 @@
+package org.hito.finance.contribution;
+
+import java.util.List;
+import org.hito.finance.contribution.PledgeMatcher.Match;
+import org.hito.organisation.register.Organisations;
+import org.hito.platform.PlausibilityWarnings;
+import org.hito.platform.web.Amounts;
+import org.springframework.stereotype.Component;
+
+/** Asks the user when a row of phase III replaces a pledge in a way that they may not expect. */
+@Component
+class PledgeReplacementWarnings {
+
+    private final PlausibilityWarnings warnings;
+    private final Organisations organisations;
+    private final Amounts amounts;
+
+    PledgeReplacementWarnings(PlausibilityWarnings warnings, Organisations organisations, Amounts amounts) {
+        this.warnings = warnings;
+        this.organisations = organisations;
+        this.amounts = amounts;
+    }
+
+    void check(List<FormPledge> pledges, List<FormPledge> rows, List<Match<FormPledge>> matches) {
+        for (Match<FormPledge> it : matches) {
+            List<FormPledge> fitting =
+                    pledges.stream().filter(it.row()::isSameCash).toList();
+            long competing = rows.stream().filter(it.pledge()::isSameCash).count();
+            // Without a change, the same choice was confirmed before.
+            boolean changes = it.pledge().stored() != null
+                    || fitting.stream()
+                                    .filter(pledge -> pledge.stored() == null)
+                                    .count()
+                            > competing;
+            boolean choiceMatters = fitting.size() > competing
+                    || (it.guessed() && (fitting.size() > 1 || it.pledge().hasReceipts()) && competing > 1);
+            if (changes && choiceMatters) {
+                askWhich(it.pledge().terms(), it.row().terms());
+            }
+            Contribution stored = it.pledge().stored();
+            if (stored != null && it.pledge().hasReceipts()) {
+                checkReceived(stored, it.row().terms());
+            }
+        }
+    }
+
+    private void askWhich(PledgeTerms pledge, PledgeTerms row) {
+        warnings.raise(
+                "SEVERAL_PLEDGES",
+                organisations.name(row.organisation()),
+                row.purpose(),
+                amounts.of(row.amount(), row.currency()),
+                pledge.purpose(),
+                amounts.of(pledge.amount(), pledge.currency()));
+    }
+
+    /** A row's status adds no receipt to a contribution that has some. */
+    private void checkReceived(Contribution pledge, PledgeTerms row) {
+        if (row.received() && pledge.fulfilled().compareTo(row.amount()) < 0) {
+            warnings.raise(
+                    "PLEDGE_PARTLY_RECEIVED",
+                    pledge.contributor(),
+                    row.purpose(),
+                    amounts.of(row.amount(), row.currency()),
+                    amounts.of(pledge.fulfilled(), pledge.currency()));
+        }
+    }
+}

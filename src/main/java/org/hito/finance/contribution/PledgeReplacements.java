@@ -1,0 +1,181 @@
+package org.hito.finance.contribution;
+
+import static org.hito.finance.contribution.PhaseContributions.OF_PHASE_ONE;
+import static org.hito.finance.contribution.PhaseContributions.OF_PHASE_THREE;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.finance.contribution.Contributions.Unmatched;
+import org.hito.finance.contribution.PledgeMatcher.Match;
+import org.springframework.stereotype.Component;
+
+/**
+ * Stores the money of phases I and III so that each pledge counts once: as itself, or as the cash row that replaces it.
+ *
+ * <p>A pledge without receipts is dropped when it is replaced, and recorded anew when it is restored, so that the statements of
+ * earlier periods stay as they were. A contribution with receipts is never dropped. It passes to the other form and takes its
+ * terms.
+ */
+@Component
+class PledgeReplacements {
+
+    /** A row and a pledge that both have receipts are different money. */
+    private static final PledgeMatcher<FormPledge> MATCHER = new PledgeMatcher<>(
+            it -> it.terms().purpose(),
+            it -> it.terms().amount(),
+            (pledge, row) -> pledge.isSameCash(row) && !(pledge.hasReceipts() && row.hasReceipts()));
+
+    private final Contributions contributions;
+    private final ContributionTable table;
+    private final PhaseOnePledges phaseOne;
+    private final PledgeReplacementWarnings warnings;
+
+    PledgeReplacements(
+            Contributions contributions,
+            ContributionTable table,
+            PhaseOnePledges phaseOne,
+            PledgeReplacementWarnings warnings) {
+        this.contributions = contributions;
+        this.table = table;
+        this.phaseOne = phaseOne;
+        this.warnings = warnings;
+    }
+
+    void syncPhaseOne(UUID initiative, Collection<PledgeTerms> submitted) {
+        List<FormPledge> rows = storedRows(initiative);
+        if (rows.isEmpty()) {
+            contributions.syncWithForm(initiative, null, OF_PHASE_ONE, submitted);
+            return;
+        }
+        Unmatched unmatched = contributions.updateListed(initiative, null, OF_PHASE_ONE, submitted);
+        contributions.dropUnused(unmatched.stored());
+        List<FormPledge> absent =
+                unmatched.rows().stream().map(FormPledge::notStored).toList();
+        new Reconciliation(initiative, absent, rows, List.of()).run(MATCHER.match(absent, rows));
+    }
+
+    void syncPhaseThree(UUID initiative, Collection<PledgeTerms> submitted) {
+        List<FormPledge> replaced = new ArrayList<>(phaseOne.replaced(initiative));
+        List<Match<FormPledge>> before = MATCHER.match(replaced, storedRows(initiative));
+        removeRecordedAgain(initiative, replaced, before);
+        Unmatched unmatched = contributions.updateListed(initiative, null, OF_PHASE_THREE, submitted);
+        List<FormPledge> rows = Stream.concat(
+                        storedRows(initiative).stream()
+                                .filter(row -> unmatched.stored().stream().noneMatch(row::isStoredAs)),
+                        unmatched.rows().stream().map(FormPledge::notStored))
+                .toList();
+        new Reconciliation(initiative, replaced, rows, unmatched.stored()).run(before);
+    }
+
+    /** The contributions of phase III that replace a pledge which covers their receipts. */
+    Set<UUID> restorable(UUID initiative) {
+        return MATCHER.match(phaseOne.replaced(initiative), storedRows(initiative)).stream()
+                .filter(it -> stored(it.row())
+                                .fulfilled()
+                                .compareTo(it.pledge().terms().amount())
+                        <= 0)
+                .map(it -> stored(it.row()).id())
+                .collect(Collectors.toSet());
+    }
+
+    /** Releases up to 0.5.0 dropped pledges that no row replaces. One that a user has recorded again is not restored. */
+    private void removeRecordedAgain(UUID initiative, List<FormPledge> replaced, List<Match<FormPledge>> before) {
+        List<FormPledge> lost = new ArrayList<>(replaced);
+        before.forEach(it -> lost.remove(it.pledge()));
+        if (lost.isEmpty()) {
+            return;
+        }
+        List<FormPledge> byHand = table.of(initiative).stream()
+                .filter(it -> it.project() == null
+                        && !Set.of(OF_PHASE_ONE, OF_PHASE_THREE).contains(it.toldBy()))
+                .map(FormPledge::of)
+                .toList();
+        MATCHER.match(lost, byHand).stream().filter(it -> !it.guessed()).forEach(it -> replaced.remove(it.pledge()));
+    }
+
+    private List<FormPledge> storedRows(UUID initiative) {
+        return table.enteredInForm(initiative, null, OF_PHASE_THREE).stream()
+                .map(FormPledge::of)
+                .toList();
+    }
+
+    private static Contribution stored(FormPledge it) {
+        return Objects.requireNonNull(it.stored());
+    }
+
+    /** One submission of either form. Pledges and rows leave their lists as they are dealt with. */
+    private final class Reconciliation {
+
+        private final UUID initiative;
+        private final List<FormPledge> pledges;
+        private final List<FormPledge> rows;
+        private final List<Contribution> unlisted;
+
+        /**
+         * @param absent the pledges of phase I that do not count now. They go first, so that a tie changes nothing
+         * @param unlisted the contributions of phase III whose rows are gone
+         */
+        Reconciliation(UUID initiative, List<FormPledge> absent, List<FormPledge> rows, List<Contribution> unlisted) {
+            this.initiative = initiative;
+            this.pledges = new ArrayList<>(absent);
+            this.pledges.addAll(phaseOne.counting(initiative));
+            this.rows = new ArrayList<>(rows);
+            this.unlisted = new ArrayList<>(unlisted);
+        }
+
+        /** @param before what replaced the absent pledges until now */
+        void run(List<Match<FormPledge>> before) {
+            before.stream().filter(it -> contributions.isUsed(stored(it.row()))).forEach(this::keepReceipts);
+            List<Match<FormPledge>> matches = MATCHER.match(pledges, rows);
+            warnings.check(pledges, rows, matches);
+            for (Match<FormPledge> it : matches) {
+                pledges.remove(it.pledge());
+                if (it.pledge().hasReceipts()) {
+                    takeOver(stored(it.pledge()), it.row());
+                }
+            }
+            rows.stream()
+                    .filter(it -> it.stored() == null)
+                    .forEach(it -> contributions.pledge(initiative, null, OF_PHASE_THREE, it.terms()));
+            contributions.dropUnused(unlisted);
+            matches.stream()
+                    .map(Match::pledge)
+                    .filter(it -> it.stored() != null && !it.hasReceipts())
+                    .forEach(it -> contributions.drop(stored(it)));
+            pledges.forEach(this::restore);
+        }
+
+        /** A row with receipts keeps its pledge. If the row is gone, the pledge gets the receipts. */
+        private void keepReceipts(Match<FormPledge> before) {
+            Contribution paid = stored(before.row());
+            pledges.remove(before.pledge());
+            rows.removeIf(it -> it.isStoredAs(paid));
+            if (unlisted.removeIf(before.row()::isStoredAs)) {
+                pledges.add(0, new FormPledge(before.pledge().terms(), paid));
+            }
+        }
+
+        private void takeOver(Contribution paid, FormPledge row) {
+            rows.remove(row);
+            if (row.stored() != null) {
+                contributions.drop(stored(row));
+            }
+            contributions.handOver(paid, OF_PHASE_THREE, row.terms());
+        }
+
+        private void restore(FormPledge pledge) {
+            Contribution stored = pledge.stored();
+            if (stored == null) {
+                contributions.pledge(initiative, null, OF_PHASE_ONE, pledge.terms());
+            } else if (stored.toldBy().equals(OF_PHASE_THREE)) {
+                contributions.handOver(stored, OF_PHASE_ONE, pledge.terms());
+            }
+        }
+    }
+}
