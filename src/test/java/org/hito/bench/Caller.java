@@ -33,6 +33,10 @@ final class Caller {
         return send(request(path).header("Content-Type", "application/json").POST(BodyPublishers.ofString(json)));
     }
 
+    String put(String path, String json) throws IOException, InterruptedException {
+        return send(request(path).header("Content-Type", "application/json").PUT(BodyPublishers.ofString(json)));
+    }
+
     /** Returns whether the request succeeded. Another client may have been faster. */
     boolean isTaken(String path, String json) throws IOException, InterruptedException {
         HttpRequest request = request(path)

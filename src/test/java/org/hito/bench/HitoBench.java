@@ -102,7 +102,7 @@ class HitoBench {
     @Test
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     void demonstration() throws Exception {
-        assumeTrue(selected("release") || selected("engine") || selected("starts"));
+        assumeTrue(selected("release") || selected("engine") || selected("drafts") || selected("starts"));
         Path data = copyOfDemonstration("current");
         try (Server current = Server.hito(data)) {
             if (selected("release")) {
@@ -116,6 +116,9 @@ class HitoBench {
                     completions.measure(RESULTS, 4);
                     completions.measure(RESULTS, 1);
                 }
+            }
+            if (selected("drafts")) {
+                new Drafts(current).measure(RESULTS);
             }
         }
         if (selected("starts")) {

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -58,6 +59,16 @@ final class Person {
             return PATIENCE.toNanos();
         }
         return System.nanoTime() - begin;
+    }
+
+    record Timed(HttpResponse<String> response, double nanos) {}
+
+    /** Sends a form. Building the request is not timed, and a redirect is not followed. */
+    Timed send(String path, UnaryOperator<HttpRequest.Builder> form) throws IOException, InterruptedException {
+        HttpRequest request = form.apply(request(path)).build();
+        long begin = System.nanoTime();
+        HttpResponse<String> response = client.send(request, BodyHandlers.ofString());
+        return new Timed(response, System.nanoTime() - begin);
     }
 
     /** Returns the pages that this person may open. */
