@@ -38,7 +38,7 @@ public class ApiClient {
      * A client for an application in another process. Users get their token by password, which takes a third of a second
      * each.
      */
-    ApiClient(int port) {
+    public ApiClient(int port) {
         this.base = "http://127.0.0.1:" + port;
         this.bearer = this::byPassword;
     }
@@ -75,7 +75,7 @@ public class ApiClient {
                         .POST(BodyPublishers.ofString(json.writeValueAsString(body))));
     }
 
-    Answer put(String person, String path, Object body) {
+    public Answer put(String person, String path, Object body) {
         return sendJson(person, "PUT", path, body);
     }
 
@@ -89,7 +89,7 @@ public class ApiClient {
     }
 
     /** Sends a request with any method, and an empty JSON object if it needs a body. */
-    Answer sendJson(String person, String method, String path) {
+    public Answer sendJson(String person, String method, String path) {
         return send(person, bare(method, path));
     }
 
@@ -108,7 +108,7 @@ public class ApiClient {
     }
 
     /** Uploads a file and returns its id. */
-    Answer upload(String person, String initiative, String name, byte[] content) {
+    public Answer upload(String person, String initiative, String name, byte[] content) {
         return uploadFile(
                 person,
                 "/api/documents",
@@ -119,7 +119,7 @@ public class ApiClient {
     }
 
     /** Uploads a file without other form fields. */
-    Answer uploadFile(String person, String path, String name, byte[] content) {
+    public Answer uploadFile(String person, String path, String name, byte[] content) {
         return uploadFile(person, path, "", name, content);
     }
 
@@ -168,7 +168,7 @@ public class ApiClient {
     }
 
     /** Sends the requests of this name with a token that already exists. */
-    void useToken(String name, String token) {
+    public void useToken(String name, String token) {
         bearers.put(name, "Bearer " + token);
     }
 

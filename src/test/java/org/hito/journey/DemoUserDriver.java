@@ -13,14 +13,14 @@ import tools.jackson.databind.node.ObjectNode;
  * A test helper that acts as the demo users, for example to register initiatives and complete tasks. It uses only the
  * REST API and the form schemas.
  */
-record DemoUserDriver(ApiClient client, Clock clock) {
+public record DemoUserDriver(ApiClient client, Clock clock) {
 
     DemoUserDriver(ApiClient client) {
         this(client, TestClock.running());
     }
 
-    static final List<String> TEAM = List.of("director", "professional", "secretary");
-    static final List<String> COUNCIL =
+    public static final List<String> TEAM = List.of("director", "professional", "secretary");
+    public static final List<String> COUNCIL =
             List.of("chair", "council1", "council2", "council3", "council4", "council5", "council6");
     static final List<String> EVERYBODY =
             Stream.concat(TEAM.stream(), COUNCIL.stream()).toList();
@@ -92,7 +92,7 @@ record DemoUserDriver(ApiClient client, Clock clock) {
                 .asString();
     }
 
-    List<JsonNode> tasks(String person, String initiative) {
+    public List<JsonNode> tasks(String person, String initiative) {
         return client.get(person, "/api/tasks?initiative=" + initiative)
                 .must(200)
                 .body()
@@ -117,7 +117,7 @@ record DemoUserDriver(ApiClient client, Clock clock) {
                 .must(200);
     }
 
-    String newestRound(String initiative) {
+    public String newestRound(String initiative) {
         return client.get("chair", "/api/rounds?initiative=" + initiative)
                 .must(200)
                 .body()

@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Replays the requests that were recorded on a release; see {@code src/test/resources/released/README.md}. */
-final class ReleasedRequests {
+public final class ReleasedRequests {
 
     private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)}");
 
@@ -20,7 +20,7 @@ final class ReleasedRequests {
     private final Map<String, String> variables;
     private final List<String> differences = new ArrayList<>();
 
-    ReleasedRequests(ApiClient client, Map<String, String> variables) {
+    public ReleasedRequests(ApiClient client, Map<String, String> variables) {
         this.client = client;
         this.variables = new HashMap<>(variables);
     }
@@ -44,9 +44,6 @@ final class ReleasedRequests {
                 differences.add(place + "returned " + answer.status() + " " + answer.body());
             } else {
                 compare(place, recorded.path("response"), answer.body());
-                recorded.path("save")
-                        .forEachEntry((name, pointer) -> variables.put(
-                                name, answer.body().at(pointer.asString()).asString("")));
             }
         }
         return differences;
@@ -63,7 +60,16 @@ final class ReleasedRequests {
                 .toList();
     }
 
-    private ApiClient.Answer send(JsonNode request) {
+    /** Sends one request, and saves the values that it names for the following ones. */
+    public ApiClient.Answer send(JsonNode request) {
+        ApiClient.Answer answer = exchange(request);
+        request.path("save")
+                .forEachEntry((name, pointer) ->
+                        variables.put(name, answer.body().at(pointer.asString()).asString("")));
+        return answer;
+    }
+
+    private ApiClient.Answer exchange(JsonNode request) {
         String user = request.path("user").asString();
         String method = request.path("method").asString();
         String path = filled(request.path("path").asString());

@@ -1,0 +1,54 @@
+package org.hito.journey.recording;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.CookieManager;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.util.regex.Pattern;
+
+/** A person of the demonstration who is signed in to the pages, for what the API does not offer. */
+final class PageSession {
+
+    private static final Pattern TOKEN = Pattern.compile("name=\"_csrf\"[^>]*value=\"([^\"]+)\"");
+
+    private final HttpClient http =
+            HttpClient.newBuilder().cookieHandler(new CookieManager()).build();
+    private final String url;
+
+    PageSession(String url, String person) throws IOException, InterruptedException {
+        this.url = url;
+        submit("/sign-in", "/sign-in/demo", "username=" + person);
+    }
+
+    String get(String path) throws IOException, InterruptedException {
+        return send(HttpRequest.newBuilder(URI.create(url + path)), 200);
+    }
+
+    /** Sends URL-encoded fields with the page's CSRF token, and expects the redirect that follows a success. */
+    void submit(String page, String action, String fields) throws IOException, InterruptedException {
+        String token =
+                TOKEN.matcher(get(page)).results().findFirst().orElseThrow().group(1);
+        send(
+                HttpRequest.newBuilder(URI.create(url + action))
+                        .header("Content-Type", "application/x-www-form-urlencoded")
+                        .POST(BodyPublishers.ofString(fields + "&_csrf=" + URLEncoder.encode(token, UTF_8))),
+                302);
+    }
+
+    private String send(HttpRequest.Builder request, int status) throws IOException, InterruptedException {
+        HttpResponse<String> response =
+                http.send(request.header("Accept-Language", "es").build(), BodyHandlers.ofString());
+        assertThat(response.statusCode())
+                .as("%s: %s", response.uri(), response.body())
+                .isEqualTo(status);
+        return response.body();
+    }
+}
