@@ -11,9 +11,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
-import org.assertj.core.groups.Tuple;
 import org.hito.testing.Answer;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
@@ -28,7 +25,7 @@ import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
 import tools.jackson.databind.JsonNode;
 
 /** Tests upgrading from the data that Hito 0.4.0 wrote; see {@code released/e7529605/README.md}. */
-@AtDepth(Depth.CI)
+@AtDepth(Depth.THOROUGH)
 class FormatTwelveIT extends ReleasedIntegrations {
 
     static final String COMMIT = "e7529605";
@@ -397,38 +394,7 @@ class FormatTwelveIT extends ReleasedIntegrations {
                 get("director", initiativePath + "/funding").path("contributions"), "/organisation/name", contributor);
     }
 
-    private JsonNode task(String person, String initiative, String definition) {
-        return only(player.tasks(person, initiative), "/definition", definition);
-    }
-
     private JsonNode items(String path) {
         return get("director", path).required("items");
-    }
-
-    /** The one item that has this value at the JSON pointer. */
-    private static JsonNode only(Iterable<JsonNode> items, String pointer, String value) {
-        return assertThat(items)
-                .filteredOn(it -> it.at(pointer).asString("").equals(value))
-                .singleElement()
-                .actual();
-    }
-
-    private static List<Tuple> rows(Iterable<JsonNode> items, String... pointers) {
-        return StreamSupport.stream(items.spliterator(), false)
-                .map(it -> texts(it, pointers))
-                .toList();
-    }
-
-    private static Tuple texts(JsonNode item, String... pointers) {
-        return tuple(
-                Stream.of(pointers).map(it -> item.requiredAt(it).asString()).toArray());
-    }
-
-    private static List<Long> amounts(JsonNode item, String... fields) {
-        return Stream.of(fields).map(it -> item.required(it).asLong()).toList();
-    }
-
-    private static String id(JsonNode item) {
-        return item.required("id").asString();
     }
 }

@@ -2,6 +2,7 @@ package org.hito.journey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.standardwebhooks.Webhook;
 import java.io.IOException;
@@ -13,6 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.assertj.core.groups.Tuple;
 import org.hito.audit.record.PastRecordCheck;
 import org.hito.platform.Sha256;
 import org.hito.testing.WebhookReceiver;
@@ -248,5 +252,36 @@ abstract class ReleasedIntegrations extends ReleasedData {
 
     JsonNode get(String person, String path) {
         return client.get(person, path).must(200).body();
+    }
+
+    JsonNode task(String person, String initiative, String definition) {
+        return only(player.tasks(person, initiative), "/definition", definition);
+    }
+
+    /** The one item that has this value at the JSON pointer. */
+    static JsonNode only(Iterable<JsonNode> items, String pointer, String value) {
+        return assertThat(items)
+                .filteredOn(it -> it.at(pointer).asString("").equals(value))
+                .singleElement()
+                .actual();
+    }
+
+    static List<Tuple> rows(Iterable<JsonNode> items, String... pointers) {
+        return StreamSupport.stream(items.spliterator(), false)
+                .map(it -> texts(it, pointers))
+                .toList();
+    }
+
+    static Tuple texts(JsonNode item, String... pointers) {
+        return tuple(
+                Stream.of(pointers).map(it -> item.requiredAt(it).asString()).toArray());
+    }
+
+    static List<Long> amounts(JsonNode item, String... fields) {
+        return Stream.of(fields).map(it -> item.required(it).asLong()).toList();
+    }
+
+    static String id(JsonNode item) {
+        return item.required("id").asString();
     }
 }

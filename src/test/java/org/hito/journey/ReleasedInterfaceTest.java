@@ -25,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
  * {@code src/test/resources/released/README.md}.
  */
 @ParameterizedClass
-@ValueSource(strings = {"a10608f", "18e81ffd", "279c79ee", "e7529605"})
+@ValueSource(strings = {"a10608f", "18e81ffd", "279c79ee", "e7529605", "116fa0a0"})
 class ReleasedInterfaceTest {
 
     private static final Path DOCUMENT = Path.of("src/docs/openapi.json");

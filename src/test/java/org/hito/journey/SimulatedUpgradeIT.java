@@ -26,7 +26,7 @@ class SimulatedUpgradeIT extends SimulationTestBase {
 
     @DynamicPropertySource
     static void open(DynamicPropertyRegistry settings) throws IOException, SQLException {
-        ReleasedFolder.of(FormatTwelveIT.COMMIT).open(settings, FormatTwelveIT.WRITTEN);
+        ReleasedFolder.of(FormatThirteenIT.COMMIT).open(settings, FormatThirteenIT.WRITTEN);
     }
 
     @Override

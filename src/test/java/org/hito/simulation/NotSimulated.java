@@ -15,7 +15,9 @@ final class NotSimulated {
                     "/(webhooks|mail-queue|communities|backups|audit|retention)(/.*)?|/community/logo",
                     "operating the installation needs other servers, or changes no record of an initiative"),
             Map.entry("/(inbox|notices|forms)/.*", "personal views, notifications and drafts of start forms"),
-            Map.entry("/incidents/\\{}/(retry|skip|reassign)", "it needs an incident, which ends a run as a failure"),
+            Map.entry(
+                    "/incidents/\\{}/(retry|skip|reassign|remove)",
+                    "it needs an incident, which ends a run as a failure"),
             Map.entry(
                     "/engine/external-task/\\{}/(?!complete).*",
                     "generated models have no external task, and a failed one is an incident"),

@@ -15,13 +15,7 @@ class OperationsTest {
         Set<String> simulated = Stream.of(
                         Area.ALL.stream().flatMap(it -> it.operations().stream()),
                         Tasks.OTHER.stream(),
-                        Stream.of(
-                                Tasks.COMPLETE,
-                                Tasks.VOTE,
-                                Corrections.ANNUL,
-                                Corrections.CORRECT,
-                                Repairs.REMOVE_DUPLICATE,
-                                Attempt.UPLOAD))
+                        Stream.of(Tasks.COMPLETE, Tasks.VOTE, Corrections.ANNUL, Corrections.CORRECT, Attempt.UPLOAD))
                 .flatMap(it -> it)
                 .flatMap(Operation::chain)
                 .map(it -> Coverage.key(it.route))

@@ -126,8 +126,6 @@ public final class Simulation {
     private void setUp(Start start, List<String> areas) {
         if (start == Start.EMPTY) {
             new Founding(chamber).run();
-        } else {
-            new Repairs(chamber).run();
         }
         run(ModelOperations.ALLOW_ACTIVATION);
         if (start == Start.EMPTY) {

@@ -31,7 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
 class ReleasedModelsTest {
 
     /** The releases that have a regional folder, oldest first. */
-    static final List<String> RELEASES = List.of("18e81ffd", "279c79ee", "e7529605");
+    static final List<String> RELEASES = List.of("18e81ffd", "279c79ee", "e7529605", "116fa0a0");
 
     private static final String FORM = "forms/creation/record-commitments.form";
 
@@ -45,7 +45,7 @@ class ReleasedModelsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"18e81ffd, 153", "279c79ee, 174", "e7529605, 179"})
+    @CsvSource({"18e81ffd, 153", "279c79ee, 174", "e7529605, 179", "116fa0a0, 181"})
     void theReleasedFolderPassesTodaysCheck(String commit, int files) {
         SortedMap<String, byte[]> folder = filesOf(commit);
 
