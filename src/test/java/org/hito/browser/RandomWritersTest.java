@@ -184,12 +184,15 @@ class RandomWritersTest {
             unconfirmed.clear();
         }
 
+        /** The other version replaces the whole field, so a writer who has typed since comparing them does not choose it. */
         private void choose() {
+            List<String> offered = tab.value("_revision").equals("0")
+                    ? List.of("CURRENT", "OTHER", "BOTH")
+                    : List.of("CURRENT", "BOTH");
             for (String conflict : tab.choices("CURRENT")) {
-                String choice = any(
-                        tab.choices("BOTH").contains(conflict)
-                                ? List.of("BOTH", "CURRENT", "OTHER")
-                                : List.of("CURRENT", "OTHER"));
+                String choice = any(offered.stream()
+                        .filter(it -> tab.choices(it).contains(conflict))
+                        .toList());
                 switch (choice) {
                     case "CURRENT" -> removed.addAll(words(tab.text(conflict + "-OTHER")));
                     case "OTHER" -> removed.addAll(words(tab.text(conflict + "-CURRENT")));
