@@ -1,6 +1,5 @@
 package org.hito.command.refused;
 
-import org.hito.platform.web.UnsentForm;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -12,6 +11,7 @@ import java.util.stream.Stream;
 import org.hito.platform.idempotency.HandlerTraits;
 import org.hito.platform.web.HandlerParameters;
 import org.hito.platform.web.RequestPaths;
+import org.hito.platform.web.UnsentForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
 import org.springframework.http.HttpStatus;
