@@ -58,12 +58,12 @@ function changed({ target }) {
   if (!failure && !hasStatus(form, "changed", "conflict")) {
     showStatus(form, "saving");
   }
-  saveIn(Math.min(PAUSE, changedAt + LONGEST_WAIT - Date.now()), failure === "closed" ? keep : save);
+  saveIn(Math.min(PAUSE, changedAt + LONGEST_WAIT - Date.now()));
 }
 
-function saveIn(delay, how) {
+function saveIn(delay) {
   clearTimeout(timer);
-  timer = setTimeout(how, delay);
+  timer = setTimeout(save, delay);
 }
 
 function typed() {
@@ -80,7 +80,7 @@ async function save(keepalive = false) {
   const body = typed();
   changedAt = undefined;
   if (unconfirmed) {
-    keepPending(form, body, failure !== undefined);
+    keepPending(form, body, failure !== undefined || !navigator.onLine);
   }
   const session = WITHOUT_SESSION.includes(failure) ? await resumeSession() : "signed-in";
   const result = session === "signed-in" ? await sendDraft(form.dataset.autosaveUrl, body, keepalive) : { state: session };
@@ -113,7 +113,7 @@ function failed({ state, message }) {
   }
   showStatus(form, state, message);
   if (TEMPORARY.includes(state) && changedAt === undefined) {
-    saveIn(RETRY, save);
+    saveIn(RETRY);
   }
 }
 

@@ -29,9 +29,12 @@ export function restorePending(form) {
       showStatus(form, "restored");
     }
     storage.removeItem(RESTORED);
-    for (const key of Object.keys(storage).filter((it) => author && it.startsWith(PREFIX))) {
+    for (const key of Object.keys(storage).filter((it) => it.startsWith(PREFIX))) {
       const draft = JSON.parse(storage.getItem(key));
-      if (draft.author !== author || (!draft.failed && Date.now() - draft.at > IN_TRANSIT)) {
+      if (!author) {
+        // The session has ended, so a draft that was sent on leaving was refused.
+        storage.setItem(key, JSON.stringify({ ...draft, failed: draft.failed || Date.now() - draft.at <= IN_TRANSIT }));
+      } else if (draft.author !== author || (!draft.failed && Date.now() - draft.at > IN_TRANSIT)) {
         storage.removeItem(key);
       } else if (key === PREFIX + location.pathname && !document.querySelector("#unsent, #late-input")) {
         sendAgain(key, draft, form);

@@ -26,6 +26,14 @@ window.addEventListener("beforeunload", (event) => hasUnsavedInput() && event.pr
 
 onReturn(() => author && hasUnsavedInput() && resumeSession());
 
+/** The text is sent again with the token of the new session, so that one press is enough. */
+document.getElementById("unsent")?.addEventListener("submit", async (event) => {
+  event.preventDefault();
+  await resumeSession();
+  unsaved.delete(event.target);
+  HTMLFormElement.prototype.submit.call(event.target);
+});
+
 /** A part of the page that reloads itself must not lead away to the sign-in. */
 document.addEventListener("htmx:beforeOnLoad", (event) => {
   if (event.detail.xhr.status === 401 && (hasUnsavedInput() || document.querySelector("form[data-autosave-url]"))) {

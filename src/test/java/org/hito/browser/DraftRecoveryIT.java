@@ -118,12 +118,15 @@ class DraftRecoveryIT {
             director.press(COMMENT + " button[type=submit]");
             assertThat(director.text()).contains("Su sesión terminó", "Falta el acta\nde ayer");
 
-            director.useSession(session(stage.director())).press("#unsent button");
-            assertThat(director.text()).contains("Ya puede enviarlo");
             if (script) {
                 director.assertNoPageProblems();
             }
-            director.press("#unsent button");
+
+            director.useSession(session(stage.director())).press("#unsent button");
+            if (!script) {
+                assertThat(director.text()).contains("Ya puede enviarlo");
+                director.press("#unsent button");
+            }
 
             assertThat(director.path()).startsWith(task);
             assertThat(director.text()).contains("Falta el acta");

@@ -3,14 +3,17 @@ package org.hito.workflow.draft;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.command.FormVersion;
 import org.hito.form.FieldType;
 import org.hito.form.FormSchema;
+import org.hito.form.RowIds;
 import org.hito.workflow.draft.Conflict.Choice;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -96,8 +99,8 @@ public final class DraftMerge {
             if (!rows.isEmpty() || !list.rows().isEmpty()) {
                 list.setRows(rows);
             }
-            if (!RowMerge.missingFrom(list, other.get(i)).isEmpty()
-                    || !RowMerge.missingFrom(other.get(i), list).isEmpty()) {
+            if (!RowMerge.missingFrom(list, other.get(i)).isEmpty()) {
+                // The author of a list is whoever last removed a row from it.
                 authors.put(list.path(), me);
             }
         }
@@ -233,8 +236,14 @@ public final class DraftMerge {
         for (int i = 0; i < lists.size(); i++) {
             Cell list = lists.get(i);
             if (list.field().hasOwnRows()) {
-                addRows(changes, Change.Kind.ROWS_ADDED, list, RowMerge.missingFrom(ownLists.get(i), list));
-                addRows(changes, Change.Kind.ROWS_REMOVED, list, RowMerge.missingFrom(list, ownLists.get(i)));
+                RowMerge.missingFrom(ownLists.get(i), list).stream()
+                        .collect(Collectors.groupingBy(
+                                row -> lastAuthor(draft, list, row), LinkedHashMap::new, Collectors.toList()))
+                        .forEach((author, rows) -> changes.add(change(Change.Kind.ROWS_ADDED, list, rows, author)));
+                List<ObjectNode> removed = RowMerge.missingFrom(list, ownLists.get(i));
+                if (!removed.isEmpty()) {
+                    changes.add(change(Change.Kind.ROWS_REMOVED, list, removed, stored.author(list.path())));
+                }
             }
         }
         return changes;
@@ -246,9 +255,16 @@ public final class DraftMerge {
                         .anyMatch(it -> !it.field().hasOwnRows() && cell.path().startsWith(it.path() + "["));
     }
 
-    private void addRows(List<Change> changes, Change.Kind kind, Cell list, List<ObjectNode> rows) {
-        if (!rows.isEmpty()) {
-            changes.add(new Change(kind, list.field(), 0, merged.arrayNode().addAll(rows), stored.author(list.path())));
-        }
+    /** Who wrote the part of a stored row that the page has not shown. */
+    private Author lastAuthor(Draft draft, Cell list, ObjectNode row) {
+        return list.cells(row, RowIds.of(row)).stream()
+                .filter(this::isChangedByOthers)
+                .map(it -> draft.author(it.path()).withoutPage())
+                .findFirst()
+                .orElse(Author.UNKNOWN);
+    }
+
+    private Change change(Change.Kind kind, Cell list, List<ObjectNode> rows, Author author) {
+        return new Change(kind, list.field(), 0, merged.arrayNode().addAll(rows), author);
     }
 }

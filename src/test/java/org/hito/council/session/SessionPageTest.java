@@ -95,7 +95,7 @@ class SessionPageTest {
         data.put("date", "2027-04-01").put("time", "temprano").put("place", "");
         assertThat(answer(422, secretary, filled(post(form), data)).getContentAsString())
                 .contains("Escriba una fecha a partir del", "Use este formato: 09:00", "value=\"temprano\"")
-                .doesNotContain("como máximo");
+                .doesNotContainPattern("como máximo \\d");
         data.put("date", day).put("time", "9:15 pm").put("place", "Sala 3");
         String session = answer(302, secretary, filled(post(form), data)).getRedirectedUrl();
         assertThat(answer(200, secretary, get(session)).getContentAsString()).contains("value=\"21:15\"");

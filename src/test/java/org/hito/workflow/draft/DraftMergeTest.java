@@ -152,6 +152,17 @@ class DraftMergeTest {
     }
 
     @Test
+    void aRowIsCreditedToItsWriterWhoeverChangedTheListLast() {
+        Page luis = new Page(LUIS);
+        new Page(ANA).save(it -> it.set("rows", rows("a")));
+        luis.save(it -> it.set("rows", rows("b")));
+
+        assertThat(luis.save(it -> it.set("rows", rows("bc"))).unseen())
+                .extracting(it -> it.kind() + " " + it.author().person())
+                .containsExactly("ROWS_ADDED " + ANA);
+    }
+
+    @Test
     void twoFieldsOfOneRowAreBothKeptAfterTheRowHasMoved() {
         initial = json("{'rows':[{'name':'a'},{'name':'b'}]}");
         Page ana = new Page(ANA);
