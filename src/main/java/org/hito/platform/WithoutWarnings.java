@@ -8,13 +8,10 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a response record to which no {@link ApiWarning}s are added. An earlier API version described it as a map with one
- * value type, so clients generated from that version could not read a list of warnings in it.
+ * value type, so clients generated from that version could not read a list of warnings in it. Their codes are sent in
+ * {@link ApiWarning#HEADER} instead.
  */
 @Documented
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
-public @interface WithoutWarnings {
-
-    /** The codes that are added all the same, because the caller could not otherwise know what was stored. */
-    String[] except() default {};
-}
+public @interface WithoutWarnings {}

@@ -11,8 +11,6 @@ import io.swagger.v3.oas.models.media.Schema;
 import io.swagger.v3.oas.models.media.StringSchema;
 import io.swagger.v3.oas.models.responses.ApiResponse;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.hito.platform.ApiWarning;
 import org.hito.platform.WithoutWarnings;
 import org.hito.platform.web.LenientRoutes;
@@ -63,21 +61,20 @@ class IgnoredParameterDescription implements GlobalOpenApiCustomizer {
         }
         String name = SchemaClasses.referencedName(json.getSchema());
         Schema<?> body = components.getSchemas().get(name);
-        if (body == null || body.getProperties() == null || body.getProperties().containsKey(ApiWarning.FIELD)) {
-            return;
-        }
-        Optional<String> onlyCodes = SchemaClasses.named(name).stream()
-                .flatMap(it -> Stream.ofNullable(it.getAnnotation(WithoutWarnings.class)))
-                .map(it -> String.join(", ", it.except()))
-                .findFirst();
-        if (onlyCodes.filter(String::isEmpty).isEmpty()) {
+        if (SchemaClasses.named(name).stream().anyMatch(it -> it.isAnnotationPresent(WithoutWarnings.class))) {
+            response.addHeaderObject(
+                    ApiWarning.HEADER,
+                    new Header()
+                            .description("The codes of the warnings, separated by commas")
+                            .schema(new StringSchema()));
+        } else if (body != null
+                && body.getProperties() != null
+                && !body.getProperties().containsKey(ApiWarning.FIELD)) {
             body.addProperty(
                     ApiWarning.FIELD,
                     new ArraySchema()
                             .items(new JsonSchema().$ref(WARNING))
-                            .description(onlyCodes
-                                    .map(it -> "Present only with these codes: " + it)
-                                    .orElse("Present if a query parameter was ignored or a value is implausible")));
+                            .description("Present if a query parameter was ignored or a value is implausible"));
         }
     }
 }

@@ -3,6 +3,7 @@ package org.hito.platform.web;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.hito.platform.ApiWarning;
 import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.WithoutWarnings;
@@ -56,14 +57,12 @@ class ResponseWarnings implements ResponseBodyAdvice<Object> {
                     texts.getMessage("problem.parameter-ignored", new Object[] {name}, LocaleContextHolder.getLocale());
             warnings.add(new ApiWarning("IGNORED_PARAMETER", text));
         }
-        if (!(body instanceof Record)) {
+        if (warnings.isEmpty() || !(body instanceof Record)) {
             return body;
         }
-        WithoutWarnings without = body.getClass().getAnnotation(WithoutWarnings.class);
-        if (without != null) {
-            warnings.removeIf(it -> !List.of(without.except()).contains(it.code()));
-        }
-        if (warnings.isEmpty()) {
+        if (body.getClass().isAnnotationPresent(WithoutWarnings.class)) {
+            String codes = warnings.stream().map(ApiWarning::code).distinct().collect(Collectors.joining(", "));
+            response.getHeaders().set(ApiWarning.HEADER, codes);
             return body;
         }
         Class<?> warningType = warningType(body.getClass());

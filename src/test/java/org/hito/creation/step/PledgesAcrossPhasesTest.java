@@ -13,12 +13,18 @@ import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.finance.MoneyFixture;
+import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
+import org.springframework.http.MediaType;
+import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.assertj.MockMvcTester;
+import org.springframework.test.web.servlet.assertj.MvcTestResult;
 import org.springframework.web.util.HtmlUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -40,6 +46,12 @@ class PledgesAcrossPhasesTest {
 
     @Autowired
     JsonMapper json;
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
 
     private MoneyFixture money;
     private Stage stage;
@@ -77,18 +89,19 @@ class PledgesAcrossPhasesTest {
                 .asString();
         money.receive(paid, 40);
 
-        JsonNode completed = complete(Map.of("cash", List.of(cash(150, "Sueldos")), "inKind", List.of(office())));
-        assertThat(completed.path("completed").asBoolean()).isTrue();
-        assertThat(completed.path("warnings").findValuesAsString("code")).containsExactly("SEVERAL_PLEDGES");
+        MockHttpServletResponse completed =
+                complete(Map.of("cash", List.of(cash(150, "Sueldos")), "inKind", List.of(office())));
+        assertThat(completed.getContentAsByteArray()).asString().isEqualTo("{\"completed\":true}");
+        assertThat(completed.getHeader("Hito-Warnings")).isEqualTo("SEVERAL_PLEDGES");
         assertThat(amounts()).containsExactlyInAnyOrder(150, 30, 18);
 
         correct(409, RESOURCES, Map.of("cash", List.of(cash(39, "Sueldos"))));
-        assertThat(correct(200, RESOURCES, Map.of("cash", List.of())).propertyNames())
-                .containsExactly("corrected");
+        assertThat(correct(200, RESOURCES, Map.of("cash", List.of())).getHeader("Hito-Warnings"))
+                .isNull();
         assertThat(amounts()).containsExactlyInAnyOrder(120, 30, 18);
 
-        JsonNode corrected = correct(200, RESOURCES, Map.of("cash", List.of(cash(35, "Viajes"))));
-        assertThat(corrected.at("/warnings/0/text").asString()).contains("Viajes", "35 COP", "Feria", "30 COP");
+        MockHttpServletResponse corrected = correct(200, RESOURCES, Map.of("cash", List.of(cash(35, "Viajes"))));
+        assertThat(corrected.getHeader("Hito-Warnings")).isEqualTo("SEVERAL_PLEDGES");
         assertThat(amounts()).containsExactlyInAnyOrder(120, 35, 18);
 
         fixture.completeAllSteps(stage);
@@ -130,16 +143,28 @@ class PledgesAcrossPhasesTest {
         return HtmlUtils.htmlUnescape(question.group(1));
     }
 
-    private JsonNode complete(Map<String, Object> answers) {
+    private MockHttpServletResponse complete(Map<String, Object> answers) {
         String task = "/api/tasks/" + fixture.open(stage).get(0).id();
         Map<String, Object> all = new HashMap<>(answers);
         all.putAll(Map.of("yearlyBudget", 200, "yearsCovered", 2));
-        return money.post(200, task + "/complete", Map.of("data", changed(task + "/form", all)));
+        return post(200, task + "/complete", Map.of("data", changed(task + "/form", all)));
     }
 
-    private JsonNode correct(int status, String form, Map<String, Object> answers) {
+    private MockHttpServletResponse correct(int status, String form, Map<String, Object> answers) {
         String path = money.path() + "/dossier/" + form + "/correction";
-        return money.post(status, path, Map.of("data", changed(path, answers).put("correctionGrounds", "Un error")));
+        return post(status, path, Map.of("data", changed(path, answers).put("correctionGrounds", "Un error")));
+    }
+
+    private MockHttpServletResponse post(int status, String path, Object body) {
+        MvcTestResult result = MockMvcTester.create(mvc)
+                .post()
+                .uri(path)
+                .contentType(MediaType.APPLICATION_JSON)
+                .content(json.writeValueAsBytes(body))
+                .with(as.person(stage.director()))
+                .exchange();
+        assertThat(result).hasStatus(status);
+        return result.getResponse();
     }
 
     private ObjectNode changed(String form, Map<String, Object> answers) {

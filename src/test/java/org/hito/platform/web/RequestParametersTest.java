@@ -100,11 +100,10 @@ class RequestParametersTest {
     }
 
     @Test
-    void aResponseThatWasReleasedAsAMapOfBooleansNamesItsOnlyWarnings() {
+    void aResponseThatWasReleasedAsAMapOfBooleansIsDescribedWithoutWarnings() {
         JsonNode schemas = document().at("/components/schemas");
 
-        assertThat(schemas.at("/TaskCompletion/properties/warnings/description").asString())
-                .endsWith(": SEVERAL_PLEDGES, PLEDGE_PARTLY_RECEIVED");
+        assertThat(schemas.at("/TaskCompletion/properties").propertyNames()).containsExactly("completed");
         assertThat(schemas.at("/ActorJson/properties").propertyNames()).contains("warnings");
     }
 

@@ -27,7 +27,7 @@ class CorrectionApi {
     /** @param data the current answers */
     record CorrectionForm(@Schema(implementation = FormDefinition.class) ObjectNode schema, ObjectNode data) {}
 
-    @WithoutWarnings(except = {"SEVERAL_PLEDGES", "PLEDGE_PARTLY_RECEIVED"})
+    @WithoutWarnings
     record CorrectionResult(boolean corrected) {}
 
     private final DossierCorrections dossierCorrections;

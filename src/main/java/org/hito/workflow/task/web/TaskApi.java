@@ -46,7 +46,7 @@ class TaskApi {
         }
     }
 
-    @WithoutWarnings(except = {"SEVERAL_PLEDGES", "PLEDGE_PARTLY_RECEIVED"})
+    @WithoutWarnings
     record TaskCompletion(boolean completed) {}
 
     /** @param person the username of one of the task's colleagues */
