@@ -204,7 +204,9 @@ class RandomWritersTest {
 
         private void complete() {
             choose();
-            Set<String> onPage = words(tab.fields().toString());
+            MultiValueMap<String, String> answers = tab.fields();
+            answers.keySet().removeIf(it -> it.startsWith("_"));
+            Set<String> onPage = words(answers.toString());
             int status = tab.press("complete");
             assertThat(status).isIn(302, 409, 422);
             unconfirmed.clear();

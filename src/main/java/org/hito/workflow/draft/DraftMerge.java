@@ -195,6 +195,10 @@ public final class DraftMerge {
             conflicts.remove(conflict);
         } else if (choice != null && cell != null) {
             boolean both = choice == Choice.BOTH && cell.hasText();
+            if (!both && chosen.contains(cell.path())) {
+                // It would replace the version that an earlier choice has just put into this field.
+                return;
+            }
             String separator = cell.field().type() == FieldType.TEXTAREA ? "\n\n" : "; ";
             cell.set(
                     both

@@ -98,6 +98,20 @@ class DraftMergeTest {
     }
 
     @Test
+    void choosingTwoOfThreeVersionsKeepsBothChosen() {
+        Page luis = new Page(LUIS);
+        Page third = new Page(ANA);
+        new Page(ANA).save(it -> it.put("text", "uno"));
+        luis.save(it -> it.put("text", "dos"));
+        third.save(it -> it.put("text", "tres"));
+
+        new Page(LUIS).choosing(Choice.OTHER).save(it -> {});
+
+        assertThat(data().path("text").asString()).isEqualTo("uno");
+        assertThat(conflicts()).isEqualTo("dos");
+    }
+
+    @Test
     void aChoiceDoesNotApplyToATextThatItsPageHasNotShown() {
         Page ana = new Page(ANA);
         Page luis = new Page(LUIS);
