@@ -18,11 +18,11 @@ import org.springdoc.core.customizers.GlobalOpenApiCustomizer;
 import org.springframework.stereotype.Component;
 
 /**
- * Adds to the OpenAPI document the response header and the warnings with which older endpoints ({@link LenientRoutes})
- * report query parameters that they ignored.
+ * Adds to the OpenAPI document how older endpoints ({@link LenientRoutes}) warn: a header names the query parameters that
+ * they ignored, and the warnings are in the body, or in a second header if the released body has no room for them.
  */
 @Component
-class IgnoredParameterDescription implements GlobalOpenApiCustomizer {
+class WarningDescription implements GlobalOpenApiCustomizer {
 
     private static final String WARNING = "ApiWarning";
 
