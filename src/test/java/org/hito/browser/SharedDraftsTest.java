@@ -5,15 +5,18 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.put;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.identity.People;
+import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.TestClock;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -53,6 +56,18 @@ class SharedDraftsTest {
         task = "/tasks/" + creation.open(stage).get(0).id();
         hers = tab(stage.director(), task);
         his = tab(colleague, task);
+    }
+
+    @Test
+    void aDraftOfAnEarlierDayShowsThatDay(@Autowired MovableClock clock) {
+        clock.moveTo(clock.instant());
+        hers.type("hypothesis", "El café de altura").autosave();
+        assertThat(hers.open(task).text("page")).containsPattern("Borrador guardado a las \\d\\d:\\d\\d");
+        int day = clock.instant().atZone(TestClock.ZONE).getDayOfMonth();
+
+        clock.advance(Duration.ofDays(1));
+
+        assertThat(tab(colleague, task).text("page")).containsPattern("Borrador guardado el " + day + " \\S+ \\d{4}, ");
     }
 
     @Test

@@ -49,6 +49,10 @@ public class DateFormatter {
         return LocalDate.ofInstant(at, community.zone());
     }
 
+    public boolean isToday(Instant at) {
+        return date(at).equals(today());
+    }
+
     /** "12 mar 2027" */
     public String day(Instant at) {
         return day(date(at));
@@ -84,7 +88,7 @@ public class DateFormatter {
 
     /** "10:32" for today; otherwise the date and the time. */
     public String time(Instant at) {
-        return date(at).equals(today()) ? format("HH:mm").format(at.atZone(community.zone())) : moment(at);
+        return isToday(at) ? format("HH:mm").format(at.atZone(community.zone())) : moment(at);
     }
 
     /** "12 mar 2027 (en 5 días hábiles)". Distant dates, past or future, are given in months. */

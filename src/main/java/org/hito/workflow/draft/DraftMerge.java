@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import org.hito.command.FormVersion;
 import org.hito.form.FieldType;
 import org.hito.form.FormSchema;
@@ -194,22 +193,26 @@ public final class DraftMerge {
         if (choice == Choice.CURRENT || (cell != null && FormVersion.isSame(cell.value(), conflict.value()))) {
             conflicts.remove(conflict);
         } else if (choice != null && cell != null) {
-            boolean both = choice == Choice.BOTH && cell.hasText();
-            if (!both && chosen.contains(cell.path())) {
-                // It would replace the version that an earlier choice has just put into this field.
-                return;
+            if (choice == Choice.BOTH && cell.hasText()) {
+                resolve(conflict, cell, joinTexts(cell, conflict), me);
+            } else if (!chosen.contains(cell.path())) {
+                // A second choice must not replace the version that the first has just put into this field.
+                resolve(conflict, cell, conflict.value(), conflict.author());
             }
-            String separator = cell.field().type() == FieldType.TEXTAREA ? "\n\n" : "; ";
-            cell.set(
-                    both
-                            ? merged.stringNode(cell.value().asString("")
-                                    + separator
-                                    + conflict.value().asString(""))
-                            : conflict.value());
-            authors.put(cell.path(), (both ? me : conflict.author()).withoutPage());
-            chosen.add(cell.path());
-            conflicts.remove(conflict);
         }
+    }
+
+    private void resolve(Conflict conflict, Cell cell, JsonNode value, Author author) {
+        cell.set(value);
+        authors.put(cell.path(), author.withoutPage());
+        chosen.add(cell.path());
+        conflicts.remove(conflict);
+    }
+
+    private JsonNode joinTexts(Cell cell, Conflict conflict) {
+        String separator = cell.field().type() == FieldType.TEXTAREA ? "\n\n" : "; ";
+        return merged.stringNode(
+                cell.value().asString("") + separator + conflict.value().asString(""));
     }
 
     /** One person may answer a question while another gives the answer that hides it. */
@@ -240,9 +243,7 @@ public final class DraftMerge {
         for (int i = 0; i < lists.size(); i++) {
             Cell list = lists.get(i);
             if (list.field().hasOwnRows()) {
-                RowMerge.missingFrom(ownLists.get(i), list).stream()
-                        .collect(Collectors.groupingBy(
-                                row -> lastAuthor(draft, list, row), LinkedHashMap::new, Collectors.toList()))
+                rowsByAuthor(draft, list, RowMerge.missingFrom(ownLists.get(i), list))
                         .forEach((author, rows) -> changes.add(change(Change.Kind.ROWS_ADDED, list, rows, author)));
                 List<ObjectNode> removed = RowMerge.missingFrom(list, ownLists.get(i));
                 if (!removed.isEmpty()) {
@@ -259,13 +260,26 @@ public final class DraftMerge {
                         .anyMatch(it -> !it.field().hasOwnRows() && cell.path().startsWith(it.path() + "["));
     }
 
-    /** Who wrote the part of a stored row that the page has not shown. */
-    private Author lastAuthor(Draft draft, Cell list, ObjectNode row) {
-        return list.cells(row, RowIds.of(row)).stream()
+    /** A draft does not record who wrote last, so a row that several people wrote is listed under each of them. */
+    private Map<Author, List<ObjectNode>> rowsByAuthor(Draft draft, Cell list, List<ObjectNode> rows) {
+        Map<Author, List<ObjectNode>> byAuthor = new LinkedHashMap<>();
+        for (ObjectNode row : rows) {
+            for (Author author : authorsOf(draft, list, row)) {
+                byAuthor.computeIfAbsent(author, it -> new ArrayList<>()).add(row);
+            }
+        }
+        return byAuthor;
+    }
+
+    /** Who wrote the parts of a stored row that the page has not shown. */
+    private List<Author> authorsOf(Draft draft, Cell list, ObjectNode row) {
+        List<Author> known = list.cells(row, RowIds.of(row)).stream()
                 .filter(this::isChangedByOthers)
                 .map(it -> draft.author(it.path()).withoutPage())
-                .findFirst()
-                .orElse(Author.UNKNOWN);
+                .filter(it -> !it.equals(Author.UNKNOWN))
+                .distinct()
+                .toList();
+        return known.isEmpty() ? List.of(Author.UNKNOWN) : known;
     }
 
     private Change change(Change.Kind kind, Cell list, List<ObjectNode> rows, Author author) {

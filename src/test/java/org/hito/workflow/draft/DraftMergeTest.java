@@ -177,6 +177,17 @@ class DraftMergeTest {
     }
 
     @Test
+    void aRowThatTwoPeopleWroteIsCreditedToBoth() {
+        Page reader = new Page(new UUID(0, 3));
+        new Page(ANA).save(it -> it.set("rows", rows("a")));
+        new Page(LUIS).save(it -> ((ObjectNode) it.at("/rows/0")).put("note", "de Luis"));
+
+        assertThat(reader.save(it -> {}).unseen())
+                .extracting(it -> it.kind() + " " + it.author().person())
+                .containsExactly("ROWS_ADDED " + ANA, "ROWS_ADDED " + LUIS);
+    }
+
+    @Test
     void twoFieldsOfOneRowAreBothKeptAfterTheRowHasMoved() {
         initial = json("{'rows':[{'name':'a'},{'name':'b'}]}");
         Page ana = new Page(ANA);
