@@ -13,7 +13,7 @@ import org.springframework.context.MessageSource;
 
 /**
  * Indexes a form's error messages by field, and builds the error summary in page order, with errors that have no field last.
- * A field with an ambiguous label is prefixed with its group.
+ * A field with an ambiguous label is prefixed with its group. A label that its group or row already has is not repeated.
  */
 final class ErrorIndex {
     private final Map<String, String> messages = new LinkedHashMap<>();
@@ -29,7 +29,7 @@ final class ErrorIndex {
     List<FormView.ErrorLine> lines(List<ViewNode> nodes, FormSchema schema) {
         List<FormView.ErrorLine> lines = new ArrayList<>();
         Map<String, String> left = new LinkedHashMap<>(messages);
-        collect(nodes, new Place("", "", shared(nodes)), lines, left);
+        collect(nodes, new Place("", "", "", shared(nodes)), lines, left);
         left.forEach((field, message) -> lines.add(new FormView.ErrorLine(
                 "", schema.field(field).map(FormField::label).orElse(field), message)));
         return lines;
@@ -38,19 +38,23 @@ final class ErrorIndex {
     /**
      * The position of a field in the form.
      *
-     * @param row the label of the enclosing row, with its separator
-     * @param group the label of the enclosing group, qualified like a field's; empty if there is none
+     * @param row the numbered name of the enclosing row; empty if there is none
+     * @param parent the label of the enclosing group or row, without a prefix or number
+     * @param qualifiedParent the same as the summary shows it
      * @param shared the labels that several fields there have in common
      */
-    private record Place(String row, String group, Set<String> shared) {
+    private record Place(String row, String parent, String qualifiedParent, Set<String> shared) {
 
         String qualifiedLabel(ViewNode node) {
-            boolean alone = group.isEmpty() || !shared.contains(node.label());
-            return alone ? node.label() : group + ": " + node.label();
+            if (node.label().equalsIgnoreCase(parent)) {
+                return qualifiedParent;
+            }
+            String prefix = shared.contains(node.label()) ? qualifiedParent : row;
+            return prefix.isEmpty() ? node.label() : prefix + ": " + node.label();
         }
 
         Place in(ViewNode group) {
-            return group.label().isBlank() ? this : new Place(row, qualifiedLabel(group), shared);
+            return group.label().isBlank() ? this : new Place(row, group.label(), qualifiedLabel(group), shared);
         }
     }
 
@@ -67,12 +71,13 @@ final class ErrorIndex {
 
     private void collect(List<ViewNode> nodes, Place place, List<FormView.ErrorLine> lines, Map<String, String> left) {
         for (ViewNode node : nodes) {
-            line(node.name(), node.id(), place.row() + place.qualifiedLabel(node), node.hidden(), lines, left);
+            line(node.name(), node.id(), place.qualifiedLabel(node), node.hidden(), lines, left);
             collect(node.children(), place.in(node), lines, left);
             for (ViewNode.ViewRow row : node.rows()) {
-                String name = (node.rowName().isEmpty() ? node.label() : node.rowName()) + " " + row.number();
+                String noun = node.rowName().isEmpty() ? node.label() : node.rowName();
+                String name = noun + " " + row.number();
                 line(row.name(), row.id(), name, false, lines, left);
-                collect(row.children(), new Place(name + ": ", "", shared(row.children())), lines, left);
+                collect(row.children(), new Place(name, noun, name, shared(row.children())), lines, left);
             }
         }
     }

@@ -175,6 +175,27 @@ class FieldsTemplateTest {
     }
 
     @Test
+    void theErrorSummaryDoesNotRepeatTheLabelOfAGroupOrRow() {
+        String field = "{'type':'textfield','label':'%s','key':'%s','validate':{'required':true}}";
+        FormSchema places = TestForms.form(
+                "{'type':'group','id':'A','label':'Territorio','components':[%s]}"
+                        .formatted(field.formatted("Territorio", "territory")),
+                "{'type':'dynamiclist','path':'towns','label':'Municipios','properties':{'row':'Municipio'},"
+                        + "'components':[%s,%s,%s]}"
+                                .formatted(
+                                        field.formatted("Municipio", "town"),
+                                        field.formatted("Zona", "zone"),
+                                        field.formatted("Nota", "note")));
+        String data = "{'towns':[{'note':'Rural'}]}";
+        List<FieldError> errors = TestForms.complete(places, data).errors();
+
+        assertThat(FormView.of(places, TestForms.json(data), errors, TestForms.messages(), TestForms.SPANISH)
+                        .summary())
+                .extracting(FormView.ErrorLine::label)
+                .containsExactly("Territorio", "Municipio 1", "Municipio 1: Zona");
+    }
+
+    @Test
     void optionalFieldsAreLabelledOptional() {
         String html = blank();
 
