@@ -62,7 +62,7 @@ class HitoBench {
     static void isNotSlowerThanTheRelease() {
         assertThat(RESULTS.missed())
                 .filteredOn(it -> it.endsWith(LastRelease.ROW_SUFFIX))
-                .as("more than a tenth slower than the release; compare with the A/A column")
+                .as("slower than the release by more than the target allows; compare with the A/A column")
                 .isEmpty();
     }
 
@@ -102,12 +102,17 @@ class HitoBench {
     @Test
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     void demonstration() throws Exception {
-        assumeTrue(selected("release") || selected("engine") || selected("drafts") || selected("starts"));
+        assumeTrue(
+                Stream.of("release", "overview", "engine", "drafts", "starts").anyMatch(HitoBench::selected));
         Path data = copyOfDemonstration("current");
         try (Server current = Server.hito(data)) {
-            if (selected("release")) {
+            if (selected("release") || selected("overview")) {
                 try (Server released = release(copyOfDemonstration("released"))) {
-                    new LastRelease(current, released).measure(RESULTS);
+                    LastRelease comparison = new LastRelease(current, released);
+                    comparison.measureOverviews(RESULTS);
+                    if (selected("release")) {
+                        comparison.measure(RESULTS);
+                    }
                 }
             }
             if (selected("engine")) {

@@ -16,6 +16,10 @@ final class LastRelease {
     static final String ROW_SUFFIX = " / release";
 
     private static final Aim AIM = Aim.atMost(1.1);
+
+    /** The overview lists the steps of the phase and checks the milestone, which the release did not. */
+    private static final Aim OVERVIEW_AIM = Aim.atMost(1.3);
+
     private static final int MOST_TURNS = 101;
 
     /** The times are fixed, so that a slow machine makes fewer turns instead of a longer run. */
@@ -33,8 +37,19 @@ final class LastRelease {
     }
 
     void measure(Table table) throws Exception {
+        comparePages(table, Pages.mainPages(new Person(released, "director")), AIM);
+        table.add(completions("completion, small form", ReadyTasks::next));
+        table.add(completions("completion, large form", ReadyTasks::withLongForm));
+    }
+
+    /** Call it before any completions, which register more initiatives. */
+    void measureOverviews(Table table) throws Exception {
+        comparePages(table, Pages.overviewsInCreation(new Person(released, "director")), OVERVIEW_AIM);
+    }
+
+    private void comparePages(Table table, List<Pages.Page> compared, Aim aim) throws Exception {
         Map<String, List<Turns.Work>> pages = new LinkedHashMap<>();
-        for (Pages.Page page : Pages.mainPages(new Person(released, "director"))) {
+        for (Pages.Page page : compared) {
             Person now = new Person(current, page.by());
             Person before = new Person(released, page.by());
             pages.put(page.name(), List.of(() -> now.open(page.path()), () -> before.open(page.path())));
@@ -47,18 +62,17 @@ final class LastRelease {
         for (var page : pages.entrySet()) {
             table.add(compare(
                     page.getKey(),
+                    aim,
                     PER_PAGE,
                     page.getValue().get(0),
                     page.getValue().get(1)));
         }
-        table.add(completions("completion, small form", ReadyTasks::next));
-        table.add(completions("completion, large form", ReadyTasks::withLongForm));
     }
 
     private Row completions(String name, Function<ReadyTasks, Ready> form) throws Exception {
         ExecutorService thread = Executors.newSingleThreadExecutor();
         try {
-            return compare(name, PER_FORM, completing(thread, current, form), completing(thread, released, form));
+            return compare(name, AIM, PER_FORM, completing(thread, current, form), completing(thread, released, form));
         } finally {
             thread.shutdown();
         }
@@ -72,14 +86,15 @@ final class LastRelease {
     }
 
     /** Each version is measured twice per turn, so that both get the same warm-up; the release's two results give the A/A control. */
-    private static Row compare(String name, Duration time, Turns.Work now, Turns.Work before) throws Exception {
+    private static Row compare(String name, Aim aim, Duration time, Turns.Work now, Turns.Work before)
+            throws Exception {
         double[] medians = Turns.atOnePace(MOST_TURNS, time, List.of(now, before, now, before));
         return Row.of(
                 name + ROW_SUFFIX,
                 (medians[0] + medians[2]) / 2,
                 (medians[1] + medians[3]) / 2,
                 Row::millis,
-                AIM,
+                aim,
                 medians[3] / medians[1]);
     }
 }

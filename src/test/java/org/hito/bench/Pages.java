@@ -2,13 +2,15 @@ package org.hito.bench;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The pages that people open most. */
 final class Pages {
-    private static final Pattern INITIATIVE = Pattern.compile("href=\"/initiatives/([0-9a-f-]{36})\"");
+    private static final Pattern INITIATIVE = Pattern.compile("href=\"(/initiatives/[0-9a-f-]{36})\"[^>]*>([^<]*)");
 
     private Pages() {}
 
@@ -22,7 +24,10 @@ final class Pages {
             pages.add(new Page("Home of " + person, person, "/"));
         }
         pages.add(new Page("list of initiatives", "director", "/initiatives"));
-        pages.add(new Page("an initiative", "director", initiative));
+        pages.add(new Page(
+                "an initiative in operation",
+                "director",
+                overviews(director, "?status=OPERATING").get(0).path()));
         pages.add(new Page("decisions", "director", "/decisions"));
         pages.add(new Page("timeline of initiatives", "director", "/cockpit"));
         pages.add(new Page("search", "director", "/search?q=energia"));
@@ -35,10 +40,25 @@ final class Pages {
 
     /** Returns the path of an initiative that exists on both servers. */
     static String initiative(Person person) throws IOException, InterruptedException {
-        Matcher link = INITIATIVE.matcher(person.body("/initiatives"));
-        if (!link.find()) {
-            throw new IllegalStateException("The list of initiatives names none");
+        return overviews(person, "").get(0).path();
+    }
+
+    /** All of them, because the page's work depends on the phase and on whether the council is voting. */
+    static List<Page> overviewsInCreation(Person director) throws IOException, InterruptedException {
+        return overviews(director, "?status=IN_CREATION");
+    }
+
+    private static List<Page> overviews(Person director, String filter) throws IOException, InterruptedException {
+        Map<String, Page> pages = new LinkedHashMap<>();
+        Matcher link = INITIATIVE.matcher(director.body("/initiatives" + filter));
+        while (link.find()) {
+            // a row's first link is the name
+            pages.putIfAbsent(
+                    link.group(1), new Page("overview of " + link.group(2).strip(), "director", link.group(1)));
         }
-        return "/initiatives/" + link.group(1);
+        if (pages.isEmpty()) {
+            throw new IllegalStateException("The list /initiatives" + filter + " is empty");
+        }
+        return List.copyOf(pages.values());
     }
 }
