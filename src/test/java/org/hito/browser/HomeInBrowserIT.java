@@ -49,7 +49,7 @@ class HomeInBrowserIT {
                             .subList(0, 3))
                     .isEqualTo(urgent);
             assertThat(bottom(visitor.page.locator("[data-pending]").nth(2)))
-                    .isBetween(bottom(visitor.page.locator(".home-summary")), (double) height);
+                    .isBetween(bottom(visitor.page.locator(".home-figures")), (double) height);
             visitor.assertNoPageProblems();
         }
     }
@@ -63,8 +63,18 @@ class HomeInBrowserIT {
             visitor.open("/");
 
             assertThat(bottom(visitor.page.locator(".home-vote")))
-                    .isLessThan(visitor.page.locator(".home-summary").boundingBox().y);
+                    .isLessThan(visitor.page.locator(".home-figures").boundingBox().y);
             visitor.assertNoPageProblems();
+        }
+    }
+
+    @Test
+    void aPhoneShowsTheNamesOfPhasesAndInitiatives() {
+        try (Visitor visitor = Visitor.withSession(port, Screen.PHONE, as.session("director"))) {
+            Locator names = visitor.open("/").page.locator(".home-stages :is(p, a) > span");
+
+            assertThat(names.all()).hasSize(10).allSatisfy(it -> assertThat(it.boundingBox().width)
+                    .isGreaterThan(40));
         }
     }
 

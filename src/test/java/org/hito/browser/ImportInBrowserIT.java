@@ -105,7 +105,8 @@ class ImportInBrowserIT {
             assertThat(director.text()).contains("no further money is released");
             director.press("text=Import or annul a workbook").assertNoPageProblems();
             director.press("text=cluster.xlsx").assertNoPageProblems();
-            director.press(".record-actions a");
+            director.page.click(".record-actions summary");
+            director.press(".record-menu a");
             director.page.fill("#grounds", "The wrong workbook");
             director.press(CONTINUE).assertNoPageProblems();
 

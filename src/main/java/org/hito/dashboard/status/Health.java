@@ -105,6 +105,18 @@ public record Health(
         return overall.needsAttention() && reasons().stream().noneMatch(it -> it.level() == overall);
     }
 
+    public List<Rating> applicable() {
+        return dimensions.stream()
+                .filter(it -> it.level() != Level.NOT_APPLICABLE)
+                .toList();
+    }
+
+    public List<Rating> notApplicable() {
+        return dimensions.stream()
+                .filter(it -> it.level() == Level.NOT_APPLICABLE)
+                .toList();
+    }
+
     public Level level(Dimension dimension) {
         return dimensions.stream()
                 .filter(it -> it.name() == dimension)

@@ -28,6 +28,11 @@ record HomeSummary(List<Line> lines, Achievements.Totals totals, List<RecentResu
                 .collect(Collectors.groupingBy(Line::level, TreeMap::new, Collectors.counting()));
     }
 
+    /** Sales of fewer firms are withheld from readers outside the team. */
+    public int minSellers() {
+        return Achievements.MIN_SELLERS;
+    }
+
     public long closed() {
         return lines.size() - open().count();
     }

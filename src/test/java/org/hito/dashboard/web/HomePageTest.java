@@ -98,6 +98,12 @@ class HomePageTest {
     }
 
     @Test
+    void aPartialTotalOfSalesSaysWhy() {
+        assertThat(page("chair", "/")).contains("Ventas (total parcial)", "menos de 5 empresas vendieron");
+        assertThat(page("director", "/")).doesNotContain("total parcial", "empresas vendieron");
+    }
+
+    @Test
     void recentResultsLeadToPagesThatAnAdviserMayOpen() {
         String results = all(page("advisor1", "/"), "(?s)class=\"home-results\"(.*?)</section>")
                 .get(0);
