@@ -9,6 +9,16 @@ import java.util.UUID;
  */
 public interface MissingBodiesAndPosts {
 
+    /** @param messageKey the sentence that says whether it exists */
+    record PlannedItem(String messageKey, boolean exists) {}
+
+    List<PlannedItem> planned(UUID initiative);
+
     /** One message key in {@code i18n} for each missing item. */
-    List<String> missing(UUID initiative);
+    default List<String> missing(UUID initiative) {
+        return planned(initiative).stream()
+                .filter(it -> !it.exists())
+                .map(PlannedItem::messageKey)
+                .toList();
+    }
 }

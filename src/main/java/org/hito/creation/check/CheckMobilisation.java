@@ -4,16 +4,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.council.rule.RuleMessage;
-import org.hito.initiative.Phase;
 import org.hito.organisation.register.ParticipantKindsPolicy;
 import org.hito.organisation.register.ParticipantRegister;
-import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.workflow.engine.Decisions;
-import org.hito.workflow.task.FormEntries;
-import org.hito.workflow.task.FormEntry;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Propagation;
-import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -21,57 +16,52 @@ import tools.jackson.databind.JsonNode;
  * required kinds of participant.
  */
 @Component
-public class CheckMobilisation {
+class CheckMobilisation {
 
     private final ParticipantRegister register;
-    private final FormEntries entries;
     private final Decisions decisions;
-    private final PhaseChecks checks;
 
-    CheckMobilisation(ParticipantRegister register, FormEntries entries, Decisions decisions, PhaseChecks checks) {
+    CheckMobilisation(ParticipantRegister register, Decisions decisions) {
         this.register = register;
-        this.entries = entries;
         this.decisions = decisions;
-        this.checks = checks;
     }
 
-    /** Returns true if nothing is missing. */
-    @Transactional(propagation = Propagation.MANDATORY)
-    public boolean execute(UUID initiative, int round, String processDefinitionId) {
-        var kinds = ParticipantKindsPolicy.check(register.of(initiative).stream()
-                .map(RegisteredParticipant::actor)
-                .toList());
-        List<RuleMessage> missing =
-                kinds.met() || entries.newest(initiative, "identify-actors").isPresent()
-                        ? kinds.reasons().stream().map(RuleMessage::of).toList()
-                        : List.of(NotAssessedReason.of("MEMBER_KINDS"));
-        PhaseCheck actorKinds =
-                new PhaseCheck(PhaseCheck.Kind.ACTOR_KINDS, kinds.met(), missing, missing, "actor-kinds", List.of());
-        checks.save(initiative, Phase.MOBILISATION, round, actorKinds, Map.of("missing", kinds.missing()));
+    List<CheckResult> evaluate(UUID initiative, String definition, Map<String, JsonNode> answers) {
+        return List.of(
+                kinds(initiative, answers.containsKey(CheckSubject.MEMBER_KINDS.form)),
+                environment(definition, answers.get(CheckSubject.ENVIRONMENT.form)));
+    }
 
-        JsonNode assessment = entries.newest(initiative, "assess-environment")
-                .<JsonNode>map(FormEntry::data)
-                .orElse(null);
+    private CheckResult kinds(UUID initiative, boolean answered) {
+        var kinds = ParticipantKindsPolicy.check(register.participants(initiative));
+        List<RuleMessage> missing = kinds.met() || answered
+                ? kinds.reasons().stream().map(RuleMessage::of).toList()
+                : List.of(NotAssessedReason.of("MEMBER_KINDS"));
+        PhaseCheck check =
+                new PhaseCheck(PhaseCheck.Kind.ACTOR_KINDS, kinds.met(), missing, missing, "actor-kinds", List.of());
+        return result(check, Map.of("missing", kinds.missing()), CheckSubject.MEMBER_KINDS);
+    }
+
+    private CheckResult environment(String definition, @Nullable JsonNode assessment) {
         if (assessment == null) {
             List<RuleMessage> unknown = List.of(NotAssessedReason.of("environment"));
-            checks.save(
-                    initiative,
-                    Phase.MOBILISATION,
-                    round,
-                    new PhaseCheck(
-                            PhaseCheck.Kind.ENVIRONMENT,
-                            false,
-                            unknown,
-                            unknown,
-                            EnvironmentViability.DECISION,
-                            List.of()),
-                    Map.of());
-            return false;
+            PhaseCheck check = new PhaseCheck(
+                    PhaseCheck.Kind.ENVIRONMENT, false, unknown, unknown, EnvironmentViability.DECISION, List.of());
+            return result(check, Map.of(), CheckSubject.ENVIRONMENT);
         }
-        var evaluation = decisions.evaluate(
-                processDefinitionId, EnvironmentViability.DECISION, EnvironmentViability.inputs(assessment));
-        PhaseCheck environment = EnvironmentViability.check(evaluation);
-        checks.save(initiative, Phase.MOBILISATION, round, environment, evaluation.inputs());
-        return kinds.met() && environment.met();
+        var evaluation =
+                decisions.evaluate(definition, EnvironmentViability.DECISION, EnvironmentViability.inputs(assessment));
+        return result(EnvironmentViability.check(evaluation), evaluation.inputs(), CheckSubject.ENVIRONMENT);
+    }
+
+    /** A check that is met may give no reason, and is then listed under its subject. */
+    private static CheckResult result(PhaseCheck check, Object inputs, CheckSubject subject) {
+        List<RuleMessage> reasons = check.reasons().isEmpty() ? List.of(subject.requirement()) : check.reasons();
+        return new CheckResult(
+                check,
+                inputs,
+                reasons.stream()
+                        .map(it -> new CheckResult.Point(it, check.met(), subject))
+                        .toList());
     }
 }

@@ -2,9 +2,11 @@ package org.hito.creation.check;
 
 import java.math.BigDecimal;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.StreamSupport;
@@ -15,6 +17,7 @@ import org.hito.organisation.register.ParticipantKindsPolicy;
 import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.workflow.engine.Decisions;
 import org.hito.workflow.engine.Decisions.Evaluation;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -25,16 +28,7 @@ final class PhaseReadiness {
 
     public static final String DECISION = "phase-readiness";
 
-    /** The form whose answers each point of the table counts. */
-    static final Map<String, String> FORMS = Map.of(
-            "COMMITMENT", "record-commitments",
-            "INSTITUTIONS", "assess-institutions",
-            "STRATEGY", "plan-actions",
-            "RESOURCES", "secure-resources",
-            "MEMBER_KINDS", "identify-actors",
-            "ORGANISATION", "design-organisation",
-            "GOVERNANCE", "define-governance",
-            "FUNDING", "secure-resources");
+    static final Set<CheckSubject> POINTS = EnumSet.range(CheckSubject.MEMBER_KINDS, CheckSubject.FUNDING);
 
     private PhaseReadiness() {}
 
@@ -95,10 +89,23 @@ final class PhaseReadiness {
                 PhaseCheck.Kind.READINESS, gaps.isEmpty(), reasons, gaps, evaluation.reference(), evaluation.rules());
     }
 
+    static List<CheckResult.Point> points(Evaluation evaluation, Predicate<String> done) {
+        return evaluation.rows().stream()
+                .map(row -> new CheckResult.Point(reason(evaluation, row, done), row.is("met"), subject(row)))
+                .toList();
+    }
+
+    private static @Nullable CheckSubject subject(Decisions.Row row) {
+        return POINTS.stream()
+                .filter(it -> it.name().equals(row.text("point")))
+                .findFirst()
+                .orElse(null);
+    }
+
     private static RuleMessage reason(Evaluation evaluation, Decisions.Row row, Predicate<String> done) {
         String point = String.valueOf(row.outputs().get("point"));
-        String form = FORMS.get(point);
-        return row.is("met") || form == null || done.test(form)
+        CheckSubject subject = subject(row);
+        return row.is("met") || subject == null || done.test(subject.form)
                 ? EnvironmentViability.reason(evaluation, row)
                 : NotAssessedReason.of(point);
     }

@@ -20,15 +20,12 @@ import org.springframework.transaction.annotation.Transactional;
 public class RerunPhaseChecks {
 
     private final PhaseChecks checks;
-    private final CheckMobilisation mobilisation;
-    private final CheckReadiness readiness;
+    private final CheckPhase checkPhase;
     private final MessageSource messages;
 
-    RerunPhaseChecks(
-            PhaseChecks checks, CheckMobilisation mobilisation, CheckReadiness readiness, MessageSource messages) {
+    RerunPhaseChecks(PhaseChecks checks, CheckPhase checkPhase, MessageSource messages) {
         this.checks = checks;
-        this.mobilisation = mobilisation;
-        this.readiness = readiness;
+        this.checkPhase = checkPhase;
         this.messages = messages;
     }
 
@@ -44,11 +41,7 @@ public class RerunPhaseChecks {
             return;
         }
         List<RuleMessage> before = checks.gaps(initiative, phase, round);
-        if (phase == Phase.MOBILISATION) {
-            mobilisation.execute(initiative, round, processDefinition);
-        } else {
-            readiness.execute(initiative, round, processDefinition);
-        }
+        checkPhase.execute(initiative, phase, round, processDefinition);
         List<RuleMessage> after = checks.gaps(initiative, phase, round);
         String opened = after.stream()
                 // A correction removes no step. An earlier version of Hito stored such a point as missing.

@@ -1,10 +1,10 @@
 package org.hito.operation.founding;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.council.body.AddSeat;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.BodyKind;
@@ -51,20 +51,19 @@ class FoundingProgress implements MissingBodiesAndPosts {
     }
 
     @Override
-    public List<String> missing(UUID id) {
+    public List<PlannedItem> planned(UUID id) {
         Initiative initiative = initiatives.get(id);
-        List<String> missing = new ArrayList<>();
-        if (!exists(initiative, Founded.ADVISERS)) {
-            missing.add(
-                    advisers(initiative).isEmpty() ? "founding.missing.ADVISERS" : "founding.missing.SOME_ADVISERS");
+        return Stream.of(Founded.ADVISERS, Founded.DIRECTION, Founded.GROUPS)
+                .map(it -> item(initiative, it))
+                .toList();
+    }
+
+    private PlannedItem item(Initiative initiative, Founded thing) {
+        if (exists(initiative, thing)) {
+            return new PlannedItem("founding.present." + thing, true);
         }
-        if (!exists(initiative, Founded.DIRECTION)) {
-            missing.add("founding.missing.DIRECTION");
-        }
-        if (!exists(initiative, Founded.GROUPS)) {
-            missing.add("founding.missing.GROUPS");
-        }
-        return missing;
+        boolean partly = thing == Founded.ADVISERS && !advisers(initiative).isEmpty();
+        return new PlannedItem(partly ? "founding.missing.SOME_ADVISERS" : "founding.missing." + thing, false);
     }
 
     boolean exists(Initiative initiative, Founded thing) {

@@ -207,6 +207,11 @@ public class ParticipantRegister {
                 it.name(), it.kind(), link, it.size(), it.anchor(), it.municipality(), null, null, null);
     }
 
+    /** The organisations in an initiative's register, without their commitments and standing. */
+    public List<ClusterParticipant> participants(UUID initiative) {
+        return participantTable.actors(initiative);
+    }
+
     /** All organisations in an initiative's register, by name. */
     public List<RegisteredParticipant> of(UUID initiative) {
         var commitments = participantTable.commitments(initiative).keySet();

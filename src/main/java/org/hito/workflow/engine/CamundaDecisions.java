@@ -63,6 +63,7 @@ class CamundaDecisions implements Decisions {
     private final RepositoryService repository;
     private final ThreadLocal<List<Row>> applied = new ThreadLocal<>();
     private final Map<String, ParsedTable> parsed = new ConcurrentHashMap<>();
+    private final Map<List<String>, Definition> byProcess = new ConcurrentHashMap<>();
     private final JdbcClient jdbc;
     private final DmnEngine engine;
 
@@ -79,6 +80,12 @@ class CamundaDecisions implements Decisions {
 
     @Override
     public Evaluation evaluate(String processDefinitionId, String decision, Map<String, Object> inputs) {
+        Definition definition = byProcess.computeIfAbsent(
+                List.of(processDefinitionId, decision), it -> deployedWith(processDefinitionId, decision));
+        return evaluate(definition, inputs);
+    }
+
+    private Definition deployedWith(String processDefinitionId, String decision) {
         DecisionDefinition definition = repository
                 .createDecisionDefinitionQuery()
                 .deploymentId(
@@ -88,7 +95,7 @@ class CamundaDecisions implements Decisions {
         if (definition == null) {
             throw new IllegalStateException("No decision " + decision + " was deployed with " + processDefinitionId);
         }
-        return evaluate(Definition.of(definition), inputs);
+        return Definition.of(definition);
     }
 
     @Override

@@ -157,6 +157,11 @@ class CamundaModels implements Models {
     }
 
     @Override
+    public boolean hasElement(String processDefinitionId, String elementId) {
+        return deployed(processDefinitionId).findActivity(elementId) != null;
+    }
+
+    @Override
     public Optional<String> latestId(String process) {
         return latest(process).map(ProcessDefinition::getId);
     }

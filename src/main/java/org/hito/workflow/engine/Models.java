@@ -66,6 +66,8 @@ public interface Models {
     /** The version number by which {@link #xml} finds a definition. */
     int version(String processDefinitionId);
 
+    boolean hasElement(String processDefinitionId, String elementId);
+
     /** The id of the definition that a new instance would follow. */
     Optional<String> latestId(String process);
 

@@ -68,6 +68,15 @@ public class FormEntries implements FormAnswerSource {
 
     private record NewestOf(UUID initiative, String form) {}
 
+    /** The newest entry of each of these forms that was submitted in an initiative. */
+    public List<FormEntry> newestOfEach(UUID initiative, Collection<String> forms) {
+        return jdbc.sql(
+                        "SELECT DISTINCT ON (form) * FROM inbox_entry WHERE initiative = ? AND form = ANY (?) ORDER BY form, at DESC, id")
+                .params(initiative, forms.toArray(String[]::new))
+                .query(row())
+                .list();
+    }
+
     @Override
     public Optional<ObjectNode> given(UUID initiative, String form) {
         return newest(initiative, form).map(FormEntry::data);

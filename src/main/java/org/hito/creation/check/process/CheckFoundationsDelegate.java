@@ -3,7 +3,8 @@ package org.hito.creation.check.process;
 import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
-import org.hito.creation.check.CheckFoundations;
+import org.hito.creation.check.CheckPhase;
+import org.hito.initiative.Phase;
 import org.springframework.stereotype.Component;
 
 /**
@@ -13,16 +14,17 @@ import org.springframework.stereotype.Component;
 @Component
 class CheckFoundationsDelegate implements JavaDelegate {
 
-    private final CheckFoundations checkFoundations;
+    private final CheckPhase checkPhase;
 
-    CheckFoundationsDelegate(CheckFoundations checkFoundations) {
-        this.checkFoundations = checkFoundations;
+    CheckFoundationsDelegate(CheckPhase checkPhase) {
+        this.checkPhase = checkPhase;
     }
 
     @Override
     public void execute(DelegateExecution execution) {
-        boolean met = checkFoundations.execute(
-                UUID.fromString(execution.getProcessBusinessKey()), (Integer) execution.getVariable("round"));
+        UUID initiative = UUID.fromString(execution.getProcessBusinessKey());
+        int round = (Integer) execution.getVariable("round");
+        boolean met = checkPhase.execute(initiative, Phase.IMPLEMENTATION, round, execution.getProcessDefinitionId());
         execution.setVariable("checksMet", met);
     }
 }

@@ -3,7 +3,8 @@ package org.hito.creation.check.process;
 import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
-import org.hito.creation.check.CheckMobilisation;
+import org.hito.creation.check.CheckPhase;
+import org.hito.initiative.Phase;
 import org.springframework.stereotype.Component;
 
 /**
@@ -13,17 +14,17 @@ import org.springframework.stereotype.Component;
 @Component
 class CheckMobilisationDelegate implements JavaDelegate {
 
-    private final CheckMobilisation checkMobilisation;
+    private final CheckPhase checkPhase;
 
-    CheckMobilisationDelegate(CheckMobilisation checkMobilisation) {
-        this.checkMobilisation = checkMobilisation;
+    CheckMobilisationDelegate(CheckPhase checkPhase) {
+        this.checkPhase = checkPhase;
     }
 
     @Override
     public void execute(DelegateExecution execution) {
         UUID initiative = UUID.fromString(execution.getProcessBusinessKey());
-        boolean met = checkMobilisation.execute(
-                initiative, (Integer) execution.getVariable("round"), execution.getProcessDefinitionId());
+        int round = (Integer) execution.getVariable("round");
+        boolean met = checkPhase.execute(initiative, Phase.MOBILISATION, round, execution.getProcessDefinitionId());
         execution.setVariable("checksMet", met);
     }
 }

@@ -3,7 +3,8 @@ package org.hito.creation.check.process;
 import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
-import org.hito.creation.check.CheckReadiness;
+import org.hito.creation.check.CheckPhase;
+import org.hito.initiative.Phase;
 import org.springframework.stereotype.Component;
 
 /**
@@ -13,17 +14,17 @@ import org.springframework.stereotype.Component;
 @Component
 class CheckReadinessDelegate implements JavaDelegate {
 
-    private final CheckReadiness checkReadiness;
+    private final CheckPhase checkPhase;
 
-    CheckReadinessDelegate(CheckReadiness checkReadiness) {
-        this.checkReadiness = checkReadiness;
+    CheckReadinessDelegate(CheckPhase checkPhase) {
+        this.checkPhase = checkPhase;
     }
 
     @Override
     public void execute(DelegateExecution execution) {
         UUID initiative = UUID.fromString(execution.getProcessBusinessKey());
-        boolean met = checkReadiness.execute(
-                initiative, (Integer) execution.getVariable("round"), execution.getProcessDefinitionId());
+        int round = (Integer) execution.getVariable("round");
+        boolean met = checkPhase.execute(initiative, Phase.STRUCTURING, round, execution.getProcessDefinitionId());
         execution.setVariable("checksMet", met);
     }
 }

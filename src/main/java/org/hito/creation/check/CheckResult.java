@@ -1,0 +1,16 @@
+package org.hito.creation.check;
+
+import java.util.List;
+import org.hito.council.rule.RuleMessage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a check finds now.
+ *
+ * @param inputs the facts that it weighed, for the audit log
+ */
+record CheckResult(PhaseCheck check, Object inputs, List<Point> points) {
+
+    /** @param subject null for a point that a chamber has added to a decision table */
+    record Point(RuleMessage reason, boolean met, @Nullable CheckSubject subject) {}
+}
