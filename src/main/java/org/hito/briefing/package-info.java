@@ -3,6 +3,7 @@
         allowedDependencies = {
             "council :: advisory",
             "council :: body",
+            "council :: comparison",
             "council :: condition",
             "council :: item",
             "council :: minutes",

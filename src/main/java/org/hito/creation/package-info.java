@@ -12,6 +12,7 @@
             "council",
             "council :: advisory",
             "council :: body",
+            "council :: comparison",
             "council :: condition",
             "council :: item",
             "council :: round",

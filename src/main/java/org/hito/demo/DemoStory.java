@@ -213,10 +213,16 @@ record DemoStory(
     }
 
     /** @param vote the vote or opinion */
-    record StoryBallot(String by, String vote, @Nullable String grounds, @Nullable List<Condition> conditions) {
+    record StoryBallot(
+            String by,
+            String vote,
+            @Nullable String grounds,
+            @Nullable List<Condition> conditions,
+            @Nullable List<String> steps) {
 
         BallotContent ballotContent() {
-            return new BallotContent(Vote.valueOf(vote), grounds, conditions == null ? List.of() : conditions);
+            return new BallotContent(Vote.valueOf(vote), grounds, conditions == null ? List.of() : conditions)
+                    .withSteps(steps);
         }
     }
 

@@ -287,6 +287,19 @@ public final class FormSchema {
         return new FormSchema(module, copy);
     }
 
+    /** Returns a copy with an optional checklist after all other fields. */
+    public FormSchema withChecklist(String key, String label, List<FormOption> options) {
+        ObjectNode copy = json();
+        ObjectNode checklist = ((ArrayNode) copy.path("components"))
+                .addObject()
+                .put("type", "checklist")
+                .put("id", "Field_" + key)
+                .put("key", key)
+                .put("label", label);
+        SchemaEdits.offer(checklist, options);
+        return new FormSchema(module, copy);
+    }
+
     private ObjectNode component(ObjectNode copy, String path) {
         return (ObjectNode) SchemaEdits.component(copy.path("components"), "", path)
                 .orElseThrow(() -> new IllegalArgumentException("No field " + path + " in form " + id()));

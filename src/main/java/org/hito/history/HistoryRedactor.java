@@ -102,6 +102,7 @@ class HistoryRedactor {
             "vote",
             "grounds",
             "conditions",
+            "steps",
             "before",
             "after",
             "withdrawn",
@@ -120,7 +121,7 @@ class HistoryRedactor {
 
     private static final Set<String> GROUNDS = Set.of("grounds");
     private static final Set<String> REPEATED = Set.of("values");
-    private static final Set<String> SECRET_VOTES = Set.of("secretVotes", "secretGrounds");
+    private static final Set<String> SECRET_VOTES = Set.of("secretVotes", "secretGrounds", "secretSteps");
 
     private final History history;
     private final InitiativeAccess access;

@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -53,6 +54,11 @@ public final class Rows<T extends Record> implements RowMapper<T> {
     @SuppressWarnings("unchecked")
     public static <T extends Record> Rows<T> of(Class<T> type) {
         return (Rows<T>) KNOWN.computeIfAbsent(type, it -> new Rows<>(type, ""));
+    }
+
+    /** The value for a JSON column in which null stands for an empty list. */
+    public static @Nullable String jsonOrNull(List<?> values) {
+        return values.isEmpty() ? null : JSON.writeValueAsString(values);
     }
 
     private static Part part(RecordComponent it, String prefix) {

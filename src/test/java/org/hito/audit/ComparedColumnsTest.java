@@ -69,7 +69,8 @@ public class ComparedColumnsTest {
             request_paper | item content at
             engine_migration | process source version at
             council_agreed_task | minutes body point ordinal text person name asked due agreed_at status told settled_by settled_at
-            council_ballot | withdrawn_at chosen
+            council_ballot | withdrawn_at chosen steps
+            creation_remark | steps
             council_body | former_names retired_on
             council_chair | seat round until
             council_round | withdrawn_options
@@ -81,7 +82,7 @@ public class ComparedColumnsTest {
             council_opinion_request | project
             council_question | item asked_by asked_at text answered_by answered_at answer
             council_recusal_claim | round seat claimed_by grounds claimed_at upheld ruled_by reasons ruled_at
-            council_round | item secret_votes
+            council_round | item secret_votes secret_steps
             council_seat | body retired_on
             council_session | body
             creation_arrival | brought_by

@@ -54,6 +54,8 @@ final class CouncilOperations {
                             it.id("voter"),
                             "vote",
                             it.chamber.oneOf("APPROVE", "RETURN"),
+                            "steps",
+                            RemarkSteps.choose(it, it.fill("{voter/person}")),
                             "grounds",
                             it.grounds()))
                     .weight(2),

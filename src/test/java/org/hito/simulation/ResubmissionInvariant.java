@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Checks that a milestone that is submitted again carries the remarks of its last decided submission, and is compared with that. */
@@ -37,19 +38,35 @@ final class ResubmissionInvariant {
         }
     }
 
+    private static void assertStepsCarried(JsonNode returned, JsonNode remarks) {
+        List<String> named = Stream.concat(
+                        returned.path("roll").valueStream().map(it -> it.path("ballot")),
+                        returned.path("secretRemarks").valueStream())
+                .flatMap(it -> it.path("steps").valueStream())
+                .map(JsonNode::asString)
+                .toList();
+        assertThat(remarks.valueStream()
+                        .flatMap(it -> it.path("steps").valueStream())
+                        .filter(it -> it.hasNonNull("changed"))
+                        .map(it -> text(it, "/step")))
+                .as("compared steps of the remarks on %s", text(returned, "/item/title"))
+                .containsExactlyInAnyOrderElementsOf(named);
+    }
+
     private void assertCarried(JsonNode returned, JsonNode open) {
         List<String> remarks = returned.path("roll")
                 .valueStream()
                 .filter(is("/ballot/vote", "RETURN").and(is("/recused", "false")))
                 .map(it -> text(it, "/ballot/grounds"))
                 .toList();
-        String dossier = chamber.read("/initiatives/%s/dossier?phase=%s&round=%s"
+        JsonNode carried = chamber.read("/initiatives/%s/dossier?phase=%s&round=%s"
                         .formatted(
                                 text(open, "/item/initiative/id"),
                                 text(open, "/item/phase"),
                                 text(open, "/item/submission")))
-                .at("/dossiers/0/remarks")
-                .toString();
+                .at("/dossiers/0/remarks");
+        String dossier = carried.toString();
+        assertStepsCarried(returned, carried);
         // The brief has the remarks only if it compares with the submission that they were about.
         String brief = chamber.client
                 .page(Chamber.AUDITOR, "/rounds/" + text(open, "/id"))

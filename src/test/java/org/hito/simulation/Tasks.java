@@ -123,6 +123,10 @@ final class Tasks {
         if (vote.equals("APPROVE_WITH_CONDITIONS")) {
             ballot.put("conditions", List.of(Map.of("text", "Firmar el convenio", "due", attempt.chamber.day(20))));
         }
+        List<String> steps = vote.equals("RETURN") ? RemarkSteps.choose(attempt, attempt.person()) : List.of();
+        if (!steps.isEmpty()) {
+            ballot.put("steps", steps);
+        }
         return ballot;
     }
 }

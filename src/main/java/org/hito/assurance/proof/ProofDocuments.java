@@ -136,7 +136,7 @@ class ProofDocuments {
     }
 
     private byte[] print(Submission dossier) {
-        return dossierPdf.print(initiatives.get(dossier.initiative()), dossiers.get(dossier.id()));
+        return dossierPdf.printForProof(initiatives.get(dossier.initiative()), dossiers.get(dossier.id()));
     }
 
     private List<ProofDocument> minutes(ProofMinutes minutes, List<AuditedValue> records) {

@@ -1,6 +1,8 @@
 package org.hito.briefing.brief;
 
 import java.util.List;
+import org.hito.council.comparison.NamedStep;
+import org.hito.council.comparison.ValueDifference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,9 +11,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param summary amounts, gaps, risks, the advisers' opinion and the initiative's status, short enough for one page
  * @param followUp the remarks and conditions of the previous decision, in full
- * @param changes the differences from the previous submission; null if there is none to compare with
+ * @param changes the differences from the previous submission, except those that stand with a remark;
+ *     null if there is none to compare with
  */
-public record Brief(List<Section> summary, List<Section> followUp, @Nullable List<Change> changes) {
+public record Brief(List<Section> summary, List<Section> followUp, @Nullable List<ValueDifference> changes) {
 
     /** @param warning whether it is highlighted */
     public record Section(String title, List<Line> lines, boolean warning) {
@@ -21,8 +24,12 @@ public record Brief(List<Section> summary, List<Section> followUp, @Nullable Lis
         }
     }
 
-    /** The label and the note may be empty. */
-    public record Line(String label, String text, String note) {
+    /** The label and the note may be empty. Only a remark on a milestone has steps. */
+    public record Line(String label, String text, String note, List<NamedStep> steps) {
+
+        public Line(String label, String text, String note) {
+            this(label, text, note, List.of());
+        }
 
         public static Line of(String text) {
             return new Line("", text, "");
@@ -33,16 +40,9 @@ public record Brief(List<Section> summary, List<Section> followUp, @Nullable Lis
         }
     }
 
-    /** {@code before} is empty for an addition, and {@code after} for a removal. */
-    public record Change(String field, String before, String after) {
-
-        public List<WordDiff.Span> markedBefore() {
-            return WordDiff.removed(before, after);
-        }
-
-        public List<WordDiff.Span> markedAfter() {
-            return WordDiff.added(before, after);
-        }
+    public boolean namesSteps() {
+        return followUp.stream().flatMap(it -> it.lines().stream()).anyMatch(it -> !it.steps()
+                .isEmpty());
     }
 
     public boolean resubmitted() {

@@ -2,6 +2,7 @@ package org.hito.briefing.brief;
 
 import java.util.List;
 import org.hito.briefing.brief.SubmissionReader.Previous;
+import org.hito.council.comparison.LabelledValues;
 import org.hito.council.item.FrozenText;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemTitles;

@@ -1,27 +1,24 @@
 package org.hito.briefing.brief;
 
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.briefing.brief.Brief.Line;
+import org.hito.council.comparison.NamedStep;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.round.RoundAccess;
+import org.hito.creation.dossier.DossierComparison;
+import org.hito.creation.dossier.DossierRemarks;
+import org.hito.creation.dossier.DossierView;
 import org.hito.creation.dossier.FrozenDossier;
 import org.hito.creation.dossier.FrozenDossiers;
 import org.hito.creation.dossier.VisibleDossiers;
 import org.hito.creation.phase.FormTitles;
-import org.hito.creation.phase.Registrations;
-import org.hito.document.Documents;
-import org.hito.form.FormDocument;
-import org.hito.form.FormDocuments;
-import org.hito.form.FormSchema;
-import org.hito.form.FormValues;
 import org.hito.workflow.task.AnswerDifferences;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -29,24 +26,20 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Extracts the facts for a council member's voting brief from a milestone's dossier: the form answers that an
- * initiative submits at the end of a phase. Only the answers of steps that changed since the last decided submission are
- * rendered.
+ * initiative submits at the end of a phase.
  */
 @Component
 class MilestoneReader implements SubmissionReader {
 
-    private static final String ANSWERS_FORM = "answer-remarks";
     private static final List<String> LEVELS = List.of("LOW", "MEDIUM", "HIGH");
-    private static final int SHORT_HASH = 8;
 
     private final VisibleDossiers dossiers;
     private final RoundAccess rounds;
     private final FormTitles forms;
-    private final Documents documents;
+    private final DossierRemarks remarks;
     private final JsonMapper json;
     private final MessageSource messages;
     private final BriefTexts texts;
@@ -57,7 +50,7 @@ class MilestoneReader implements SubmissionReader {
             VisibleDossiers dossiers,
             RoundAccess rounds,
             FormTitles forms,
-            Documents documents,
+            DossierRemarks remarks,
             JsonMapper json,
             MessageSource messages,
             BriefTexts texts,
@@ -66,7 +59,7 @@ class MilestoneReader implements SubmissionReader {
         this.dossiers = dossiers;
         this.rounds = rounds;
         this.forms = forms;
-        this.documents = documents;
+        this.remarks = remarks;
         this.json = json;
         this.messages = messages;
         this.texts = texts;
@@ -109,7 +102,7 @@ class MilestoneReader implements SubmissionReader {
                 .valueStream()
                 .filter(it -> !it.path("met").asBoolean(true))
                 .toList();
-        List<Line> justified = data(steps(dossier), "justify-gaps")
+        List<Line> justified = data(dossier, "justify-gaps")
                 .path("gaps")
                 .valueStream()
                 .map(it -> Line.of(it.path("gap").asString("")))
@@ -139,7 +132,7 @@ class MilestoneReader implements SubmissionReader {
     }
 
     private List<Line> risks(JsonNode dossier) {
-        return data(steps(dossier), "submit-milestone")
+        return data(dossier, "submit-milestone")
                 .path("risks")
                 .valueStream()
                 .sorted(Comparator.comparingInt(it -> -level(it, "likelihood") * level(it, "impact")))
@@ -159,63 +152,35 @@ class MilestoneReader implements SubmissionReader {
         return LEVELS.indexOf(risk.path(field).asString("")) + 1;
     }
 
+    /** The changes in a named step stand with its remark. Changed figures are flagged wherever they are. */
     private Previous compare(FrozenDossier earlier, JsonNode current) {
-        Map<String, JsonNode> before = steps(json.readTree(earlier.content()));
-        Map<String, JsonNode> after = steps(current);
-        Map<String, Optional<FormDocument>> files = new HashMap<>();
-        FormDocuments names = id -> files.computeIfAbsent(id, it -> file(earlier.initiative(), it));
-        JsonNode answers = data(after, ANSWERS_FORM).path("remarks");
-        return Previous.of(
+        DossierComparison comparison = remarks.compare(earlier, current);
+        List<DossierView.Remark> answered = remarks.of(current, comparison);
+        Set<String> named = answered.stream()
+                .flatMap(it -> it.steps().stream())
+                .map(NamedStep::step)
+                .collect(Collectors.toSet());
+        return new Previous(
                 earlier.item(),
-                changedSteps(before, after, names),
-                changedSteps(after, before, names),
-                current.path("remarks")
-                        .valueStream()
-                        .map(it -> answered(it, answers))
-                        .toList());
+                comparison.after(named).changesSince(comparison.before(named)),
+                comparison.after(Set.of()).figuresChangedSince(comparison.before(Set.of())),
+                answered.stream().map(this::line).toList());
     }
 
-    private Line answered(JsonNode remark, JsonNode answers) {
-        String answer =
-                answers.path(remark.path("number").asInt(0) - 1).path("answer").asString("");
+    private Line line(DossierView.Remark remark) {
+        String answer = remark.answer();
         return new Line(
-                remark.path("institution").asString(""),
-                remark.path("remark").asString(""),
-                answer.isEmpty()
+                remark.institution(),
+                remark.remark(),
+                answer == null
                         ? texts.get("creation.dossier.unanswered")
-                        : texts.labelled("creation.dossier.answer", answer));
+                        : texts.labelled("creation.dossier.answer", answer),
+                remark.steps());
     }
 
-    private LabelledValues changedSteps(
-            Map<String, JsonNode> steps, Map<String, JsonNode> others, FormDocuments names) {
-        LabelledValues values = new LabelledValues();
-        steps.forEach((form, step) -> {
-            if (!form.equals(ANSWERS_FORM)
-                    && step.path("data") instanceof ObjectNode data
-                    && !data.equals(data(others, form))) {
-                FormSchema schema = forms.schema(step.path("deployment").asString(""), form);
-                values.addAnswers(
-                        schema.title(), FormValues.of(schema, data, names, messages, LocaleContextHolder.getLocale()));
-            }
-        });
-        return values;
-    }
-
-    /** The hash reveals a file that was replaced by another of the same name. */
-    private Optional<FormDocument> file(UUID initiative, String id) {
-        return documents.views(initiative, List.of(id)).stream()
-                .findFirst()
-                .map(it -> new FormDocument(id, it.name() + " (" + it.sha256().substring(0, SHORT_HASH) + ")", "", ""));
-    }
-
-    private static Map<String, JsonNode> steps(JsonNode dossier) {
-        Map<String, JsonNode> steps = new LinkedHashMap<>();
-        steps.put(Registrations.FORM, dossier.path("registration"));
-        dossier.path("entries").forEach(it -> steps.put(it.path("form").asString(""), it));
-        return steps;
-    }
-
-    private static JsonNode data(Map<String, JsonNode> steps, String form) {
-        return steps.getOrDefault(form, MissingNode.getInstance()).path("data");
+    private static JsonNode data(JsonNode dossier, String form) {
+        return DossierComparison.steps(dossier)
+                .getOrDefault(form, MissingNode.getInstance())
+                .path("data");
     }
 }

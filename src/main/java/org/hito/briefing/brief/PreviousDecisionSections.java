@@ -46,11 +46,11 @@ class PreviousDecisionSections {
                 .map(it -> List.of(
                         new Section(texts.get("brief.remarks"), answers.isEmpty() ? remarks(it) : answers),
                         new Section(texts.get("brief.conditions"), conditions(it))))
-                .orElse(List.of());
+                .orElseGet(() -> List.of(new Section(texts.get("brief.remarks"), answers)));
     }
 
     private List<Line> remarks(Round round) {
-        return round.remarks(texts.get("council.secret")).stream()
+        return round.remarks(texts.get("council.secret"), texts.get("council.secret.only-steps")).stream()
                 .map(it -> Line.of(it.institution(), it.grounds()))
                 .toList();
     }

@@ -6,9 +6,10 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.briefing.brief.Brief.Change;
 import org.hito.briefing.brief.Brief.Line;
 import org.hito.council.advisory.OpinionRequest;
+import org.hito.council.comparison.LabelledValues;
+import org.hito.council.comparison.ValueDifference;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.workflow.task.AnswerDifference;
@@ -47,7 +48,7 @@ interface SubmissionReader {
     }
 
     /** @param answers the council's remarks with the team's answers; empty if the process collects no answers */
-    record Previous(UUID item, List<Change> changes, List<Change> figures, List<Line> answers) {
+    record Previous(UUID item, List<ValueDifference> changes, List<ValueDifference> figures, List<Line> answers) {
 
         static Previous of(UUID item, LabelledValues before, LabelledValues after, List<Line> answers) {
             return new Previous(item, after.changesSince(before), after.figuresChangedSince(before), answers);

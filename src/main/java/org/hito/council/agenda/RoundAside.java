@@ -54,7 +54,7 @@ class RoundAside implements TaskAside {
         }
         List<Line> remarks = rounds.of(round).stream()
                 .filter(other -> other.openedAt().isBefore(round.openedAt()))
-                .flatMap(other -> other.remarks(say("council.secret")).stream())
+                .flatMap(other -> other.remarks(say("council.secret"), say("council.secret.only-steps")).stream())
                 .map(this::line)
                 .toList();
         return List.of(

@@ -102,7 +102,7 @@ class CouncilRecords implements RecordDeclaration {
     private static final String AS_ASKED =
             "i.choice AS \"choice:json\", i.parties AS \"parties:json\", i.kind AS \"itemKind\", i.phase, i.project AS \"aboutProject\", i.only_in_session AS \"onlyInSession\", i.submission, i.supersedes, i.submitter, i.submitted_at AS \"submittedAt\", ";
     private static final List<String> SEAT_OF_ROUND = List.of(ROUND, "seat");
-    private static final List<String> SAID = List.of("vote", "grounds", "conditions");
+    private static final List<String> SAID = List.of("vote", "grounds", "conditions", "steps");
     private static final List<String> MARKED = List.of("marked");
     private static final List<String> GIVEN = List.of("castBy", "castAt", "changedAt");
     private static final String DEADLINE = "deadline";
@@ -120,7 +120,7 @@ class CouncilRecords implements RecordDeclaration {
     private static final String OF_ROUND = " FROM council_round r JOIN council_item i ON i.id = r.item ";
     private static final String BALLOTS =
             """
-            b.seat, b.vote, b.person AS "castBy", b.cast_at AS "castAt", b.changed_at AS "changedAt", b.way, b.grounds, b.conditions AS "conditions:json", b.chosen AS "marked:json", b.withdrawn_at, i.initiative, i.body
+            b.seat, b.vote, b.person AS "castBy", b.cast_at AS "castAt", b.changed_at AS "changedAt", b.way, b.grounds, b.conditions AS "conditions:json", b.chosen AS "marked:json", b.steps AS "steps:json", b.withdrawn_at, i.initiative, i.body
             FROM council_ballot b JOIN council_round r ON r.id = b.round JOIN council_item i ON i.id = r.item
             """;
 
@@ -303,15 +303,16 @@ class CouncilRecords implements RecordDeclaration {
                         "secret-votes",
                         CLOSED,
                         List.of(ROUND),
-                        List.of("secretVotes", "secretGrounds"),
+                        List.of("secretVotes", "secretGrounds", "secretSteps"),
                         LAST,
                         ofRound(
                                 """
                                 SELECT r.id AS round, r.secret_votes AS "secretVotes:json", r.secret_grounds AS "secretGrounds:json",
+                                  r.secret_steps AS "secretSteps:json",
                                   i.initiative, i.body
                                 """
                                         + OF_ROUND
-                                        + "WHERE r.secret_votes IS NOT NULL OR r.secret_grounds IS NOT NULL")),
+                                        + "WHERE r.secret_votes IS NOT NULL OR r.secret_grounds IS NOT NULL OR r.secret_steps IS NOT NULL")),
                 new Comparison(
                         RESOLUTION,
                         CLOSED,
@@ -593,6 +594,8 @@ class CouncilRecords implements RecordDeclaration {
     private static void withdrawn(Map<String, @Nullable Object> ballot) {
         Map<String, @Nullable Object> ballotFields = new LinkedHashMap<>();
         SAID.forEach(it -> ballotFields.put(it, ballot.get(it)));
+        // the audit entry has steps only if the ballot named some
+        ballotFields.remove("steps", null);
         ballot.put("withdrawn", ballot.get("withdrawn_at") == null ? null : ballotFields);
     }
 

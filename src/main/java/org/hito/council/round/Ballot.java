@@ -1,7 +1,10 @@
 package org.hito.council.round;
 
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.council.round.CastBallot.BallotContent;
@@ -13,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param vote for a choice: approve if any option is marked, otherwise abstain
  * @param chosen numbers of the marked options, for a choice only
+ * @param steps form ids of the steps that a vote to return names
  * @param way how it was cast, or null if that was not recorded
  * @param changedAt when it was last changed, or null
  * @param withdrawnAt when a recusal removed it from the count, or null; it stays on record
@@ -23,13 +27,18 @@ public record Ballot(
         @Nullable String grounds,
         List<Condition> conditions,
         List<Integer> chosen,
+        List<String> steps,
         @Nullable Way way,
         Instant castAt,
         @Nullable Instant changedAt,
         @Nullable Instant withdrawnAt) {
 
+    public Ballot {
+        steps = Objects.requireNonNullElse(steps, List.of());
+    }
+
     BallotContent content() {
-        return new BallotContent(vote, grounds, conditions, chosen);
+        return new BallotContent(vote, grounds, conditions, chosen, steps);
     }
 
     boolean hasContent(BallotContent other) {
@@ -42,7 +51,7 @@ public record Ballot(
     }
 
     Ballot withdrawn(Instant at) {
-        return new Ballot(person, vote, grounds, conditions, chosen, way, castAt, changedAt, at);
+        return new Ballot(person, vote, grounds, conditions, chosen, steps, way, castAt, changedAt, at);
     }
 
     /** How a ballot was cast. */
@@ -62,21 +71,46 @@ public record Ballot(
      * could reveal their vote.
      *
      * @param votes in random order, without reasons
-     * @param grounds the reasons, in alphabetical order
+     * @param remarks in alphabetical order, with those that only name steps last
      */
-    record SecretVotes(List<BallotContent> votes, List<String> grounds) {
+    record SecretVotes(List<BallotContent> votes, List<SecretRemark> remarks) {
 
-        /** @param apart reasons that were already stored separately, or null */
-        static SecretVotes of(List<BallotContent> votes, @Nullable List<String> apart) {
+        private static final Comparator<SecretRemark> ALPHABETICAL = Comparator.comparing(
+                        (SecretRemark it) -> it.grounds() == null)
+                .thenComparing(it -> String.valueOf(it.grounds()))
+                .thenComparing(it -> it.steps().toString());
+
+        /** Takes the remarks out of the votes, and adds those that were already stored as {@link #grounds} and {@link #steps}. */
+        static SecretVotes of(List<BallotContent> votes, List<String> grounds, List<List<String>> steps) {
+            List<SecretRemark> remarks = new ArrayList<>();
+            for (int i = 0; i < Math.max(grounds.size(), steps.size()); i++) {
+                remarks.add(new SecretRemark(
+                        i < grounds.size() ? grounds.get(i) : null, i < steps.size() ? steps.get(i) : List.of()));
+            }
+            votes.stream()
+                    .filter(it -> it.grounds() != null || !it.steps().isEmpty())
+                    .forEach(it -> remarks.add(new SecretRemark(it.grounds(), it.steps())));
             return new SecretVotes(
                     votes.stream()
                             .map(it -> new BallotContent(it.vote(), null, it.conditions(), it.chosen()))
                             .toList(),
-                    Stream.concat(
-                                    Stream.ofNullable(apart).flatMap(List::stream),
-                                    votes.stream().flatMap(it -> Stream.ofNullable(it.grounds())))
-                            .sorted()
-                            .toList());
+                    remarks.stream().sorted(ALPHABETICAL).toList());
+        }
+
+        List<String> grounds() {
+            return remarks.stream()
+                    .flatMap(it -> Stream.ofNullable(it.grounds()))
+                    .toList();
+        }
+
+        /** The steps of each remark, or an empty list if none names a step. */
+        List<List<String>> steps() {
+            List<List<String>> steps = remarks.stream().map(SecretRemark::steps).toList();
+            return steps.stream().allMatch(List::isEmpty) ? List.of() : steps;
+        }
+
+        SecretVotes withoutSteps() {
+            return of(votes, grounds(), List.of());
         }
     }
 }

@@ -1,5 +1,6 @@
 package org.hito.council.round;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -61,11 +62,32 @@ public class CastBallot {
      * The content of a ballot. The reason may be null for a plain approval and in a secret ballot.
      *
      * @param chosen numbers of the options, if the matter is a choice
+     * @param steps form ids of the steps that a vote to return names; any other vote names none
      */
-    public record BallotContent(Vote vote, @Nullable String grounds, List<Condition> conditions, List<Integer> chosen) {
+    public record BallotContent(
+            Vote vote,
+            @Nullable String grounds,
+            List<Condition> conditions,
+            List<Integer> chosen,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> steps) {
+
+        public BallotContent {
+            // Stored JSON omits an empty list.
+            steps = steps == null || vote != Vote.RETURN
+                    ? List.of()
+                    : steps.stream().distinct().sorted().toList();
+        }
+
+        public BallotContent(Vote vote, @Nullable String grounds, List<Condition> conditions, List<Integer> chosen) {
+            this(vote, grounds, conditions, chosen, List.of());
+        }
 
         public BallotContent(Vote vote, @Nullable String grounds, List<Condition> conditions) {
             this(vote, grounds, conditions, List.of());
+        }
+
+        public BallotContent withSteps(@Nullable List<String> named) {
+            return new BallotContent(vote, grounds, conditions, chosen, Objects.requireNonNullElse(named, List.of()));
         }
 
         /** A blank ballot counts for the quorum, as an abstention does. */

@@ -73,7 +73,16 @@ public class Consent {
         }
         for (RollSeat seat : round.silent()) {
             Ballot ballot = new Ballot(
-                    sitting(round, seat), Vote.APPROVE, null, List.of(), List.of(), Way.SILENCE, now, null, null);
+                    sitting(round, seat),
+                    Vote.APPROVE,
+                    null,
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    Way.SILENCE,
+                    now,
+                    null,
+                    null);
             RollSeat agreed = round.put(seat.with(ballot));
             writer.put(round, agreed, ballot);
             auditLog.castByConsent(round, agreed, ballot);

@@ -145,9 +145,18 @@ public class CouncilAuditWriter {
                 .with("conditions", conditions(ballot.conditions()));
         entry = withVoter(entry, ballot);
         entry = seat.votedBySubstitute() ? entry.with("for", text(seat.holder())) : entry;
-        Ballot before = cast.before();
-        entry = before == null ? entry : entry.with("before", ballot(before)).with("after", ballot(ballot));
-        auditLog.record(entry.with("possible", sentences(round.sentences())));
+        auditLog.record(
+                withStepsAndChange(entry, cast.before(), ballot).with("possible", sentences(round.sentences())));
+    }
+
+    /** Steps are logged only if the ballot names some, or as null if it no longer does. */
+    private static AuditEntry withStepsAndChange(AuditEntry entry, @Nullable Ballot before, Ballot ballot) {
+        AuditEntry extended =
+                before == null ? entry : entry.with("before", ballot(before)).with("after", ballot(ballot));
+        if (!ballot.steps().isEmpty()) {
+            return extended.with("steps", ballot.steps());
+        }
+        return before == null || before.steps().isEmpty() ? extended : extended.with("steps", null);
     }
 
     private void chosen(Round round, Choice choice, RollSeat seat, Ballot ballot, String event) {
@@ -264,6 +273,7 @@ public class CouncilAuditWriter {
                 .with("possible", sentences(round.sentences()));
         ChoiceCount choice = round.choice();
         entry = choice == null ? entry : entry.with("chosen", choice.chosen());
+        entry = round.secretSteps().isEmpty() ? entry : entry.with("secretSteps", round.secretSteps());
         List<BallotContent> secret = round.secretVotes();
         auditLog.record(
                 secret == null
@@ -328,9 +338,8 @@ public class CouncilAuditWriter {
                 .with("vote", ballot.vote().name())
                 .with("grounds", ballot.grounds())
                 .with("conditions", conditions(ballot.conditions()));
-        Ballot before = cast.before();
-        entry = before == null ? entry : entry.with("before", ballot(before)).with("after", ballot(ballot));
-        auditLog.record(entry.with("possible", sentences(round.sentences())));
+        auditLog.record(
+                withStepsAndChange(entry, cast.before(), ballot).with("possible", sentences(round.sentences())));
     }
 
     void consentAsked(Round round, Instant until) {
@@ -449,6 +458,9 @@ public class CouncilAuditWriter {
         values.put("vote", ballot.vote().name());
         values.put("grounds", ballot.grounds());
         values.put("conditions", conditions(ballot.conditions()));
+        if (!ballot.steps().isEmpty()) {
+            values.put("steps", ballot.steps());
+        }
         return values;
     }
 

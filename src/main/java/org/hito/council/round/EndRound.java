@@ -101,10 +101,11 @@ class EndRound {
     /** A secret ballot can refuse a matter without any reasons. The team then reads that none were given. */
     private List<Remark> remarks(Round round, Outcome outcome) {
         String anonymous = texts.getMessage("council.secret", null, OF_RECORD);
-        List<Remark> remarks = round.remarks(anonymous);
+        List<Remark> remarks = round.remarks(anonymous, texts.getMessage("council.secret.only-steps", null, OF_RECORD));
         boolean refused = outcome == Outcome.RETURNED || outcome == Outcome.REJECTED;
         return round.secret() && refused && remarks.isEmpty()
-                ? List.of(new Remark(anonymous, null, texts.getMessage("council.secret.no-grounds", null, OF_RECORD)))
+                ? List.of(new Remark(
+                        anonymous, null, texts.getMessage("council.secret.no-grounds", null, OF_RECORD), List.of()))
                 : remarks;
     }
 

@@ -29,9 +29,15 @@ public class PhonedVotes {
             UUID person,
             Vote vote,
             @Nullable String grounds,
+            List<String> steps,
             UUID writtenBy,
             Instant at,
-            @Nullable String objection) {}
+            @Nullable String objection) {
+
+        public PhonedVote {
+            steps = Objects.requireNonNullElse(steps, List.of());
+        }
+    }
 
     private static final Rows<PhonedVote> VOTE = Rows.of(PhonedVote.class);
 
@@ -75,10 +81,10 @@ public class PhonedVotes {
     public void put(UUID round, PhonedVote vote) {
         jdbc.sql(
                         """
-                        INSERT INTO council_phoned_vote (round, seat, person, vote, grounds, written_by, at)
-                        VALUES (?, ?, ?, ?, ?, ?, ?)
+                        INSERT INTO council_phoned_vote (round, seat, person, vote, grounds, steps, written_by, at)
+                        VALUES (?, ?, ?, ?, ?, ?, ?, ?)
                         ON CONFLICT (round, seat) DO UPDATE SET person = EXCLUDED.person, vote = EXCLUDED.vote,
-                          grounds = EXCLUDED.grounds, written_by = EXCLUDED.written_by, at = EXCLUDED.at,
+                          grounds = EXCLUDED.grounds, steps = EXCLUDED.steps, written_by = EXCLUDED.written_by, at = EXCLUDED.at,
                           objection = NULL, objected_at = NULL
                         """)
                 .param(round)
@@ -86,6 +92,7 @@ public class PhonedVotes {
                 .param(vote.person())
                 .param(vote.vote().name())
                 .param(vote.grounds())
+                .param(Rows.jsonOrNull(vote.steps()))
                 .param(vote.writtenBy())
                 .param(Timestamp.from(vote.at()))
                 .update();
@@ -107,7 +114,10 @@ public class PhonedVotes {
                     .anyMatch(it -> it.seat().equals(vote.seat()) && it.awaited() && it.admits(vote.person()));
             if (free && vote.objection() == null) {
                 Round.Cast cast = round.cast(
-                        vote.person(), new BallotContent(vote.vote(), vote.grounds(), List.of()), Way.PHONE, vote.at());
+                        vote.person(),
+                        new BallotContent(vote.vote(), vote.grounds(), List.of()).withSteps(vote.steps()),
+                        Way.PHONE,
+                        vote.at());
                 Ballot ballot = Objects.requireNonNull(cast.seat().ballot());
                 writer.put(round, cast.seat(), ballot);
                 auditLog.phoned(round, cast, ballot);

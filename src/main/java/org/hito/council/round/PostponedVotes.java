@@ -17,8 +17,8 @@ class PostponedVotes {
     /** Copies the ballots of members who still vote for the same seat; secret ballots were destroyed unread. */
     private static final String KEEP =
             """
-            INSERT INTO council_ballot (round, seat, person, vote, grounds, conditions, chosen, way, cast_at, changed_at)
-            SELECT s.round, b.seat, b.person, b.vote, b.grounds, b.conditions, b.chosen, b.way, b.cast_at,
+            INSERT INTO council_ballot (round, seat, person, vote, grounds, conditions, chosen, steps, way, cast_at, changed_at)
+            SELECT s.round, b.seat, b.person, b.vote, b.grounds, b.conditions, b.chosen, b.steps, b.way, b.cast_at,
               b.changed_at
             FROM council_ballot b JOIN council_round r ON r.id = b.round
             JOIN council_round_seat s ON s.round = :now AND s.seat = b.seat AND b.person IN (s.holder, s.substitute)
@@ -31,8 +31,8 @@ class PostponedVotes {
     /** Copies the phone votes without an objection, of members who still hold the seat. */
     private static final String KEEP_PHONED =
             """
-            INSERT INTO council_phoned_vote (round, seat, person, vote, grounds, written_by, at)
-            SELECT s.round, p.seat, p.person, p.vote, p.grounds, p.written_by, p.at
+            INSERT INTO council_phoned_vote (round, seat, person, vote, grounds, steps, written_by, at)
+            SELECT s.round, p.seat, p.person, p.vote, p.grounds, p.steps, p.written_by, p.at
             FROM council_phoned_vote p JOIN council_round r ON r.id = p.round
             JOIN council_round_seat s ON s.round = :now AND s.seat = p.seat AND s.holder = p.person
             JOIN council_round n ON n.id = s.round AND NOT n.secret

@@ -1,5 +1,6 @@
 package org.hito.council.round;
 
+import java.util.List;
 import org.hito.council.rule.Vote;
 import org.jspecify.annotations.Nullable;
 
@@ -9,5 +10,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param institution of the seat; in a secret vote, an anonymous label
  * @param vote null in a secret vote
+ * @param steps form ids of the milestone's steps that it names
  */
-public record Remark(String institution, @Nullable Vote vote, String grounds) {}
+public record Remark(String institution, @Nullable Vote vote, String grounds, List<String> steps) {}

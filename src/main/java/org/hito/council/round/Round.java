@@ -142,6 +142,7 @@ public final class Round {
                 ballotContent.grounds(),
                 ballotContent.conditions(),
                 ballotContent.chosen(),
+                ballotContent.steps(),
                 way,
                 castAt,
                 before == null ? null : now,
@@ -227,7 +228,12 @@ public final class Round {
     /** Stores the unsealed votes, in random order, when a secret vote ends with a quorum. */
     void revealSecretVotes(List<BallotContent> votes) {
         mustBeOpen();
-        secretVotes = Ballot.SecretVotes.of(votes, null);
+        Ballot.SecretVotes revealed = Ballot.SecretVotes.of(votes, List.of(), List.of());
+        secretVotes = revealed;
+        if (tally().outcome() != Outcome.RETURNED) {
+            // Steps show that their reasons came with a vote to return, so they are kept only if the team needs them.
+            secretVotes = revealed.withoutSteps();
+        }
     }
 
     /** Treats secret ballots that can no longer be decrypted as not cast. */
@@ -565,18 +571,29 @@ public final class Round {
      * vote.
      *
      * @param nobody the label that replaces the institution in a secret vote
+     * @param noGrounds the text for a secret ballot that only names steps
      */
-    public List<Remark> remarks(String nobody) {
-        Stream<Remark> secret = secretGrounds().stream().map(it -> new Remark(nobody, null, it));
+    public List<Remark> remarks(String nobody, String noGrounds) {
+        Stream<Remark> secret = secretRemarks().stream()
+                .map(it -> new Remark(nobody, null, Objects.requireNonNullElse(it.grounds(), noGrounds), it.steps()));
         Stream<Remark> known = roll.stream()
                 .flatMap(seat -> Stream.ofNullable(seat.counted()).flatMap(ballot -> Stream.ofNullable(ballot.grounds())
-                        .map(it -> new Remark(seat.institution(), ballot.vote(), it))));
+                        .map(it -> new Remark(seat.institution(), ballot.vote(), it, ballot.steps()))));
         return Stream.concat(secret, known).toList();
     }
 
     /** The reasons of secret ballots, separated from their votes. */
     public List<String> secretGrounds() {
         return secretVotes == null ? List.of() : secretVotes.grounds();
+    }
+
+    /** The same reasons, with the steps that they name. */
+    public List<SecretRemark> secretRemarks() {
+        return secretVotes == null ? List.of() : secretVotes.remarks();
+    }
+
+    List<List<String>> secretSteps() {
+        return secretVotes == null ? List.of() : secretVotes.steps();
     }
 
     public UUID id() {

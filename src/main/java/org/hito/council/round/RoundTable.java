@@ -53,7 +53,7 @@ class RoundTable {
               b.person AS ballot_person, b.vote AS ballot_vote, b.grounds AS ballot_grounds, b.conditions AS ballot_conditions,
               CASE WHEN stored.vote IS NULL AND (stored.withdrawn_at IS NULL OR s.recusal IS NOT NULL)
                 THEN stored.person END AS secret_voter,
-              b.chosen AS ballot_chosen, b.way AS ballot_way,
+              b.chosen AS ballot_chosen, b.steps AS ballot_steps, b.way AS ballot_way,
               b.cast_at AS ballot_cast_at, b.changed_at AS ballot_changed_at, b.withdrawn_at AS ballot_withdrawn_at,
               (SELECT coalesce(json_agg(json_build_object('id', c.id, 'claimedBy', c.claimed_by, 'grounds', c.grounds,
                   'at', to_json(c.claimed_at), 'ruling', CASE WHEN c.upheld IS NULL THEN NULL ELSE json_build_object(
@@ -335,10 +335,16 @@ class RoundTable {
     private record SecretVoteColumns(
             @Nullable List<BallotContent> secretVotes,
             @Nullable List<String> secretGrounds,
+            @Nullable List<List<String>> secretSteps,
             @Nullable List<Integer> withdrawnOptions) {
 
         Ballot.@Nullable SecretVotes read() {
-            return secretVotes == null ? null : Ballot.SecretVotes.of(secretVotes, secretGrounds);
+            return secretVotes == null
+                    ? null
+                    : Ballot.SecretVotes.of(
+                            secretVotes,
+                            Objects.requireNonNullElse(secretGrounds, List.of()),
+                            Objects.requireNonNullElse(secretSteps, List.of()));
         }
     }
 

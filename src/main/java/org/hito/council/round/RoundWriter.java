@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.council.item.Item;
 import org.hito.council.round.CastBallot.BallotContent;
+import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Component;
@@ -106,11 +107,11 @@ class RoundWriter {
         jdbc.update(
                 """
                 INSERT INTO council_ballot
-                  (round, seat, person, vote, grounds, conditions, chosen, way, cast_at, changed_at, withdrawn_at)
-                VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+                  (round, seat, person, vote, grounds, conditions, chosen, steps, way, cast_at, changed_at, withdrawn_at)
+                VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
                 ON CONFLICT (round, seat) DO UPDATE SET
                   person = EXCLUDED.person, vote = EXCLUDED.vote, grounds = EXCLUDED.grounds,
-                  conditions = EXCLUDED.conditions, chosen = EXCLUDED.chosen, way = EXCLUDED.way, changed_at = EXCLUDED.changed_at,
+                  conditions = EXCLUDED.conditions, chosen = EXCLUDED.chosen, steps = EXCLUDED.steps, way = EXCLUDED.way, changed_at = EXCLUDED.changed_at,
                   withdrawn_at = EXCLUDED.withdrawn_at
                 """,
                 round.id(),
@@ -120,6 +121,7 @@ class RoundWriter {
                 ballot.grounds(),
                 json.writeValueAsString(ballot.conditions()),
                 json.writeValueAsString(ballot.chosen()),
+                Rows.jsonOrNull(ballot.steps()),
                 name(ballot.way()),
                 Timestamp.from(ballot.castAt()),
                 timestamp(ballot.changedAt()),
@@ -243,7 +245,7 @@ class RoundWriter {
         jdbc.update(
                 """
                 UPDATE council_round SET status = ?, closed_at = ?, ended_by = ?, outcome = ?, grounds = ?,
-                  adjourned_until = ?, resumed_at = ?, tally = ?, secret_votes = ?, secret_grounds = ? WHERE id = ?
+                  adjourned_until = ?, resumed_at = ?, tally = ?, secret_votes = ?, secret_grounds = ?, secret_steps = ? WHERE id = ?
                 """,
                 end.status().name(),
                 timestamp(end.at()),
@@ -255,6 +257,7 @@ class RoundWriter {
                 json.writeValueAsString(round.tally()),
                 round.secretVotes() == null ? null : json.writeValueAsString(round.secretVotes()),
                 round.secretVotes() == null ? null : json.writeValueAsString(round.secretGrounds()),
+                Rows.jsonOrNull(round.secretSteps()),
                 round.id());
         if (round.secret()) {
             sealed.destroy(round.id());

@@ -29,6 +29,7 @@ public class PhonedVotesOfRound {
     /**
      * @param name of the member
      * @param vote shown to the member and the person who recorded it; null for everyone else
+     * @param steps the steps that a vote to return names, for the same readers
      * @param may contains "object" if the user may object
      */
     @Schema(name = "Phoned")
@@ -37,6 +38,7 @@ public class PhonedVotesOfRound {
             String name,
             @Nullable Vote vote,
             @Nullable String grounds,
+            List<String> steps,
             String writtenBy,
             Instant at,
             boolean objected,
@@ -95,6 +97,7 @@ public class PhonedVotesOfRound {
                 name(vote.person(), names),
                 disclosed ? vote.vote() : null,
                 disclosed ? vote.grounds() : null,
+                disclosed ? vote.steps() : List.of(),
                 name(vote.writtenBy(), names),
                 vote.at(),
                 vote.objection() != null,

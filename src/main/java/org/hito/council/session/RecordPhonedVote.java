@@ -12,6 +12,8 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.council.CouncilAuditEvents;
+import org.hito.council.item.ItemSteps;
+import org.hito.council.round.BallotSteps;
 import org.hito.council.round.CouncilAuditWriter;
 import org.hito.council.round.PhonedVotes;
 import org.hito.council.round.PhonedVotes.PhonedVote;
@@ -23,6 +25,7 @@ import org.hito.council.round.RoundContext;
 import org.hito.council.round.RoundPermissions;
 import org.hito.council.rule.Vote;
 import org.hito.form.FieldError;
+import org.hito.form.FormOption;
 import org.hito.platform.Ids;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
@@ -57,6 +60,7 @@ class RecordPhonedVote
     private final InAppNotifications inAppNotifications;
     private final PhonedVotesOfRound phoned;
     private final RequestOfItem requests;
+    private final ItemSteps itemSteps;
 
     RecordPhonedVote(
             RoundAccess access,
@@ -65,7 +69,8 @@ class RecordPhonedVote
             CouncilAuditWriter auditLog,
             InAppNotifications inAppNotifications,
             PhonedVotesOfRound phoned,
-            RequestOfItem requests) {
+            RequestOfItem requests,
+            ItemSteps itemSteps) {
         this.access = access;
         this.sessions = sessions;
         this.votes = votes;
@@ -73,6 +78,7 @@ class RecordPhonedVote
         this.inAppNotifications = inAppNotifications;
         this.phoned = phoned;
         this.requests = requests;
+        this.itemSteps = itemSteps;
     }
 
     /** A person who votes in the round may not record the votes of others, and nobody records those on their own request. */
@@ -110,8 +116,9 @@ class RecordPhonedVote
                 () -> vote.needsGrounds() && grounds == null
                         ? List.of(FieldError.of("grounds", "required"))
                         : List.of());
+        List<String> steps = vote == Vote.RETURN ? steps(context.round(), input.steps(), check) : List.of();
         check.validate();
-        write(context.round(), context.reader(), Ids.of(seat, "problem.seat-not-found"), vote, grounds);
+        write(context.round(), context.reader(), Ids.of(seat, "problem.seat-not-found"), vote, grounds, steps);
         return None.NONE;
     }
 
@@ -120,7 +127,26 @@ class RecordPhonedVote
         return phoned.of(context.round().id());
     }
 
-    private void write(Round round, RoundPermissions reader, UUID seatId, Vote vote, @Nullable String grounds) {
+    private List<String> steps(Round round, @Nullable List<String> sent, InputCheck check) {
+        if (sent == null) {
+            return List.of();
+        }
+        List<String> offered = itemSteps.repeatable(round.item()).stream()
+                .map(FormOption::value)
+                .toList();
+        if (!offered.containsAll(sent)) {
+            check.add(FieldError.of(BallotSteps.KEY, "option"));
+        }
+        return offered.stream().filter(sent::contains).toList();
+    }
+
+    private void write(
+            Round round,
+            RoundPermissions reader,
+            UUID seatId,
+            Vote vote,
+            @Nullable String grounds,
+            List<String> steps) {
         RollSeat seat = round.roll().stream()
                 .filter(it -> it.seat().equals(seatId))
                 .findFirst()
@@ -129,7 +155,8 @@ class RecordPhonedVote
             throw new StateConflict(seat.voted() ? "problem.seat-has-voted" : "problem.seat-does-not-vote");
         }
         UUID holder = Objects.requireNonNull(seat.holder());
-        votes.put(round.id(), new PhonedVote(seatId, holder, vote, grounds, reader.person(), reader.now(), null));
+        votes.put(
+                round.id(), new PhonedVote(seatId, holder, vote, grounds, steps, reader.person(), reader.now(), null));
         auditLog.phone(round, seat, CouncilAuditEvents.VOTE_PHONED, null);
         inAppNotifications.putLatest(
                 Set.of(InAppNotifications.key("owner", holder)),

@@ -38,9 +38,17 @@ public class DossierPdf {
         this.dateFormatter = dateFormatter;
     }
 
-    /** The same bytes for the same submission and language. */
+    /** The same bytes for the same submission and language, unless the user is recused from the submission before it. */
     public byte[] print(Initiative initiative, FrozenDossier frozen) {
-        DossierView dossier = read.frozen(frozen);
+        return render(initiative, frozen, read.frozen(frozen));
+    }
+
+    /** A proof is written without a signed-in user. It has the earlier submissions too, so the changes reveal nothing more. */
+    public byte[] printForProof(Initiative initiative, FrozenDossier frozen) {
+        return render(initiative, frozen, read.frozen(frozen, item -> true));
+    }
+
+    private byte[] render(Initiative initiative, FrozenDossier frozen, DossierView dossier) {
         Locale language = LocaleContextHolder.getLocale();
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("language", language.getLanguage());

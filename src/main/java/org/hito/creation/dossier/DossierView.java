@@ -3,6 +3,7 @@ package org.hito.creation.dossier;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import org.hito.council.comparison.NamedStep;
 import org.hito.creation.check.PhaseCheck;
 import org.hito.form.FormValue;
 import org.hito.initiative.Phase;
@@ -139,7 +140,9 @@ public record DossierView(
     /** A step that was waived when the initiative was migrated to a new model. */
     public record WaivedStep(UUID id, String element, String step, String grounds, Instant at) {}
 
-    public record Remark(int number, String institution, String remark, @Nullable String answer) {}
+    /** @param steps the steps that the remark names */
+    public record Remark(
+            int number, String institution, String remark, @Nullable String answer, List<NamedStep> steps) {}
 
     /** One point of a chart: its label, its value, and the value as text. */
     public record Point(String label, String value, String text) {}

@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
+import org.hito.council.round.RoundAccess;
 import org.hito.creation.check.NotAssessedReason;
 import org.hito.creation.check.PhaseCheck;
 import org.hito.creation.dossier.DossierView.Section;
@@ -50,6 +52,8 @@ public class ReadDossier {
     private final MessageSource messages;
     private final JsonMapper json;
     private final AnswerDifferences differences;
+    private final DossierRemarks remarks;
+    private final RoundAccess rounds;
 
     ReadDossier(
             DossierContent content,
@@ -63,7 +67,9 @@ public class ReadDossier {
             FormerNames formerNames,
             MessageSource messages,
             JsonMapper json,
-            AnswerDifferences differences) {
+            AnswerDifferences differences,
+            DossierRemarks remarks,
+            RoundAccess rounds) {
         this.content = content;
         this.dossierVerifier = dossierVerifier;
         this.forms = forms;
@@ -76,6 +82,8 @@ public class ReadDossier {
         this.messages = messages;
         this.json = json;
         this.differences = differences;
+        this.remarks = remarks;
+        this.rounds = rounds;
     }
 
     /** Returns the work done so far for the next submission, or the content of the last submission. */
@@ -83,10 +91,22 @@ public class ReadDossier {
         int submitted = initiative.milestone(phase).round();
         int round = initiative.milestone(phase).status().open() ? submitted + 1 : submitted;
         JsonNode work = content.of(initiative, phase, round);
-        return view(initiative.id(), phase, round, null, work, dossierVerifier.changed(initiative.id(), work));
+        return view(
+                initiative.id(),
+                phase,
+                round,
+                null,
+                work,
+                dossierVerifier.changed(initiative.id(), work),
+                rounds::mayReadDocuments);
     }
 
     public DossierView frozen(FrozenDossier dossier) {
+        return frozen(dossier, rounds::mayReadDocuments);
+    }
+
+    /** @param readable whether the reader may see the dossier of an earlier matter */
+    DossierView frozen(FrozenDossier dossier, Predicate<UUID> readable) {
         JsonNode submitted = json.readTree(dossier.content());
         Set<String> changed = dossierVerifier.changed(dossier.initiative(), submitted);
         return view(
@@ -99,7 +119,8 @@ public class ReadDossier {
                         dossier.sha256(),
                         dossierVerifier.intact(dossier, changed)),
                 submitted,
-                changed);
+                changed,
+                readable);
     }
 
     private DossierView view(
@@ -108,7 +129,8 @@ public class ReadDossier {
             int round,
             DossierView.@Nullable Submitted submitted,
             JsonNode dossier,
-            Set<String> changed) {
+            Set<String> changed,
+            Predicate<UUID> readable) {
         List<Section> sections = new ArrayList<>();
         JsonNode registration = dossier.path("registration");
         // a submitted dossier shows the names that it was submitted with
@@ -135,7 +157,7 @@ public class ReadDossier {
                 submitted,
                 sections,
                 checks(dossier),
-                remarks(dossier),
+                remarks.of(initiative, phase, round, dossier, readable),
                 opinions.read(dossier, it -> differences.changedSince(initiative, it)),
                 waivers(dossier));
     }
@@ -208,26 +230,6 @@ public class ReadDossier {
                 .valueStream()
                 .map(it -> json.treeToValue(it, DossierView.WaivedStep.class))
                 .toList();
-    }
-
-    private static List<DossierView.Remark> remarks(JsonNode dossier) {
-        List<DossierView.Remark> remarks = new ArrayList<>();
-        JsonNode answers = dossier.path("entries")
-                .valueStream()
-                .filter(it -> it.path("form").asString("").equals("answer-remarks"))
-                .map(it -> it.path("data").path("remarks"))
-                .findFirst()
-                .orElse(dossier.path("none"));
-        for (JsonNode remark : dossier.path("remarks")) {
-            int number = remark.path("number").asInt(0);
-            String answer = answers.path(number - 1).path("answer").asString("");
-            remarks.add(new DossierView.Remark(
-                    number,
-                    remark.path("institution").asString(""),
-                    remark.path("remark").asString(""),
-                    answer.isEmpty() ? null : answer));
-        }
-        return remarks;
     }
 
     private Optional<FormDocument> document(UUID initiative, String id, boolean changed) {

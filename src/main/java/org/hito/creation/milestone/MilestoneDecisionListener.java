@@ -145,7 +145,8 @@ class MilestoneDecisionListener {
     private static List<Remarks.Numbered> numbered(List<Remark> remarks) {
         List<Remarks.Numbered> numbered = new ArrayList<>();
         for (Remark remark : remarks) {
-            numbered.add(new Remarks.Numbered(numbered.size() + 1, remark.institution(), remark.grounds()));
+            numbered.add(
+                    new Remarks.Numbered(numbered.size() + 1, remark.institution(), remark.grounds(), remark.steps()));
         }
         return numbered;
     }

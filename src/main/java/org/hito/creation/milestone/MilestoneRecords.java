@@ -183,7 +183,7 @@ class MilestoneRecords implements RecordDeclaration {
                                         """),
                                 (event, value) -> String.valueOf(RESTS.get(event)))
                         .since(STATUS),
-                // each decision with the remarks that came with it
+                // each decision with the remarks that came with it, and the steps that they name
                 new Comparison(
                                 MILESTONE,
                                 Set.of(CreationAuditEvents.MILESTONE_DECIDED),

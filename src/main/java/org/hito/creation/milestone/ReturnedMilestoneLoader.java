@@ -54,11 +54,13 @@ public class ReturnedMilestoneLoader {
             List<Remarks.Numbered> rows = new ArrayList<>(frozen.lastDecided(initiative, phase, milestone.round())
                     .map(it -> remarks.on(initiative, phase, it.round()))
                     .orElse(List.of()));
-            rows.add(new Remarks.Numbered(rows.size() + 1, text("submitter"), text("recalled")));
+            rows.add(new Remarks.Numbered(rows.size() + 1, text("submitter"), text("recalled"), List.of()));
             return rows;
         }
         List<Remarks.Numbered> written = remarks.on(initiative, phase, milestone.round());
-        return written.isEmpty() ? List.of(new Remarks.Numbered(1, text("council"), text("no-remark"))) : written;
+        return written.isEmpty()
+                ? List.of(new Remarks.Numbered(1, text("council"), text("no-remark"), List.of()))
+                : written;
     }
 
     /** The answers that the recalled submission gave to the council's remarks, in their order. Empty after a return. */

@@ -107,7 +107,7 @@ public class ReleaseVotes {
                 round.number(),
                 round.open() && !round.call().inSession() ? round.deadline() : null,
                 disclosed
-                        ? round.remarks("").stream()
+                        ? round.remarks("", "").stream()
                                 .map(Remark::grounds)
                                 .sorted()
                                 .toList()

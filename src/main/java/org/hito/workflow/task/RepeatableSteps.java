@@ -26,7 +26,11 @@ public class RepeatableSteps {
 
     /** Keeps the steps that the task's own model draws as a single task, with a form that its release has. */
     public List<FormOption> among(List<FormOption> steps, TaskFacts task) {
-        String definition = table.find(task.id()).orElseThrow().row().processDefinition();
+        return among(steps, table.find(task.id()).orElseThrow().row().processDefinition());
+    }
+
+    /** The same for a process definition that has no task yet. */
+    public List<FormOption> among(List<FormOption> steps, String definition) {
         Set<String> drawn = assignments.singleTaskForms(definition);
         return steps.stream()
                 .filter(it -> drawn.contains(it.value()))

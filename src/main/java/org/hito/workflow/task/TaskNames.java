@@ -13,10 +13,12 @@ import org.springframework.stereotype.Component;
 
 /**
  * Builds a task's name in the user's language: its label in the model, plus the step that it concerns if the label is
- * generic.
+ * generic. A reopened step has its own name.
  */
 @Component
 public class TaskNames {
+
+    private static final String REWORK = "UserTask_ReworkStep";
 
     private final Models models;
     private final DeployedForms forms;
@@ -40,7 +42,9 @@ public class TaskNames {
     public String of(TaskRow row) {
         Locale locale = LocaleContextHolder.getLocale();
         String label = models.labelIn(row.processDefinition(), row.element(), locale);
-        return step(row).map(it -> label + ": " + it).orElse(label);
+        return step(row)
+                .map(it -> row.element().equals(REWORK) ? it : label + ": " + it)
+                .orElse(label);
     }
 
     /** Returns the step that a task concerns if its own name does not say it. */

@@ -5,6 +5,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 
 import java.util.List;
 import java.util.function.Consumer;
+import org.hito.council.comparison.ValueDifference;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
 import org.hito.council.round.PutToVote;
@@ -46,7 +47,7 @@ class BriefsTest {
 
         assertThat(brief(stage).changes())
                 .filteredOn(it -> it.after().contains("doce"))
-                .extracting(Brief.Change::before)
+                .extracting(ValueDifference::before)
                 .containsExactly("Aprobar el hito con diez empresas.");
         assertThat(Answer.of(
                         mvc,

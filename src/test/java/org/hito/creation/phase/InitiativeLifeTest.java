@@ -160,9 +160,7 @@ class InitiativeLifeTest {
                         () -> tasks.page(stage.initiative(), MyTasks.Scope.BOTH, null, 10).items().stream()
                                 .map(MyTasks.TaskView::name)
                                 .toList()))
-                .containsExactlyInAnyOrder(
-                        "Corregir el paso reabierto: Identificar los actores clave",
-                        "Corregir el paso reabierto: Registrar los compromisos");
+                .containsExactlyInAnyOrder("Identificar los actores clave", "Registrar los compromisos");
         fixture.completeAllSteps(stage);
         assertThat(fixture.initiative(stage).milestone(Phase.MOBILISATION)).satisfies(it -> {
             assertThat(it.round()).isEqualTo(2);

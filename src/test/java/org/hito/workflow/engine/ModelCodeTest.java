@@ -25,6 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.command.CommandRoute;
+import org.hito.council.round.BallotSteps;
 import org.hito.testing.Declared;
 import org.hito.workflow.task.FormCommand;
 import org.junit.jupiter.api.Test;
@@ -135,6 +136,11 @@ class ModelCodeTest {
         Map<String, JsonNode> fields = fields(components);
         Map<String, RecordComponent> parts = Arrays.stream(type.getRecordComponents())
                 .collect(Collectors.toMap(RecordComponent::getName, part -> part));
+        if (Set.of("VoteOnMilestoneForm", "ShowOfHandsForm").contains(type.getSimpleName())) {
+            assertThat(parts.remove(BallotSteps.KEY))
+                    .as("the field that is added at run time")
+                    .isNotNull();
+        }
         assertThat(parts.keySet()).as(type.getName()).isEqualTo(fields.keySet());
         parts.forEach((name, part) -> {
             Class<?> row = rowOf(part.getGenericType());

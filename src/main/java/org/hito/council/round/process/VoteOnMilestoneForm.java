@@ -7,8 +7,9 @@ import org.hito.council.round.Condition;
 import org.hito.council.rule.Vote;
 import org.jspecify.annotations.Nullable;
 
-/** The ballot form for a yes-or-no matter. */
-public record VoteOnMilestoneForm(Vote vote, @Nullable String grounds, @Nullable List<Row> conditions) {
+/** The ballot form for a yes-or-no matter. {@code BallotSteps} adds {@code steps} to the deployed form. */
+public record VoteOnMilestoneForm(
+        Vote vote, @Nullable String grounds, @Nullable List<Row> conditions, @Nullable List<String> steps) {
 
     public record Row(String text, LocalDate due) {}
 
@@ -16,10 +17,11 @@ public record VoteOnMilestoneForm(Vote vote, @Nullable String grounds, @Nullable
         String reasons = grounds == null || grounds.isBlank() ? null : grounds.strip();
         List<Row> rows = conditions == null ? List.of() : conditions;
         return new BallotContent(
-                vote,
-                reasons,
-                rows.stream()
-                        .map(row -> new Condition(row.text().strip(), row.due()))
-                        .toList());
+                        vote,
+                        reasons,
+                        rows.stream()
+                                .map(row -> new Condition(row.text().strip(), row.due()))
+                                .toList())
+                .withSteps(steps);
     }
 }

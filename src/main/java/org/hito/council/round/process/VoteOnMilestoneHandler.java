@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.item.AllowedVotes;
 import org.hito.council.item.VoteExplanations;
+import org.hito.council.round.BallotSteps;
 import org.hito.council.round.CastBallot;
 import org.hito.council.rule.Vote;
 import org.hito.form.FieldError;
@@ -33,18 +34,21 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
     private final List<VoteExplanations> explanations;
     private final CommunityCalendar calendar;
     private final MessageSource texts;
+    private final BallotSteps steps;
 
     VoteOnMilestoneHandler(
             CastBallot castBallot,
             AllowedVotes allowedVotes,
             List<VoteExplanations> explanations,
             CommunityCalendar calendar,
-            MessageSource texts) {
+            MessageSource texts,
+            BallotSteps steps) {
         this.castBallot = castBallot;
         this.allowedVotes = allowedVotes;
         this.explanations = explanations;
         this.calendar = calendar;
         this.texts = texts;
+        this.steps = steps;
     }
 
     @Override
@@ -59,7 +63,8 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
 
     @Override
     public FormSchema offered(TaskFacts task, FormSchema form) {
-        return offered(form, UUID.fromString(task.businessKey()), "vote").conditionallyRequiring("grounds");
+        UUID item = UUID.fromString(task.businessKey());
+        return steps.addToBallot(offered(form, item, "vote").conditionallyRequiring("grounds"), item);
     }
 
     /** Returns the ballot form with the vote options allowed for that matter. */

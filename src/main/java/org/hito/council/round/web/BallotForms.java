@@ -3,6 +3,7 @@ package org.hito.council.round.web;
 import java.util.List;
 import java.util.Locale;
 import org.hito.command.FormDataRequest;
+import org.hito.council.round.BallotSteps;
 import org.hito.council.round.CastBallot;
 import org.hito.council.round.Round;
 import org.hito.council.round.process.ChooseAmongForm;
@@ -34,6 +35,7 @@ class BallotForms {
     private final VoteOnMilestoneHandler votes;
     private final ChooseAmongHandler chooseAmongHandler;
     private final JsonMapper json;
+    private final BallotSteps steps;
 
     BallotForms(
             DeployedForms forms,
@@ -41,13 +43,15 @@ class BallotForms {
             FormSubmission submission,
             VoteOnMilestoneHandler votes,
             ChooseAmongHandler chooseAmongHandler,
-            JsonMapper json) {
+            JsonMapper json,
+            BallotSteps steps) {
         this.forms = forms;
         this.texts = texts;
         this.submission = submission;
         this.votes = votes;
         this.chooseAmongHandler = chooseAmongHandler;
         this.json = json;
+        this.steps = steps;
     }
 
     /**
@@ -58,10 +62,19 @@ class BallotForms {
     record BallotForm(FormSchema schema, ObjectNode initial) {}
 
     BallotForm ballotForm(Round round) {
+        BallotForm form = withoutSteps(round);
+        return new BallotForm(steps.addToBallot(form.schema(), round.item()), form.initial());
+    }
+
+    /** Saves the queries for the steps where they are not needed. */
+    private BallotForm withoutSteps(Round round) {
         ChoiceCount choice = round.choice();
         if (choice == null) {
             return new BallotForm(
-                    votes.ballot(form(VoteOnMilestoneHandler.FORM), round.item().id(), round.secret()),
+                    votes.ballot(
+                            form(VoteOnMilestoneHandler.FORM).without(BallotSteps.KEY),
+                            round.item().id(),
+                            round.secret()),
                     json.createObjectNode());
         }
         FormPrefill prefill = chooseAmongHandler.prefill(choice);
@@ -79,7 +92,7 @@ class BallotForms {
 
     /** Returns the seat's current ballot as form data. */
     ObjectNode data(Round round, RoundView.@Nullable BallotView ballot) {
-        ObjectNode data = ballotForm(round).initial();
+        ObjectNode data = withoutSteps(round).initial();
         Choice choice = round.item().choice();
         if (ballot == null) {
             return data;
@@ -97,6 +110,9 @@ class BallotForms {
         if (ballot.grounds() != null) {
             data.put("grounds", ballot.grounds());
         }
+        if (!ballot.steps().isEmpty()) {
+            data.set(BallotSteps.KEY, json.valueToTree(ballot.steps()));
+        }
         if (!ballot.conditions().isEmpty()) {
             data.set("conditions", json.valueToTree(ballot.conditions()));
         }
@@ -105,7 +121,8 @@ class BallotForms {
 
     /** Validates a ballot and returns what it says. */
     CastBallot.BallotContent read(Round round, FormDataRequest sent) {
-        BallotForm ballotForm = ballotForm(round);
+        BallotForm ballotForm =
+                sent.data() != null && sent.data().has(BallotSteps.KEY) ? ballotForm(round) : withoutSteps(round);
         ObjectNode data = submission.data(sent, ballotForm.schema().id());
         ObjectNode accepted = submission
                 .accept(ballotForm.schema(), data, ballotForm.initial(), null)

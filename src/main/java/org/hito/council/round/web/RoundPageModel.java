@@ -1,6 +1,7 @@
 package org.hito.council.round.web;
 
 import java.util.List;
+import org.hito.council.item.ItemSteps;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
@@ -21,18 +22,31 @@ public class RoundPageModel {
     private final RoundViews views;
     private final SessionLookup sessions;
     private final ItemTitles titles;
+    private final ItemSteps steps;
 
-    RoundPageModel(RoundAccess access, RoundList list, RoundViews views, SessionLookup sessions, ItemTitles titles) {
+    RoundPageModel(
+            RoundAccess access,
+            RoundList list,
+            RoundViews views,
+            SessionLookup sessions,
+            ItemTitles titles,
+            ItemSteps steps) {
         this.access = access;
         this.list = list;
         this.views = views;
         this.sessions = sessions;
         this.titles = titles;
+        this.steps = steps;
     }
 
     /** Whether the reader sees ballots that are hidden from others until the vote closes. */
     boolean readsAhead(Round round) {
         return !round.ballotsAreShown() && access.audits(round);
+    }
+
+    /** @param needed whether the page may show a ballot that names steps */
+    StepTitles stepTitles(Round round, boolean needed) {
+        return new StepTitles(needed ? steps.done(round.item()) : List.of());
     }
 
     public RoundView fill(Round round, Model model) {
@@ -43,6 +57,12 @@ public class RoundPageModel {
         model.addAttribute("title", titles.say(view.item().title()));
         model.addAttribute("seesSession", view.session() != null && sessions.isSeen(view.session()));
         List<RoundView> others = views.of(list.of(round));
+        model.addAttribute(
+                "stepTitles",
+                stepTitles(
+                        round,
+                        view.open() || view.namesSteps() || others.stream().anyMatch(RoundView::namesSteps)));
+        model.addAttribute("phoneSteps", view.may("phone") ? steps.repeatable(round.item()) : List.of());
         model.addAttribute(
                 "earlier",
                 others.stream()

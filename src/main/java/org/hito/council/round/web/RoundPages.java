@@ -86,7 +86,9 @@ class RoundPages {
     @GetMapping("/count")
     String count(@PathVariable String id, Model model) {
         Round round = access.visible(Ids.of(id));
-        model.addAttribute("round", views.of(round));
+        RoundView view = views.of(round);
+        model.addAttribute("round", view);
+        model.addAttribute("stepTitles", pageModel.stepTitles(round, view.namesSteps()));
         model.addAttribute("ahead", pageModel.readsAhead(round));
         model.addAttribute("live", true);
         return "council/round :: count";

@@ -19,6 +19,7 @@ import org.hito.council.round.Condition;
 import org.hito.council.round.EndedBy;
 import org.hito.council.round.RecusalKind;
 import org.hito.council.round.RoundStatus;
+import org.hito.council.round.SecretRemark;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.TieBreak;
 import org.hito.council.rule.Vote;
@@ -45,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  * @param secret the ballots are secret, and nothing is counted before the end
  * @param secretVotes the anonymous votes in random order; null before a decision, and if the vote is not secret
  * @param secretGrounds the reasons given in a secret vote, in alphabetical order, without author or vote
+ * @param secretRemarks the same reasons with the steps that they name, followed by steps that were named without reasons
  * @param session the session that votes on it, or on whose agenda its matter waits
  * @param may the actions that the user may take now: adjourn, ask, ballot, claim, close, deadline, object-to-consent, phone,
  *     propose-consent, recusal, reopen, resume, rule
@@ -85,6 +87,7 @@ public record RoundView(
         boolean secret,
         @Nullable List<SecretVoteView> secretVotes,
         List<String> secretGrounds,
+        List<SecretRemark> secretRemarks,
         @Nullable UUID session,
         List<String> may,
         @JsonIgnore Set<UUID> parts,
@@ -161,12 +164,14 @@ public record RoundView(
     /**
      * @param vote for a choice: approve if any option is marked, otherwise abstain
      * @param chosen names of the marked options, for a choice
+     * @param steps the steps of a milestone that a vote to return names, such as map-cluster
      * @param by name of the substitute, if one cast it for the holder
      * @param way how it was cast; null if that was not recorded
      */
     public record BallotView(
             Vote vote,
             @Nullable String grounds,
+            List<String> steps,
             List<Condition> conditions,
             @Nullable List<String> chosen,
             @JsonIgnore List<String> marked,
@@ -230,6 +235,13 @@ public record RoundView(
 
     public @Nullable SeatView mySeat() {
         return roll.stream().filter(SeatView::mine).findFirst().orElse(null);
+    }
+
+    boolean namesSteps() {
+        return secretRemarks.stream().anyMatch(it -> !it.steps().isEmpty())
+                || roll.stream()
+                        .anyMatch(it ->
+                                it.ballot() != null && !it.ballot().steps().isEmpty());
     }
 
     public List<String> textLines() {

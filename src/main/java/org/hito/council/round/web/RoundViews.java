@@ -181,6 +181,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
                 round.secret(),
                 secretVotes(round, documentsRestricted),
                 documentsRestricted ? List.of() : round.secretGrounds(),
+                documentsRestricted ? List.of() : round.secretRemarks(),
                 session(round),
                 List.copyOf(may),
                 parts,

@@ -84,6 +84,7 @@ final class SeatViews {
         return new RoundView.BallotView(
                 ballot.vote(),
                 wordsClosed ? null : ballot.grounds(),
+                wordsClosed ? List.of() : ballot.steps(),
                 wordsClosed ? List.of() : ballot.conditions(),
                 ChoiceViews.names(round, ballot),
                 ChoiceViews.marked(ballot),

@@ -53,7 +53,7 @@ class SubmitBallot implements InputCommand<RoundContext, FormDataRequest, None>,
                 seat.map(RollSeat::voter).orElse(null),
                 seat.map(RollSeat::ballot)
                         .filter(it -> !context.round().secret() && it.person().equals(person))
-                        .map(it -> Arrays.asList(it.vote(), it.grounds(), it.conditions(), it.chosen()))
+                        .map(it -> Arrays.asList(it.vote(), it.grounds(), it.conditions(), it.chosen(), it.steps()))
                         .orElse(null));
     }
 

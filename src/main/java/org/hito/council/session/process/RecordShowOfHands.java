@@ -17,6 +17,8 @@ import org.hito.command.FormDataRequest;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
+import org.hito.council.item.Item;
+import org.hito.council.round.BallotSteps;
 import org.hito.council.round.CastBallot.BallotContent;
 import org.hito.council.round.Condition;
 import org.hito.council.round.Round;
@@ -80,6 +82,7 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
     private final People people;
     private final CommunityCalendar calendar;
     private final JsonMapper json;
+    private final BallotSteps steps;
 
     RecordShowOfHands(
             DeployedForms forms,
@@ -91,7 +94,8 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
             VoteOnMilestoneHandler votes,
             People people,
             CommunityCalendar calendar,
-            JsonMapper json) {
+            JsonMapper json,
+            BallotSteps steps) {
         this.forms = forms;
         this.texts = texts;
         this.submission = submission;
@@ -102,6 +106,7 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
         this.people = people;
         this.calendar = calendar;
         this.json = json;
+        this.steps = steps;
     }
 
     /** The form, with a row for each present seat that has not voted on its own device. */
@@ -141,8 +146,10 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
 
     private HandsForm buildForm(AgendaPoint point, List<SessionSeat> seats) {
         DeployedForms.DeployedForm form = forms.latest(FORM);
-        Choice choice = choice(point);
-        FormSchema baseSchema = form.schema().localised(texts.of(form, LocaleContextHolder.getLocale()));
+        Item item = rounds.item(point.item());
+        Choice choice = item.choice();
+        FormSchema baseSchema =
+                steps.addToShowOfHands(form.schema().localised(texts.of(form, LocaleContextHolder.getLocale())), item);
         FormSchema schema = choice == null
                 ? votes.offered(votes.offered(baseSchema, point.item(), "everybody"), point.item(), "hands.vote")
                         .conditionallyRequiring("grounds")
@@ -341,13 +348,14 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
         List<ShowOfHandsForm.Row> conditions =
                 Optional.ofNullable(form.conditions()).orElse(List.of());
         return new BallotContent(
-                vote,
-                vote.needsGrounds() ? grounds(form) : null,
-                vote == Vote.APPROVE_WITH_CONDITIONS
-                        ? conditions.stream()
-                                .map(it -> new Condition(it.text().strip(), it.due()))
-                                .toList()
-                        : List.of());
+                        vote,
+                        vote.needsGrounds() ? grounds(form) : null,
+                        vote == Vote.APPROVE_WITH_CONDITIONS
+                                ? conditions.stream()
+                                        .map(it -> new Condition(it.text().strip(), it.due()))
+                                        .toList()
+                                : List.of())
+                .withSteps(form.steps());
     }
 
     private static @Nullable String grounds(ShowOfHandsForm form) {

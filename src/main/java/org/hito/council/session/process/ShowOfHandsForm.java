@@ -8,12 +8,14 @@ import org.jspecify.annotations.Nullable;
  * The form for a show of hands: one row per present seat that has not voted, with shared reasons and conditions.
  *
  * @param everybody the vote of all rows that are left empty, or null
+ * @param steps those that the hands for a return name; {@code BallotSteps} adds them to the deployed form
  */
 record ShowOfHandsForm(
         @Nullable String everybody,
         @Nullable List<Hand> hands,
         @Nullable String grounds,
-        @Nullable List<Row> conditions) {
+        @Nullable List<Row> conditions,
+        @Nullable List<String> steps) {
 
     /**
      * @param vote a vote, or the number of an option in a single choice; null for the common vote

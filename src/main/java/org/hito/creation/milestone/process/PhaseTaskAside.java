@@ -1,15 +1,11 @@
 package org.hito.creation.milestone.process;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.creation.dossier.Dossiers;
-import org.hito.creation.dossier.FrozenDossier;
-import org.hito.creation.dossier.FrozenDossiers;
 import org.hito.creation.phase.FormTitles;
 import org.hito.creation.phase.PhaseModels;
-import org.hito.creation.phase.Remarks;
 import org.hito.creation.phase.VoteDelayMessages;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.MilestoneStatus;
@@ -28,28 +24,25 @@ import org.springframework.stereotype.Component;
 class PhaseTaskAside implements TaskAside {
 
     private final Initiatives initiatives;
-    private final Remarks remarks;
+    private final TaskRemarks remarks;
     private final Dossiers dossiers;
     private final FormTitles titles;
     private final MessageSource messages;
     private final VoteDelayMessages voteDelayMessages;
-    private final FrozenDossiers frozen;
 
     PhaseTaskAside(
             Initiatives initiatives,
-            Remarks remarks,
+            TaskRemarks remarks,
             Dossiers dossiers,
             FormTitles titles,
             MessageSource messages,
-            VoteDelayMessages voteDelayMessages,
-            FrozenDossiers frozen) {
+            VoteDelayMessages voteDelayMessages) {
         this.initiatives = initiatives;
         this.remarks = remarks;
         this.dossiers = dossiers;
         this.titles = titles;
         this.messages = messages;
         this.voteDelayMessages = voteDelayMessages;
-        this.frozen = frozen;
     }
 
     @Override
@@ -58,15 +51,18 @@ class PhaseTaskAside implements TaskAside {
         if (phase.isEmpty() || task.initiative() == null) {
             return List.of();
         }
-        List<Section> sections = new ArrayList<>();
-        UUID initiative = task.initiativeId();
-        int next = initiatives.get(initiative).milestone(phase.get()).round() + 1;
-        int round = frozen.lastDecided(initiative, phase.get(), next)
-                .map(FrozenDossier::round)
-                .orElse(0);
-        sections.add(new Section(text("creation.aside.remarks", round), true, remarks(initiative, phase.get(), round)));
-        sections.add(new Section(text("creation.aside.dossier"), false, steps(initiative, phase.get())));
-        return sections;
+        return List.of(
+                remarks.of(task, phase.get()).others(),
+                new Section(text("creation.aside.dossier"), false, steps(task.initiativeId(), phase.get())));
+    }
+
+    /** The remarks that name the task's step stand above its form. */
+    @Override
+    public List<Line> essentials(TaskFacts task) {
+        return PhaseModels.phase(task.process())
+                .filter(it -> task.initiative() != null)
+                .map(it -> remarks.of(task, it).own())
+                .orElse(List.of());
     }
 
     /** A recall follows the path of a return, whose task says that the council returned the milestone. */
@@ -84,12 +80,6 @@ class PhaseTaskAside implements TaskAside {
                 .filter(it -> task.form().equals("submit-milestone"))
                 .flatMap(it -> voteDelayMessages.beforeSubmission(task.initiativeId(), it))
                 .stream()
-                .toList();
-    }
-
-    private List<Line> remarks(UUID initiative, Phase phase, int round) {
-        return remarks.on(initiative, phase, round).stream()
-                .map(it -> new Line(it.remark(), it.institution(), null))
                 .toList();
     }
 

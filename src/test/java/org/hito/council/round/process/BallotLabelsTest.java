@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.council.item.AllowedVotes;
+import org.hito.council.round.BallotSteps;
 import org.hito.council.round.CastBallot;
 import org.hito.council.rule.Vote;
 import org.hito.form.FormOption;
@@ -32,7 +33,8 @@ class BallotLabelsTest {
             List.of(item ->
                     item.equals(REPORT) ? Map.of(Vote.REJECT, "Rechazar: la iniciativa inicia su cierre") : Map.of()),
             mock(CommunityCalendar.class),
-            new StaticMessageSource());
+            new StaticMessageSource(),
+            mock(BallotSteps.class));
 
     @Test
     void voteOptionLabelsStateTheirConsequenceAndKeepTheirValue() throws IOException {

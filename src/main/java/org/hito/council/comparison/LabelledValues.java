@@ -1,11 +1,10 @@
-package org.hito.briefing.brief;
+package org.hito.council.comparison;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.hito.briefing.brief.Brief.Change;
 import org.hito.council.item.FrozenText;
 import org.hito.form.FormValue;
 import org.jspecify.annotations.Nullable;
@@ -14,22 +13,22 @@ import org.jspecify.annotations.Nullable;
  * The content of a document submitted to a council, as labelled text values, for listing what changed since its
  * previous submission. Table rows are matched by name, so an inserted row does not make the others appear changed.
  */
-final class LabelledValues {
+public final class LabelledValues {
 
     private final Map<String, List<String>> values = new LinkedHashMap<>();
 
     /** The numeric answers and the amounts of money among the values, under the same labels. */
     private final Map<String, List<String>> figures = new LinkedHashMap<>();
 
-    void add(String label, @Nullable String value) {
+    public void add(String label, @Nullable String value) {
         add(label, Stream.ofNullable(value).toList());
     }
 
-    void addRow(String table, String name, String... cells) {
+    public void addRow(String table, String name, String... cells) {
         add(join(table, name), Stream.concat(Stream.of(name), Stream.of(cells)).toList());
     }
 
-    void addAnswers(String parent, List<FormValue> answers) {
+    public void addAnswers(String parent, List<FormValue> answers) {
         for (FormValue answer : answers) {
             String label = join(parent, answer.label());
             switch (answer.kind()) {
@@ -58,7 +57,7 @@ final class LabelledValues {
                 : FrozenText.amounts(text).stream();
     }
 
-    void add(String label, List<String> parts) {
+    public void add(String label, List<String> parts) {
         add(label, parts, parts.stream().flatMap(it -> FrozenText.amounts(it).stream()));
     }
 
@@ -71,18 +70,18 @@ final class LabelledValues {
         figures.put(unique, numbers.toList());
     }
 
-    List<Change> changesSince(LabelledValues earlier) {
+    public List<ValueDifference> changesSince(LabelledValues earlier) {
         return changes(earlier.values, values);
     }
 
-    List<Change> figuresChangedSince(LabelledValues earlier) {
+    public List<ValueDifference> figuresChangedSince(LabelledValues earlier) {
         return changes(earlier.figures, figures);
     }
 
-    private static List<Change> changes(Map<String, List<String>> before, Map<String, List<String>> after) {
+    private static List<ValueDifference> changes(Map<String, List<String>> before, Map<String, List<String>> after) {
         return Stream.concat(after.keySet().stream(), before.keySet().stream())
                 .distinct()
-                .map(label -> new Change(label, onlyIn(before, after, label), onlyIn(after, before, label)))
+                .map(label -> new ValueDifference(label, onlyIn(before, after, label), onlyIn(after, before, label)))
                 .filter(it -> !it.before().equals(it.after()))
                 .toList();
     }
@@ -94,6 +93,6 @@ final class LabelledValues {
     }
 
     private static String join(String parent, String label) {
-        return label.isEmpty() ? parent : parent + " › " + label;
+        return label.isEmpty() || parent.isEmpty() ? parent + label : parent + " › " + label;
     }
 }

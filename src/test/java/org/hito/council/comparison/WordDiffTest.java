@@ -1,4 +1,4 @@
-package org.hito.briefing.brief;
+package org.hito.council.comparison;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,8 +10,8 @@ class WordDiffTest {
 
     @Test
     void marksWholeNumbersAndRunsOfWords() {
-        Brief.Change change =
-                new Brief.Change("", "Aporta 92.000.000 este año.", "Aporta 46.000.000 este año, si puede.");
+        ValueDifference change =
+                new ValueDifference("", "Aporta 92.000.000 este año.", "Aporta 46.000.000 este año, si puede.");
 
         assertThat(marked(change.markedBefore())).isEqualTo("Aporta [92.000.000] este año.");
         assertThat(marked(change.markedAfter())).isEqualTo("Aporta [46.000.000] este año[, si puede].");

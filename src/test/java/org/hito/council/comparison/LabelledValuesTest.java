@@ -1,8 +1,7 @@
-package org.hito.briefing.brief;
+package org.hito.council.comparison;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.hito.briefing.brief.Brief.Change;
 import org.junit.jupiter.api.Test;
 
 class LabelledValuesTest {
@@ -20,7 +19,8 @@ class LabelledValuesTest {
 
         assertThat(after.changesSince(before))
                 .containsExactly(
-                        new Change("Plan › Course", "", "Course\nEva\n5"), new Change("Plan › Study", "20", "25"));
+                        new ValueDifference("Plan › Course", "", "Course\nEva\n5"),
+                        new ValueDifference("Plan › Study", "20", "25"));
     }
 
     @Test
@@ -29,7 +29,8 @@ class LabelledValuesTest {
         before.addRow("Pledges", "Chamber", "10");
         after.addRow("Pledges", "Chamber", "10");
 
-        assertThat(after.changesSince(before)).containsExactly(new Change("Pledges › Chamber (2)", "Chamber\n10", ""));
+        assertThat(after.changesSince(before))
+                .containsExactly(new ValueDifference("Pledges › Chamber (2)", "Chamber\n10", ""));
     }
 
     @Test
@@ -40,6 +41,6 @@ class LabelledValuesTest {
         after.add("Summary", "It needs 5.000 pesos.");
 
         assertThat(after.figuresChangedSince(before))
-                .containsExactly(new Change("Pledges › Chamber", "92.000.000 COP", "46.000.000 COP"));
+                .containsExactly(new ValueDifference("Pledges › Chamber", "92.000.000 COP", "46.000.000 COP"));
     }
 }

@@ -1,4 +1,4 @@
-package org.hito.briefing.brief;
+package org.hito.council.comparison;
 
 import java.util.ArrayList;
 import java.util.BitSet;

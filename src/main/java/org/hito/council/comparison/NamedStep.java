@@ -1,0 +1,29 @@
+package org.hito.council.comparison;
+
+import java.util.List;
+import org.hito.form.FormValue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A step that a remark names, with what changed in it between the returned submission and the next one.
+ *
+ * @param step the id of its form
+ * @param changed null before the next submission, and if the user may not read the returned one
+ * @param changes empty if nothing changed, or only the order of the answers
+ */
+public record NamedStep(String step, String title, @Nullable Boolean changed, List<ValueDifference> changes) {
+
+    public static NamedStep notCompared(String step, String title) {
+        return new NamedStep(step, title, null, List.of());
+    }
+
+    public static NamedStep compared(String step, String title, List<FormValue> before, List<FormValue> after) {
+        return new NamedStep(step, title, !before.equals(after), labelled(after).changesSince(labelled(before)));
+    }
+
+    private static LabelledValues labelled(List<FormValue> answers) {
+        LabelledValues values = new LabelledValues();
+        values.addAnswers("", answers);
+        return values;
+    }
+}
