@@ -34,10 +34,13 @@
             "spreadsheet :: upload",
             "workflow",
             "workflow :: correction",
+            "workflow :: draft",
             "workflow :: engine",
             "workflow :: migration",
             "workflow :: prefill",
-            "workflow :: task"
+            "workflow :: step",
+            "workflow :: task",
+            "workflow :: teamwork"
         })
 @Tables(owned = {"creation_*"})
 @ApiTag(ApiSubject.INITIATIVES)

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.hito.council.advisory.Consultations;
 import org.hito.council.advisory.OpinionRequest;
 import org.hito.council.condition.ConditionList;
@@ -25,6 +26,7 @@ import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.platform.PageLimit;
 import org.hito.platform.WorkingDays;
 import org.hito.platform.web.DateFormatter;
+import org.hito.workflow.task.TaskRow;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -88,13 +90,14 @@ public class InitiativeOverview {
         this.days = days;
     }
 
-    public Summary of(Initiative initiative) {
+    /** @param listed selects the open tasks that count as next steps */
+    public Summary of(Initiative initiative, Predicate<TaskRow> listed) {
         Sight sight = access.sight(initiative);
         List<Round> all = rounds(initiative.id());
         List<Team.Member> members = team.of(initiative.id());
         UUID reader = people.current().id();
         return new Summary(
-                sight.submittedOnly() ? null : nextSteps.of(initiative.id(), all),
+                sight.submittedOnly() ? null : nextSteps.of(initiative.id(), all, listed),
                 all.stream().filter(it -> it.open() || it.held()).toList(),
                 all.stream()
                         .filter(it -> it.end().status() == RoundStatus.CLOSED)

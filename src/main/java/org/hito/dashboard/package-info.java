@@ -17,6 +17,7 @@
             "council :: round",
             "council :: rule",
             "council :: session",
+            "creation :: progress",
             "document",
             "finance :: contribution",
             "finance :: ledger",

@@ -19,6 +19,7 @@ class TeamworkRegisters {
                 .shownOn("/todos/{it.id}")
                 .listedOn("/initiatives/{it.initiative}/todos")
                 .writableBy(row -> teamwork.todoPermission(row.id()))
+                .correctableBy(row -> teamwork.todoCorrection(row.id()))
                 .form("edit-todo", "title", "assignee", "due", "details")
                 .prefilledBy(row -> teamwork.todoOptions(row.initiative()))
                 .afterChange(row -> teamwork.todoChanged(row.id(), row.id("assignee")));

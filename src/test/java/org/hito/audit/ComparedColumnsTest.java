@@ -208,7 +208,7 @@ public class ComparedColumnsTest {
             actor_import* spreadsheet_* | uploaded lists of organisations
             import_item | the list of the records that an import stored
             council_sealed_vote | secret ballots while their vote is open
-            inbox_draft inbox_start_draft | drafts of forms
+            inbox_draft inbox_start_draft inbox_step_draft | drafts of forms
             inbox_audience inbox_former_audience | assignees and planned dates of tasks
             inbox_notice* inbox_saved_filter notification_* | notifications and personal preferences
             integration_* | webhooks

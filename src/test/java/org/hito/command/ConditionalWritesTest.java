@@ -128,6 +128,9 @@ class ConditionalWritesTest {
         path = "/api/tasks/" + creation.open(stage).get(0).id();
         honours(user, path + "/draft", path + "/form", data(Map.of()));
 
+        path = initiative + "/steps/benchmark-experiences";
+        honours(HttpMethod.PATCH, user, path + "/draft", path + "/form", data(Map.of("adopt", "La marca común")));
+
         path = "/api/forms/register-actor/draft";
         assertThat(status(user, path, "*", newActor())).isEqualTo(412);
         assertThat(send(user, put(path), newActor()).getHeader("ETag")).isEqualTo(tag(user, path));

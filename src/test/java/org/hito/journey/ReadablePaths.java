@@ -97,6 +97,9 @@ public final class ReadablePaths {
         if (pattern.contains("{scheme}")) {
             return filled(pattern.replace("{scheme}", "fondo-regional").replace("{item}", "plan"));
         }
+        if (pattern.contains("/phases/{phase}") || pattern.contains("/steps/{step}")) {
+            return filled(pattern.replace("{phase}", "STRATEGY").replace("{step}", "define-vision"));
+        }
         if (pattern.contains("/records/{type}")) {
             return RECORD_TYPES.entrySet().stream()
                     .flatMap(type -> things(type.getValue()).stream()

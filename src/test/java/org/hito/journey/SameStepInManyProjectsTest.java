@@ -47,9 +47,9 @@ class SameStepInManyProjectsTest extends ProjectJourney {
         String held = propose(Map.of("name", of("Compra de empaques")));
         JsonNode hold = tasks("director", held).get(0);
         player.complete("director", initiative, hold, Map.of("decision", of("HOLD"), "until", of("2031-01-15")));
-        assertThat(after(hold).task())
+        assertThat(after(hold).path())
                 .as("a hold is not undone by what is offered")
-                .isNull();
+                .isEqualTo("/inbox");
         assertThat(after(hold).said()).contains("en espera", "15 ene 2031");
         assertThat(tasks("director", held).get(0).path("due").asString()).startsWith("2031-01-1");
 
@@ -57,8 +57,9 @@ class SameStepInManyProjectsTest extends ProjectJourney {
         JsonNode go = tasks("director", other).get(0);
         player.complete("director", initiative, go, Map.of("decision", of("GO")));
 
-        assertThat(tasks("director", other).stream().map(it -> it.path("id").asString()))
-                .contains(after(go).task());
+        assertThat(tasks("director", other).stream()
+                        .map(it -> "/tasks/" + it.path("id").asString()))
+                .contains(after(go).path());
     }
 
     private NextStepFinder.NextStep after(JsonNode task) {

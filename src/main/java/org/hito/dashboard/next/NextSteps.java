@@ -91,9 +91,9 @@ public class NextSteps {
     }
 
     /** @param rounds the initiative's rounds, for the steps that are ballots */
-    public List<NextStep> of(UUID initiative, List<Round> rounds) {
+    public List<NextStep> of(UUID initiative, List<Round> rounds, Predicate<TaskRow> taskFilter) {
         return Stream.concat(
-                        of(initiative, rounds, row -> true, TaskCaption::textInInitiative).stream(),
+                        of(initiative, rounds, taskFilter, TaskCaption::textInInitiative).stream(),
                         stepsWithoutTask(initiative, it -> true).stream())
                 .toList();
     }
@@ -147,6 +147,9 @@ public class NextSteps {
                 String key = row.seat() == null ? row.id() : row.businessKey();
                 grouped.computeIfAbsent(key, it -> new ArrayList<>()).add(row);
             }
+        }
+        if (grouped.isEmpty()) {
+            return List.of();
         }
         Set<String> mine = myTasks.page(initiative, MyTasks.Scope.BOTH, null, PageLimit.MAX).items().stream()
                 .map(MyTasks.TaskView::id)

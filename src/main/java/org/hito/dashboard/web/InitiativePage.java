@@ -1,6 +1,8 @@
 package org.hito.dashboard.web;
 
 import java.util.List;
+import org.hito.creation.progress.PhaseView;
+import org.hito.creation.progress.PhaseViews;
 import org.hito.dashboard.InitiativeOverview;
 import org.hito.initiative.ClosureSummaries;
 import org.hito.initiative.Initiative;
@@ -31,6 +33,7 @@ class InitiativePage {
     private final ObjectProvider<OverviewFollowUps> followUps;
     private final ObjectProvider<ClosureSummaries> closureSummaries;
     private final InitiativeStatusSection status;
+    private final PhaseViews phaseViews;
 
     InitiativePage(
             InitiativeAccess access,
@@ -41,7 +44,8 @@ class InitiativePage {
             DateFormatter dateFormatter,
             ObjectProvider<OverviewFollowUps> followUps,
             ObjectProvider<ClosureSummaries> closureSummaries,
-            InitiativeStatusSection status) {
+            InitiativeStatusSection status,
+            PhaseViews phaseViews) {
         this.access = access;
         this.frames = frames;
         this.initiativeOverview = initiativeOverview;
@@ -51,6 +55,7 @@ class InitiativePage {
         this.followUps = followUps;
         this.closureSummaries = closureSummaries;
         this.status = status;
+        this.phaseViews = phaseViews;
     }
 
     @GetMapping("/initiatives/{id}")
@@ -58,7 +63,9 @@ class InitiativePage {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("phases", frames.line(initiative));
-        model.addAttribute("glance", initiativeOverview.of(initiative));
+        PhaseView phase = phaseViews.current(initiative).orElse(null);
+        model.addAttribute("phaseView", phase);
+        model.addAttribute("glance", initiativeOverview.of(initiative, task -> phase == null || !phase.lists(task)));
         status.addTo(model, initiative);
         model.addAttribute("records", team.mayRecord(initiative));
         model.addAttribute("maySpend", team.memberPermission(initiative).isGranted());

@@ -25,6 +25,11 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record Cell(String path, FormField field, int row, ObjectNode holder, List<String> keys) {
 
+    /** The key of the form's top-level field that contains the cell with this path. */
+    static String topLevelKey(String path) {
+        return path.split("[.\\[]", -1)[1];
+    }
+
     /** The lists of a form. */
     static List<Cell> lists(FormSchema schema, ObjectNode answers) {
         return level(schema.fields(), "", 0, answers, List.of())

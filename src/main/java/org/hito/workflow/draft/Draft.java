@@ -5,8 +5,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.command.FormVersion;
 import org.hito.form.FormSchema;
 import org.hito.form.RowIds;
@@ -15,6 +18,7 @@ import org.hito.form.ShownAnswers;
 import org.hito.platform.Sha256;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -81,6 +85,13 @@ public final class Draft {
         return new Draft(schema, initial, answers, state.authors(), state.conflicts(), true);
     }
 
+    /** The initial data with the {@linkplain #changedKeys changed answers} in their place. A null removes an answer. */
+    public static ObjectNode withChanges(ObjectNode initial, ObjectNode changes) {
+        ObjectNode data = initial.deepCopy().setAll(changes.deepCopy());
+        data.removeIf(JsonNode::isNull);
+        return data;
+    }
+
     /** A row without an id gets one from its content, so that two pages that open the same answers agree on it. */
     private static void identifyRows(Cell list) {
         Set<String> taken = new HashSet<>();
@@ -107,6 +118,37 @@ public final class Draft {
     /** The answers to store or submit. */
     public ObjectNode data() {
         return RowIds.removedFrom(answers);
+    }
+
+    /** Returns a copy in which a person has replaced these top-level answers. Conflicts stay open. */
+    public Draft with(ObjectNode changes, UUID person) {
+        Draft written = read(schema, initial, withChanges(answers, changes), null, person);
+        Map<String, Author> all = new HashMap<>(authors);
+        written.authors.forEach((path, author) -> {
+            if (changes.has(Cell.topLevelKey(path))) {
+                all.put(path, author);
+            }
+        });
+        return new Draft(schema, initial, written.answers, all, conflicts, storedIds);
+    }
+
+    /** The top-level keys under which a page would show something other than the initial data. */
+    public Set<String> changedKeys() {
+        Map<String, FormVersion> now = versionsByKey();
+        Map<String, FormVersion> before = of(schema, initial, initial).versionsByKey();
+        return Stream.concat(now.keySet().stream(), before.keySet().stream())
+                .filter(it -> !Objects.equals(now.get(it), before.get(it)))
+                .collect(Collectors.toSet());
+    }
+
+    /** Rows are compared by position, because initial data have no ids. */
+    private Map<String, FormVersion> versionsByKey() {
+        return Cell.values(schema, shown()).values().stream()
+                .collect(Collectors.groupingBy(
+                        it -> Cell.topLevelKey(it.path()),
+                        Collectors.mapping(
+                                it -> Map.entry(it.field().path() + "#" + it.row(), it.value()),
+                                Collectors.collectingAndThen(Collectors.toList(), FormVersion::of))));
     }
 
     /** The text to store beside {@link #data()}. */

@@ -1,11 +1,12 @@
 package org.hito.workflow.draft;
 
+import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
  * Lets the writers of one draft take turns, also before its row exists. A transaction takes this lock before any other, and
- * at most once, so it cannot be part of a deadlock.
+ * for at most one draft, so it cannot be part of a deadlock.
  */
 @Component
 public class DraftLocks {
@@ -20,6 +21,23 @@ public class DraftLocks {
     public void lock(String draft) {
         jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('draft'), hashtext(?))")
                 .param(draft)
+                .query(row -> {});
+    }
+
+    /** Locks the draft of an initiative's step, whether or not its task is open. */
+    public void lockStep(UUID initiative, String form) {
+        lock(initiative + "/" + form);
+    }
+
+    /** For a step of an initiative, this is the lock of {@link #lockStep}. */
+    public void lockTask(String task) {
+        jdbc.sql(
+                        """
+                        SELECT pg_advisory_xact_lock(hashtext('draft'), hashtext(coalesce(
+                          (SELECT business_key || '/' || form FROM inbox_task WHERE id = :task AND business_key = initiative::text),
+                          :task)))
+                        """)
+                .param("task", task)
                 .query(row -> {});
     }
 }

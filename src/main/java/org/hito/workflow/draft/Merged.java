@@ -53,7 +53,7 @@ public final class Merged {
     /** The keys of the form's top-level fields that have a conflict. */
     public List<String> contested() {
         return draft.conflicts().stream()
-                .map(it -> it.path().split("[.\\[]", -1)[1])
+                .map(it -> Cell.topLevelKey(it.path()))
                 .distinct()
                 .toList();
     }

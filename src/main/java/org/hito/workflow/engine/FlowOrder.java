@@ -18,7 +18,7 @@ import org.camunda.bpm.model.bpmn.instance.StartEvent;
 import org.camunda.bpm.model.bpmn.instance.SubProcess;
 
 /** Sorts the nodes of a process topologically, ignoring flows that loop back. Subprocesses follow the main flow. */
-final class FlowOrder {
+public final class FlowOrder {
 
     private final Collection<SequenceFlow> flows;
     private final Collection<BoundaryEvent> boundaryEvents;
@@ -29,7 +29,7 @@ final class FlowOrder {
         this.boundaryEvents = model.getModelElementsByType(BoundaryEvent.class);
     }
 
-    static List<FlowNode> of(BpmnModelInstance model) {
+    public static List<FlowNode> of(BpmnModelInstance model) {
         List<FlowNode> roots = new ArrayList<>(model.getModelElementsByType(FlowNode.class));
         roots.sort(Comparator.<FlowNode, Boolean>comparing(it -> !(it instanceof StartEvent))
                 .thenComparing(it -> it.getParentElement() instanceof SubProcess));

@@ -3,6 +3,7 @@ package org.hito.workflow.migration;
 import java.sql.Timestamp;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -42,6 +43,13 @@ public class StepWaivers implements WaivedSteps {
     }
 
     private record OfInitiative(UUID id) {}
+
+    public List<StepWaiver> of(Collection<UUID> initiatives) {
+        return jdbc.sql("SELECT * FROM inbox_waiver WHERE initiative = ANY (?)")
+                .param(initiatives.toArray(UUID[]::new))
+                .query(Rows.of(StepWaiver.class))
+                .list();
+    }
 
     @Override
     public List<Waived> about(String businessKey) {

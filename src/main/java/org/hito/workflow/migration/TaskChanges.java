@@ -14,7 +14,9 @@ import org.hito.form.FormSchema;
 import org.hito.platform.web.DateFormatter;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.migration.MigrationChange.Kind;
+import org.hito.workflow.step.StepDraftTable;
 import org.hito.workflow.task.NextStepFinder;
+import org.hito.workflow.task.PlannedTask;
 import org.hito.workflow.task.TaskNames;
 import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskProjection;
@@ -47,6 +49,7 @@ class TaskChanges {
     private final JdbcClient jdbc;
     private final JsonMapper json;
     private final RunningInstances instances;
+    private final StepDraftTable stepDrafts;
 
     TaskChanges(
             TaskOperations tasks,
@@ -58,7 +61,8 @@ class TaskChanges {
             DateFormatter dateFormatter,
             JdbcClient jdbc,
             JsonMapper json,
-            RunningInstances instances) {
+            RunningInstances instances,
+            StepDraftTable stepDrafts) {
         this.tasks = tasks;
         this.projection = projection;
         this.catchUp = catchUp;
@@ -69,6 +73,7 @@ class TaskChanges {
         this.jdbc = jdbc;
         this.json = json;
         this.instances = instances;
+        this.stepDrafts = stepDrafts;
     }
 
     /** The open tasks by id. */
@@ -115,7 +120,8 @@ class TaskChanges {
                 compare(old, now, changes);
             } else {
                 changes.add(Kind.TASK_REMOVED, old.row.element(), "removed", old.name);
-                old.draft.ifPresent(it -> changes.add(Kind.DRAFT_CHANGED, old.row.element(), "draft-lost", old.name));
+                old.draft.ifPresent(
+                        it -> changes.add(Kind.DRAFT_CHANGED, old.row.element(), withoutTask(old), old.name));
             }
         });
         added.forEach((id, task) -> {
@@ -175,9 +181,15 @@ class TaskChanges {
             if (draft.equals(old.draft.map(Draft::data))) {
                 changes.add(Kind.DRAFT_KEPT, element, "draft-kept", now.name);
             } else {
-                changes.add(Kind.DRAFT_CHANGED, element, draft.isPresent() ? "draft-trimmed" : "draft-lost", now.name);
+                changes.add(
+                        Kind.DRAFT_CHANGED, element, draft.isPresent() ? "draft-trimmed" : withoutTask(old), now.name);
             }
         }
+    }
+
+    /** The message about a draft that its task no longer holds. */
+    private String withoutTask(OpenTask old) {
+        return stepDrafts.has(PlannedTask.of(old.row)) ? "draft-with-team" : "draft-lost";
     }
 
     private ObjectNode carryOver(ObjectNode draft, OpenTask task) {

@@ -2,7 +2,7 @@ package org.hito.workflow.task;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.UUID;
+import org.hito.workflow.draft.StoredDraft;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,11 +10,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param entered what was submitted in this form before in the same phase, or null
  */
-record LoadedTask(
-        TaskRow row,
-        List<String> audience,
-        @Nullable String entered,
-        @Nullable String draft,
-        @Nullable String mergeState,
-        @Nullable UUID draftSavedBy,
-        @Nullable Instant draftSavedAt) {}
+record LoadedTask(TaskRow row, List<String> audience, @Nullable String entered, @Nullable StoredDraft draft) {
+
+    @Nullable
+    String draftText() {
+        return draft == null ? null : draft.data();
+    }
+
+    @Nullable
+    Instant draftSavedAt() {
+        return draft == null ? null : draft.savedAt();
+    }
+}

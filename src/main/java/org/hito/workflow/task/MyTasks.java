@@ -135,6 +135,13 @@ public class MyTasks {
                 byDay.values().stream().flatMap(its -> its.stream().limit(most)).toList(), person);
     }
 
+    /** The open steps of the creation phases in the current user's teams, by due date. */
+    public List<TaskView> ofPhases(int limit) {
+        UUID person = currentUser.person();
+        List<TaskRow> rows = table.ofPhases(audience.of(person), limit);
+        return rows.isEmpty() ? List.of() : views(rows, person);
+    }
+
     private List<TaskView> views(List<TaskRow> rows, UUID person) {
         Map<String, TaskCaption> about = captions.of(rows);
         String assignee = rows.stream().anyMatch(it -> it.assignee() != null)

@@ -1,15 +1,17 @@
 package org.hito.workflow.task;
 
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.initiative.Team;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.web.DateFormatter;
 import org.hito.workflow.engine.ShippedModels;
-import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -22,10 +24,16 @@ public class NextStepFinder {
     private static final String SAID = "inbox.now.";
 
     /**
-     * @param task the task that the current user can continue with, or null
+     * @param path the task that the current user can continue with, or else the page that lists the remaining work
      * @param said a message about what happens next, in the user's language
      */
-    public record NextStep(@Nullable String task, String said) {}
+    public record NextStep(String path, String said) {}
+
+    /** Knows to whom the steps of an initiative's creation phases were given. */
+    public interface ResponsiblePeople {
+
+        Map<String, UUID> byForm(UUID initiative);
+    }
 
     /** Names the people whom an open task waits for. The module that knows the holders of all roles implements it. */
     public interface AssigneeNames {
@@ -47,6 +55,8 @@ public class NextStepFinder {
     private final CurrentUser currentUser;
     private final DateFormatter dateFormatter;
     private final MessageSource messages;
+    private final ResponsiblePeople responsible;
+    private final Team team;
 
     NextStepFinder(
             MyTasks myTasks,
@@ -58,7 +68,9 @@ public class NextStepFinder {
             Audience audience,
             CurrentUser currentUser,
             DateFormatter dateFormatter,
-            MessageSource messages) {
+            MessageSource messages,
+            ResponsiblePeople responsible,
+            Team team) {
         this.myTasks = myTasks;
         this.table = table;
         this.forms = forms;
@@ -69,16 +81,30 @@ public class NextStepFinder {
         this.currentUser = currentUser;
         this.dateFormatter = dateFormatter;
         this.messages = messages;
+        this.responsible = responsible;
+        this.team = team;
     }
 
     /** @param done task that the acting person has just completed */
     public NextStep after(String done) {
         TaskRow row = myTasks.load(done).row();
         List<TaskRow> open = table.openOf(row.businessKey(), null);
-        Optional<String> next =
-                open.stream().filter(this::offered).map(TaskRow::id).findFirst();
+        UUID person = currentUser.person();
+        UUID creating = row.createsInitiative() && !open.isEmpty() ? row.initiative() : null;
+        Map<String, UUID> given = creating == null ? Map.of() : responsible.byForm(creating);
+        Optional<TaskRow> next = open.stream()
+                .filter(it -> given.getOrDefault(it.form(), person).equals(person))
+                .sorted(Comparator.comparing(it -> !given.containsKey(it.form())))
+                .filter(this::offered)
+                .findFirst();
         if (next.isPresent()) {
-            return new NextStep(next.get(), message("inbox.completed.next"));
+            return new NextStep("/tasks/" + next.get().id(), message("inbox.completed.next"));
+        }
+        if (creating != null && team.has(creating, person)) {
+            TaskRow waiting = open.get(0);
+            return new NextStep(
+                    "/initiatives/" + creating,
+                    given.containsKey(waiting.form()) ? message("inbox.now", names.of(waiting)) : now(waiting));
         }
         Instant since = row.doneAt();
         // The holder of a seat does not see the work that their answer starts.
@@ -86,7 +112,7 @@ public class NextStepFinder {
         Optional<TaskRow> ahead = opened.stream().findFirst().or(() -> open.stream()
                 .filter(it -> !ShippedModels.hasForm(it.form()))
                 .findFirst());
-        return new NextStep(null, ahead.map(this::now).orElseGet(() -> message("inbox.completed")));
+        return new NextStep("/inbox", ahead.map(this::now).orElseGet(() -> message("inbox.completed")));
     }
 
     private boolean offered(TaskRow row) {

@@ -82,14 +82,14 @@ public class TaskDrafts {
     public PreparedForm taggedForm(String id) {
         LoadedTask task = myTasks.load(id);
         HandleTask.mustBeOpen(task.row());
-        tags.send(state(id, task.draft()));
+        tags.send(state(id, task.draftText()));
         return forms.prepareForDisplay(task);
     }
 
     /** Replaces the whole draft, for the REST API. Types are checked, completeness is not. */
     @Transactional
     public void replace(String id, @Nullable ObjectNode data) {
-        locks.lock(id);
+        locks.lockTask(id);
         LoadedTask task = myTasks.load(id);
         HandleTask.mustBeOpen(task.row());
         if (isTaken(task)) {
@@ -99,7 +99,7 @@ public class TaskDrafts {
             throw new StateConflict("problem.secret-draft");
         }
         PreparedForm form = forms.prepareForDisplay(task);
-        tags.replace(Target.NONE.with("id", id), () -> state(id, task.draft()), () -> {
+        tags.replace(Target.NONE.with("id", id), () -> state(id, task.draftText()), () -> {
             String accepted = submission
                     .acceptDraft(form.schema(), FormSubmission.required(data), form.initial())
                     .toString();
@@ -115,14 +115,8 @@ public class TaskDrafts {
     /** Merges a page's changes into the draft exactly as typed, including invalid values. Secret forms are not saved. */
     @Transactional
     public Merged save(String id, PreparedForm form, DraftInput input) {
-        locks.lock(id);
-        LoadedTask task = requireOpen(id);
-        if (isTaken(task)) {
-            throw input.automatic()
-                    ? StateConflict.harmless(
-                            "problem.draft-taken", name(task.row().assignee()))
-                    : new StateConflict("problem.task-taken");
-        }
+        locks.lockTask(id);
+        LoadedTask task = requireWritable(id, input.automatic());
         UUID person = currentUser.person();
         Draft stored = stored(task, form).orElse(null);
         Merged merged = input.mergeInto(stored, person);
@@ -133,10 +127,28 @@ public class TaskDrafts {
         return merged;
     }
 
+    /** Stores a draft that the caller has merged under the draft's lock. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void store(String id, Draft draft) {
+        requireWritable(id, true);
+        table.draft(id, currentUser.person(), clock.instant(), draft.data().toString(), draft.mergeState());
+    }
+
+    private LoadedTask requireWritable(String id, boolean automatic) {
+        LoadedTask task = requireOpen(id);
+        if (isTaken(task)) {
+            throw automatic
+                    ? StateConflict.harmless(
+                            "problem.draft-taken", name(task.row().assignee()))
+                    : new StateConflict("problem.task-taken");
+        }
+        return task;
+    }
+
     /** Whether nobody has written since this save. If so, nobody can until the transaction ends. */
     @Transactional(propagation = Propagation.MANDATORY)
     public boolean lockIfUnchanged(String id, PreparedForm form, Merged saved) {
-        locks.lock(id);
+        locks.lockTask(id);
         return table.find(id)
                 .flatMap(it -> stored(it, form))
                 .map(saved.draft()::hasSameContentAs)
@@ -144,11 +156,7 @@ public class TaskDrafts {
     }
 
     private Optional<Draft> stored(LoadedTask task, PreparedForm form) {
-        if (task.draft() == null || task.draftSavedBy() == null) {
-            return Optional.empty();
-        }
-        ObjectNode data = (ObjectNode) json.readTree(task.draft());
-        return Optional.of(Draft.read(form.schema(), form.initial(), data, task.mergeState(), task.draftSavedBy()));
+        return Optional.ofNullable(task.draft()).map(it -> it.read(form.schema(), form.initial(), json));
     }
 
     private LoadedTask requireOpen(String id) {

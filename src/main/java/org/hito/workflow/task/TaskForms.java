@@ -18,6 +18,7 @@ import org.hito.form.FormView;
 import org.hito.platform.Permission;
 import org.hito.platform.idempotency.Idempotency;
 import org.hito.workflow.draft.Draft;
+import org.hito.workflow.draft.StoredDraft;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.engine.DeployedForms.DeployedForm;
 import org.hito.workflow.prefill.EarlierAnswerFinder;
@@ -140,7 +141,7 @@ public class TaskForms {
         }
 
         /** Its data as a draft that no page has saved. */
-        Draft asDraft() {
+        public Draft asDraft() {
             return Draft.of(schema, initial, data);
         }
 
@@ -149,7 +150,7 @@ public class TaskForms {
             return data.equals(initial) ? data : readable(data);
         }
 
-        ObjectNode readable(ObjectNode typed) {
+        public ObjectNode readable(ObjectNode typed) {
             return FormDataValidator.check(schema, typed, initial, FormDataValidator.Mode.DRAFT)
                     .data();
         }
@@ -211,7 +212,16 @@ public class TaskForms {
 
     /** The form of a task, its options and initial data filled in. */
     PreparedForm prepareForDisplay(LoadedTask task) {
-        return prepareForDisplay(task, it -> localised(forms.latest(it)).title());
+        return prepareForDisplay(task, this::title);
+    }
+
+    /** The form of a task that the engine has not created, so that a failure is no incident. */
+    PreparedForm prepareAhead(LoadedTask task) {
+        return prepare(task, this::title);
+    }
+
+    private String title(String form) {
+        return localised(forms.latest(form)).title();
     }
 
     /**
@@ -321,7 +331,7 @@ public class TaskForms {
             DeployedForm form,
             FormPrefill prefill,
             ObjectNode initial,
-            @Nullable String draft,
+            @Nullable StoredDraft draft,
             StartFormSubject topic,
             Known known) {
         if (prefill.data() != null) {
@@ -347,7 +357,7 @@ public class TaskForms {
                 schema = schema.withRows(field.getKey(), field.getValue().size());
             }
         }
-        ObjectNode data = draft == null ? initial.deepCopy() : (ObjectNode) json.readTree(draft);
+        ObjectNode data = draft == null ? initial.deepCopy() : draft.answers(schema, initial, json);
         return new PreparedForm(form, schema, initial, data, topic, known.told());
     }
 

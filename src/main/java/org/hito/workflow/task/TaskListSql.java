@@ -110,6 +110,16 @@ final class TaskListSql {
                         FREE + " AND t.form <> ALL (:without)"));
     }
 
+    /** The tasks that are {@linkplain TaskRow#createsInitiative part of a creation phase}. */
+    static String ofPhases(Audience.PersonKeys personKeys, int rows) {
+        String ofPhase = "t.business_key = t.initiative::text";
+        String ofOwnTeams = " AND t.business_key = ANY (ARRAY(SELECT split_part(k, '@', 2) FROM " + KEYS + " k))";
+        return atMost(
+                rows,
+                OF_FEW.formatted(
+                        personKeys.inMany() ? ofPhase : ofPhase + ofOwnTeams, FREE, "", personKeys.to("a.key")));
+    }
+
     /** Selects the ids of those due before {@code :dueBefore}: all of them, or at least as many as the cap. */
     static String ids(Audience.PersonKeys personKeys, int cap) {
         return atMost(

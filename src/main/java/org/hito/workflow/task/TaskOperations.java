@@ -167,6 +167,12 @@ public class TaskOperations {
 
     private record OpenIn(Set<UUID> initiatives) {}
 
+    /** The open and completed tasks under these business keys, oldest first. */
+    @Transactional(propagation = Propagation.SUPPORTS)
+    public List<TaskRow> ofRecords(Collection<String> businessKeys) {
+        return table.ofRecords(businessKeys);
+    }
+
     /** The open tasks of these projects, by due date. */
     @Transactional(propagation = Propagation.SUPPORTS)
     public List<TaskRow> openInProjects(Collection<UUID> projects) {

@@ -67,7 +67,7 @@ public class TaskProjection implements TaskWatcher {
 
     @Override
     public void deleted(DelegateTask task) {
-        table.cancelled(task.getId());
+        table.cancelled(task.getId()).ifPresent(it -> events.publishEvent(new TaskWithdrawn(it, Set.of())));
     }
 
     @Override
@@ -191,6 +191,9 @@ public class TaskProjection implements TaskWatcher {
                 route.routing(),
                 term,
                 before.partOf());
+        if (!form.equals(before.form())) {
+            events.publishEvent(new TaskWithdrawn(before, Set.of()));
+        }
         if (!row.equals(before)) {
             table.update(row);
         }
@@ -205,6 +208,7 @@ public class TaskProjection implements TaskWatcher {
         }
         Set<UUID> holders = router.holders(audience);
         Set<UUID> notified = router.holders(previous);
+        events.publishEvent(new TaskWithdrawn(row, holders));
         table.changeAudience(row.id(), audience, holders);
         auditLog.record(TaskRecords.entry(
                 row,

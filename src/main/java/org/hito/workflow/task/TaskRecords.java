@@ -23,9 +23,13 @@ class TaskRecords implements RecordDeclaration {
             """
             SELECT data FROM inbox_draft WHERE task = :task
             UNION ALL SELECT merge_state FROM inbox_draft WHERE task = :task AND merge_state IS NOT NULL
+            UNION ALL SELECT concat(s.data, s.merge_state) FROM inbox_task t JOIN inbox_step_draft s USING (initiative, form) WHERE t.id = :task
             UNION ALL SELECT e.data FROM inbox_task t JOIN inbox_entry e ON e.business_key = t.business_key AND e.form = t.form
               WHERE t.id = :task
             """;
+
+    private static final String STEP_FILES =
+            "SELECT concat(data, merge_state) FROM inbox_step_draft WHERE initiative = CAST(:id AS uuid) AND form = :step";
 
     private final TaskTable table;
     private final TaskNames names;
@@ -61,7 +65,9 @@ class TaskRecords implements RecordDeclaration {
                         .events(FORM, WorkflowAuditEvents.TASK_SUBMITTED)
                         .address("/tasks/{id}")
                         .files(PageFiles.onPage("/tasks/{task}", FILES)
-                                .ofInitiative("SELECT initiative FROM inbox_task WHERE id = :task")),
+                                .ofInitiative("SELECT initiative FROM inbox_task WHERE id = :task"))
+                        .files(PageFiles.onPage("/initiatives/{id}/steps/{step}", STEP_FILES))
+                        .files(PageFiles.onPage("/initiatives/{id}/steps/{step}/draft", STEP_FILES)),
                 RecordType.withoutTable("process-history").events(WorkflowAuditEvents.AUDIT_EARLIER_STEPS_RECORDED));
     }
 

@@ -51,7 +51,12 @@ public record TaskRow(
         FALLBACK
     }
 
-    TaskFacts facts() {
+    /** Whether the task belongs to the creation phases, whose processes have their initiative as their business key. */
+    public boolean createsInitiative() {
+        return initiative != null && businessKey.equals(initiative.toString());
+    }
+
+    public TaskFacts facts() {
         return new TaskFacts(id, process, businessKey, kebab(), form, initiative, seat);
     }
 

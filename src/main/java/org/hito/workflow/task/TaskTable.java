@@ -14,9 +14,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.initiative.Team;
 import org.hito.platform.AsOfTime;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
+import org.hito.workflow.draft.StoredDraft;
 import org.hito.workflow.engine.DeployedForms.DeployedForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.RowMapper;
@@ -36,6 +38,17 @@ class TaskTable {
               ARRAY(SELECT a.key FROM inbox_audience a WHERE a.task = t.task))) AS key
             ORDER BY key
             """;
+
+    /** The condition that the task {@code t} starts with the step's draft {@code s}. It never passes to outsiders alone. */
+    private static final String STARTS_WITH =
+            """
+            s.initiative = t.initiative AND t.business_key = s.initiative::text AND s.form = t.form
+              AND s.part_of = coalesce(t.part_of, t.process) AND NOT t.per_member
+              AND (t.routing IS NULL OR EXISTS (
+                SELECT 1 FROM inbox_audience a JOIN %s m ON m.initiative = t.initiative
+                WHERE a.task = t.id AND a.key IN (lower(m.role) || '@' || m.initiative, 'named@' || m.person)))
+            """
+                    .formatted(Team.TODAY);
 
     private final JdbcClient jdbc;
 
@@ -163,24 +176,28 @@ class TaskTable {
     Optional<LoadedTask> find(String id) {
         return RequestCache.read(new One(id), () -> jdbc.sql(
                         """
-                        SELECT t.*, d.data AS draft, d.merge_state, d.saved_by, d.saved_at, e.data AS entered,
+                        SELECT t.*, d.*, e.data AS entered,
                           (SELECT array_agg(a.key) FROM inbox_audience a WHERE a.task = t.id) AS audience
-                        FROM inbox_task t LEFT JOIN inbox_draft d ON d.task = t.id
+                        FROM inbox_task t LEFT JOIN LATERAL (
+                          SELECT data, merge_state, saved_by, saved_at, false AS changes_only FROM inbox_draft WHERE task = t.id
+                          UNION ALL SELECT s.data, s.merge_state, s.saved_by, s.saved_at, true FROM inbox_step_draft s
+                          WHERE t.state = 'OPEN' AND %s
+                          ORDER BY changes_only LIMIT 1) d ON true
                         LEFT JOIN LATERAL (
                           SELECT * FROM inbox_entry e WHERE e.initiative = t.initiative AND e.form = t.form AND t.seat IS NULL
                             AND e.business_key = t.business_key AND e.process = t.process AND e.part_of IS NOT DISTINCT FROM t.part_of AND NOT e.per_member
                           ORDER BY e.at DESC, e.id LIMIT 1) e ON true
                         WHERE t.id = ?
-                        """)
+                        """
+                                .formatted(STARTS_WITH))
                 .param(id)
                 .query((row, n) -> new LoadedTask(
                         ROW.mapRow(row, n),
                         List.of((String[]) row.getArray("audience").getArray()),
                         row.getString("entered"),
-                        row.getString("draft"),
-                        row.getString("merge_state"),
-                        row.getObject("saved_by", UUID.class),
-                        instant(row, "saved_at")))
+                        row.getString("data") == null
+                                ? null
+                                : Rows.of(StoredDraft.class).mapRow(row, n)))
                 .optional());
     }
 
@@ -222,6 +239,22 @@ class TaskTable {
                         "SELECT * FROM inbox_task WHERE state = 'OPEN' AND business_key = :key AND (:seat::uuid IS NULL OR seat = :seat::uuid)")
                 .param("key", businessKey)
                 .param("seat", seat)
+                .query(ROW)
+                .list();
+    }
+
+    /** The open and completed tasks under these business keys, oldest first. */
+    List<TaskRow> ofRecords(Collection<String> businessKeys) {
+        return jdbc.sql(
+                        "SELECT * FROM inbox_task WHERE business_key = ANY (?) AND state <> 'CANCELLED' ORDER BY created, id")
+                .param(businessKeys.toArray(String[]::new))
+                .query(ROW)
+                .list();
+    }
+
+    List<TaskRow> ofPhases(Audience.PersonKeys personKeys, int rows) {
+        return personKeys
+                .bind(jdbc.sql(TaskListSql.ofPhases(personKeys, rows)))
                 .query(ROW)
                 .list();
     }
@@ -334,9 +367,12 @@ class TaskTable {
                                   FROM done
                                 ), undrafted AS (
                                   DELETE FROM inbox_draft USING done WHERE inbox_draft.task = done.id
-                                )
+                                ), used AS (
+                          DELETE FROM inbox_step_draft s USING done t WHERE %s
+                        )
                                 SELECT count(*) FROM done
-                                """)
+                                """
+                                        .formatted(STARTS_WITH))
                         .param("at", Timestamp.from(at))
                         .param("person", person)
                         .param("id", id)
@@ -359,22 +395,26 @@ class TaskTable {
                 .update();
     }
 
+    /** The task's own draft replaces the one that it started with. */
     void draft(String id, UUID person, Instant at, String data, @Nullable String mergeState) {
         jdbc.sql(
                         """
+                        WITH used AS (DELETE FROM inbox_step_draft s USING inbox_task t WHERE t.id = ? AND %s)
                         INSERT INTO inbox_draft (task, data, saved_by, saved_at, merge_state) VALUES (?, ?, ?, ?, ?)
                         ON CONFLICT (task) DO UPDATE SET data = excluded.data, saved_by = excluded.saved_by, saved_at = excluded.saved_at,
                           merge_state = excluded.merge_state
-                        """)
-                .params(id, data, person, Timestamp.from(at))
+                        """
+                                .formatted(STARTS_WITH))
+                .params(id, id, data, person, Timestamp.from(at))
                 .param(mergeState)
                 .update();
     }
 
-    void cancelled(String id) {
-        jdbc.sql("UPDATE inbox_task SET state = 'CANCELLED' WHERE id = ? AND state = 'OPEN'")
+    Optional<TaskRow> cancelled(String id) {
+        return jdbc.sql("UPDATE inbox_task SET state = 'CANCELLED' WHERE id = ? AND state = 'OPEN' RETURNING *")
                 .param(id)
-                .update();
+                .query(ROW)
+                .optional();
     }
 
     /** Returns false if the task is closed or another user has claimed it. */

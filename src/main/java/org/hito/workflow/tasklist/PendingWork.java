@@ -3,9 +3,13 @@ package org.hito.workflow.tasklist;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -17,6 +21,8 @@ import org.hito.workflow.deadline.Deadline;
 import org.hito.workflow.deadline.Deadlines;
 import org.hito.workflow.deadline.Urgency;
 import org.hito.workflow.task.MyTasks;
+import org.hito.workflow.teamwork.StepTodos;
+import org.hito.workflow.teamwork.Todo;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -26,6 +32,9 @@ public class PendingWork {
 
     private static final String TASK = "TASK";
 
+    /** More open steps than one person has in a chamber of twenty initiatives. Any others are listed by their due date. */
+    private static final int MOST_STEPS = 20;
+
     /** @param position the cursor after this item in its own list */
     private record Entry(PendingItem item, Cursor position) {}
 
@@ -33,12 +42,14 @@ public class PendingWork {
     private final Deadlines deadlines;
     private final CommunityCalendar calendar;
     private final Clock clock;
+    private final StepTodos stepTodos;
 
-    PendingWork(MyTasks tasks, Deadlines deadlines, CommunityCalendar calendar, Clock clock) {
+    PendingWork(MyTasks tasks, Deadlines deadlines, CommunityCalendar calendar, Clock clock, StepTodos stepTodos) {
         this.tasks = tasks;
         this.deadlines = deadlines;
         this.calendar = calendar;
         this.clock = clock;
+        this.stepTodos = stepTodos;
     }
 
     public List<String> types() {
@@ -58,11 +69,24 @@ public class PendingWork {
         return new TaskListFilter(Objects.toString(type, ""), initiative, due, Objects.toString(scope, ""));
     }
 
+    /** The list for people, in which the open steps come first. */
+    public PageOf<PendingItem> page(TaskListFilter filter, OpenSteps steps, @Nullable String after, int limit) {
+        boolean first = after == null || after.isEmpty();
+        int room = first ? Math.max(1, limit - steps.items().size()) : limit;
+        return page(filter, steps.ids(), after, room).with(it -> first ? steps.before(it) : it);
+    }
+
     public PageOf<PendingItem> page(TaskListFilter filter, @Nullable String after, int limit) {
+        return page(filter, Set.of(), after, limit);
+    }
+
+    private PageOf<PendingItem> page(TaskListFilter filter, Set<String> without, @Nullable String after, int limit) {
+        int rows = limit + without.size() + 1;
         Cursor cursor = Objects.requireNonNullElse(Cursor.parse(after, 2), Cursor.of("", ""));
         String afterTask = cursor.part(0);
         String afterDeadline = cursor.part(1);
-        List<Entry> merged = byDueDate(tasks(filter, afterTask, limit + 1), deadlines(filter, afterDeadline, limit + 1))
+        List<Entry> merged = byDueDate(tasks(filter, afterTask, rows), deadlines(filter, afterDeadline, rows))
+                .filter(it -> !without.contains(it.item().id()))
                 .toList();
         List<Entry> shown = merged.subList(0, Math.min(limit, merged.size()));
         for (Entry entry : shown) {
@@ -77,14 +101,58 @@ public class PendingWork {
                 merged.size() > limit ? Cursor.of(afterTask, afterDeadline).encoded() : null);
     }
 
-    /** The first rows of the unfiltered list, without the tasks that the caller shows elsewhere. */
+    /** A step that was given to somebody is due on its target date. */
+    public OpenSteps openSteps() {
+        List<MyTasks.TaskView> open = tasks.ofPhases(MOST_STEPS);
+        List<Todo> todos =
+                stepTodos.in(open.stream().map(PendingWork::initiative).toList());
+        List<PendingItem> items = new ArrayList<>();
+        Set<String> listed = new HashSet<>();
+        for (MyTasks.TaskView task : open) {
+            Optional<Todo> todo = todos.stream()
+                    .filter(it -> !it.done()
+                            && it.initiative().equals(initiative(task))
+                            && task.form().equals(it.step()))
+                    .findFirst();
+            items.add(todo.map(it -> item(task, it)).orElseGet(() -> item(task)));
+            listed.add(task.id());
+            todo.ifPresent(it -> listed.add(it.id().toString()));
+        }
+        return new OpenSteps(items, listed);
+    }
+
+    private static UUID initiative(MyTasks.TaskView step) {
+        return Objects.requireNonNull(step.initiative()).id();
+    }
+
+    private PendingItem item(MyTasks.TaskView step, Todo todo) {
+        PendingItem task = item(step);
+        return new PendingItem(
+                TASK,
+                task.id(),
+                task.title(),
+                task.about() + " · " + todo.assigneeName(),
+                todo.due(),
+                calendar.past(todo.due()),
+                task.claimed(),
+                task.url());
+    }
+
+    /** The open steps and the first rows of the unfiltered list, without the tasks that the caller shows elsewhere. */
     public List<PendingItem> mostUrgent(int limit, Predicate<MyTasks.TaskView> shownElsewhere) {
         Stream<Entry> first = tasks.page(null, MyTasks.Scope.BOTH, null, limit).items().stream()
                 .filter(shownElsewhere.negate())
                 .map(it -> new Entry(item(it), it.cursor()));
-        return byDueDate(first, deadlines(new TaskListFilter("", null, null, ""), "", limit))
-                .limit(limit)
+        List<PendingItem> urgent = byDueDate(first, deadlines(new TaskListFilter("", null, null, ""), "", limit))
                 .map(Entry::item)
+                .toList();
+        if (urgent.isEmpty()) {
+            return urgent;
+        }
+        OpenSteps steps = openSteps();
+        // Steps never push out all that is overdue.
+        return steps.before(urgent).stream()
+                .limit(Math.max(limit, steps.items().size() + limit / 2))
                 .toList();
     }
 

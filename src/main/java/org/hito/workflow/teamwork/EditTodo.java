@@ -48,7 +48,7 @@ class EditTodo implements FormCommand<Todo, Todo>, Edit<Todo> {
 
     @Override
     public Permission permission(Todo todo) {
-        return todos.permissionWhileOpen(todo);
+        return todos.permissionWhileOpen(todo).and(Todos.permissionToEdit(todo));
     }
 
     @Override

@@ -43,6 +43,10 @@ public class TeamworkCorrections {
         return todos.permission(todos.get(todo.toString()));
     }
 
+    public Permission todoCorrection(UUID todo) {
+        return Todos.permissionToEdit(todos.get(todo.toString()));
+    }
+
     public FormPrefill todoOptions(UUID initiative) {
         return new FormPrefill(null, todos.formOptions(initiative));
     }

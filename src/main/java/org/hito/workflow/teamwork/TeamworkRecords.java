@@ -36,7 +36,8 @@ class TeamworkRecords implements RecordDeclaration {
             .audited("todoCreator", "created_by", Todo::createdBy)
             .auditedOrganisation("organisation", "organisation", Todo::organisation)
             .audited("recurrence", "repeats", Todo::repeats)
-            .audited("todoRepeatDay", "repeat_day", Todo::repeatDay);
+            .audited("todoRepeatDay", "repeat_day", Todo::repeatDay)
+            .audited("form", "step", Todo::step);
 
     static final RecordType<TeamComment> COMMENTS = RecordType.simple(
                     "team-comment", "inbox_comment", TeamComment::initiative)

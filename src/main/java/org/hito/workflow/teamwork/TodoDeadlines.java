@@ -14,7 +14,11 @@ class TodoDeadlines implements DeadlineSource {
 
     @Override
     public String rows() {
-        return "SELECT id, due AS day, title, initiative, '/todos/' || id AS path, assignee FROM inbox_todo WHERE NOT done";
+        return """
+                SELECT id, due AS day, title, initiative, assignee,
+                  coalesce('/initiatives/' || initiative || '/steps/' || step, '/todos/' || id) AS path
+                FROM inbox_todo WHERE NOT done
+                """;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package org.hito.workflow.teamwork;
 
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -100,6 +101,36 @@ class TodoTable {
                 form.due(),
                 name(repeats),
                 id);
+    }
+
+    List<Todo> ofSteps(Collection<UUID> initiatives) {
+        return jdbc.sql(ALL + "WHERE t.initiative = ANY (?) AND t.step IS NOT NULL")
+                .param(initiatives.toArray(UUID[]::new))
+                .query(ROW)
+                .list();
+    }
+
+    /** Adds the to-do of a step, or changes and reopens the one that it has. */
+    Todo putForStep(String step, NewTodo todo) {
+        return change(
+                """
+                INSERT INTO inbox_todo (id, initiative, step, title, details, assignee, due, created_by, done)
+                VALUES (?, ?, ?, ?, ?, ?, ?, ?, false)
+                ON CONFLICT (initiative, step) WHERE step IS NOT NULL
+                DO UPDATE SET assignee = excluded.assignee, due = excluded.due, done = false
+                """,
+                UUID.randomUUID(),
+                todo.initiative(),
+                step,
+                todo.title(),
+                todo.details(),
+                todo.assignee(),
+                todo.occurrence().due(),
+                todo.createdBy());
+    }
+
+    Todo detachFromStep(UUID id) {
+        return change("UPDATE inbox_todo SET step = NULL, done = true WHERE id = ?", id);
     }
 
     Todo moveTo(UUID id, UUID organisation) {

@@ -89,6 +89,11 @@ public class Todos implements SubjectLoader<Todo> {
         return permission(todo).unless(todo.done(), () -> StateConflict.harmless("problem.todo-done"));
     }
 
+    /** Only the page of its phase knows who may do a step. */
+    static Permission permissionToEdit(Todo todo) {
+        return Permission.granted().unless(todo.step() != null, () -> new StateConflict("problem.todo-of-step"));
+    }
+
     Map<String, List<FormOption>> formOptions(UUID initiative) {
         return Map.of(
                 "colleagues",

@@ -52,6 +52,7 @@ class HistoryTablesTest {
             "inbox_notice_dismissed",
             "inbox_saved_filter",
             "inbox_start_draft",
+            "inbox_step_draft",
             "integration_event",
             "integration_delivery",
             "integration_webhook",

@@ -233,14 +233,14 @@ class TaskSubmissionPages {
     }
 
     /**
-     * Redirects to the user's next task for the same record, or else to the task list. A flash message says what others do
+     * Redirects to the user's next task for the same record, or else to the remaining work. A flash message says what others do
      * now.
      */
     private String next(String done, RedirectAttributes flash) {
         NextStepFinder.NextStep nextStep = nextStepFinder.after(done);
         flash.addFlashAttribute("notice", nextStep.said());
         flash.addFlashAttribute("noticeTone", "good");
-        return nextStep.task() == null ? "redirect:/inbox" : "redirect:/tasks/" + nextStep.task();
+        return "redirect:" + nextStep.path();
     }
 
     private static @Nullable String subject(TaskDetails task) {

@@ -15,6 +15,7 @@ import org.hito.platform.list.RecordList;
 import org.hito.platform.web.ListExport;
 import org.hito.workflow.task.InAppNotifications;
 import org.hito.workflow.task.PendingActionCollector;
+import org.hito.workflow.tasklist.OpenSteps;
 import org.hito.workflow.tasklist.PendingItem;
 import org.hito.workflow.tasklist.PendingWork;
 import org.hito.workflow.tasklist.SavedView;
@@ -97,8 +98,9 @@ class TaskListPage {
     }
 
     private RecordList<PendingItem> list(TaskListFilter filter, InitiativeChoice choice) {
-        RecordList<PendingItem> list =
-                lists.of("tasks", new PagedSource<PendingItem>((after, limit) -> work.page(filter, after, limit)));
+        OpenSteps steps = filter.query().isEmpty() ? work.openSteps() : OpenSteps.NONE;
+        RecordList<PendingItem> list = lists.of(
+                "tasks", new PagedSource<PendingItem>((after, limit) -> work.page(filter, steps, after, limit)));
         list.text("title", PendingItem::title).link(PendingItem::url);
         list.text("pending-type", it -> ListExport.text("deadline.kind." + it.type()))
                 .note(it -> it.claimed() ? ListExport.text("inbox.taken") : null);
@@ -110,7 +112,7 @@ class TaskListPage {
                 .filter(PageFilter.select("due", "pending.due", TaskListFilter.DueWithin.values(), "pending.due"))
                 .filter(PageFilter.select(
                         "scope", "pending.scope", options(List.of("mine", "available"), "pending.scope.")))
-                .groupedBy(it -> "pending.group." + work.urgency(it))
+                .groupedBy(it -> steps.includes(it) ? "pending.group.steps" : "pending.group." + work.urgency(it))
                 .empty("inbox", "inbox.empty.title", "inbox.empty.text");
     }
 

@@ -80,7 +80,7 @@ class TodoPages {
                         called));
         list(todos.createdByMe(), true)
                 .action("todo.complete", "/todos/complete")
-                .editable(it -> it.path() + "/edit")
+                .editable(it -> it.step() == null ? it.path() + "/edit" : null)
                 .writable(true)
                 .addTo(model);
         return "workflow/todos-created";
@@ -96,7 +96,7 @@ class TodoPages {
         model.addAttribute("mayAdd", mayAdd);
         Predicate<Todo> changeable = todos.changeableIn(initiative.id());
         list.records("todo", initiative.id(), Todo::id)
-                .editable(it -> !done && changeable.test(it) ? it.path() + "/edit" : null)
+                .editable(it -> !done && it.step() == null && changeable.test(it) ? it.path() + "/edit" : null)
                 .action(done ? "todo.reopen" : "todo.complete", done ? "/todos/reopen" : "/todos/complete")
                 .writable(mayAdd)
                 .addTo(model);

@@ -1,0 +1,74 @@
+package org.hito.creation.progress;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.Phase;
+import org.hito.workflow.task.NextStepFinder;
+import org.hito.workflow.task.TaskOperations;
+import org.hito.workflow.task.TaskRow;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Says in one sentence whom a phase waits for, or when it can be written. */
+@Component
+class PhaseStatusTexts {
+
+    private final TaskOperations tasks;
+    private final ObjectProvider<NextStepFinder.AssigneeNames> assigneeNames;
+    private final MessageSource messages;
+
+    PhaseStatusTexts(
+            TaskOperations tasks, ObjectProvider<NextStepFinder.AssigneeNames> assigneeNames, MessageSource messages) {
+        this.tasks = tasks;
+        this.assigneeNames = assigneeNames;
+        this.messages = messages;
+    }
+
+    String of(PhaseProgress progress, List<StepRow> rows) {
+        Initiative initiative = progress.initiative();
+        Phase phase = progress.phase();
+        if (progress.milestone().status().approved()) {
+            return text(progress.milestone().broughtIn() ? "phase.status.brought-in" : "phase.status.approved");
+        }
+        if (!initiative.atWork()) {
+            return text("phase.status." + initiative.status());
+        }
+        if (!progress.milestone().status().open()) {
+            return text("phase.status.council");
+        }
+        if (!WritablePhases.current(initiative).equals(Optional.of(phase))) {
+            if (progress.milestone().round() > 0) {
+                return text("phase.status.reopened");
+            }
+            boolean writable = WritablePhases.writable(initiative).equals(Optional.of(phase));
+            return text(writable ? "phase.status.ahead" : "problem.step.later-phase", phase.number() - 1);
+        }
+        return rows.stream()
+                .filter(it -> it.state() == StepState.OPEN)
+                .findFirst()
+                .map(this::waitsFor)
+                .orElseGet(() -> withoutOpenStep(initiative));
+    }
+
+    private String waitsFor(StepRow row) {
+        TaskRow task = row.step().open().get(0);
+        String names = row.responsible() != null && task.assignee() == null
+                ? row.responsible().displayName()
+                : assigneeNames.stream().flatMap(it -> it.names(task).stream()).collect(Collectors.joining(", "));
+        return text(names.isEmpty() ? "phase.status.nobody" : "phase.status.person", row.title(), names);
+    }
+
+    private String withoutOpenStep(Initiative initiative) {
+        boolean advisers = tasks.openIn(initiative.id()).stream()
+                .anyMatch(it -> it.process().equals("advisory-opinion") && it.project() == null);
+        return text(advisers ? "phase.status.advisers" : "phase.status.automatic");
+    }
+
+    private String text(String key, Object... args) {
+        return messages.getMessage(key, args, LocaleContextHolder.getLocale());
+    }
+}

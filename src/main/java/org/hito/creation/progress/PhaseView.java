@@ -1,0 +1,65 @@
+package org.hito.creation.progress;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.hito.creation.check.Requirement;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.Milestone;
+import org.hito.initiative.Phase;
+import org.hito.workflow.task.TaskRow;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the page of a phase shows. Councils and advisers get only the count and the date.
+ *
+ * @param status whom the phase waits for, or why it cannot be written
+ * @param next the reader's next thing to do
+ * @param phases the pages of all four phases
+ */
+public record PhaseView(
+        Milestone milestone,
+        StepCount count,
+        @Nullable String status,
+        @Nullable Link next,
+        List<StepRow> rows,
+        List<Check> checks,
+        Map<Phase, String> phases,
+        LocalDate today) {
+
+    public record Link(String label, String url) {}
+
+    /**
+     * One point of what the milestone needs.
+     *
+     * @param step the name of the step that answers it
+     * @param link where it can be closed; null if it can only be justified
+     */
+    public record Check(String text, Requirement.State state, @Nullable String step, @Nullable Link link) {
+
+        public String icon() {
+            return switch (state) {
+                case MET -> "circle-check";
+                case MISSING -> "alert-triangle";
+                case UNANSWERED -> "circle-dashed";
+            };
+        }
+    }
+
+    public Phase phase() {
+        return milestone.phase();
+    }
+
+    /** Whether it has a row for this open task. */
+    public boolean lists(TaskRow task) {
+        return rows.stream().flatMap(it -> it.step().open().stream()).anyMatch(it -> it.id()
+                .equals(task.id()));
+    }
+
+    /** The current phase is on the initiative's overview. */
+    static String path(Initiative initiative, Phase phase) {
+        return "/initiatives/" + initiative.id()
+                + (WritablePhases.current(initiative).equals(Optional.of(phase)) ? "" : "/phases/" + phase);
+    }
+}

@@ -1,0 +1,116 @@
+package org.hito.creation.progress;
+
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.hito.creation.check.MilestoneRequirements;
+import org.hito.creation.check.Requirement;
+import org.hito.creation.progress.PhaseView.Check;
+import org.hito.creation.progress.PhaseView.Link;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.Phase;
+import org.hito.platform.CommunityCalendar;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Builds the page of a phase. The caller checks that the user can see the initiative. */
+@Component
+public class PhaseViews {
+
+    private final InitiativeAccess access;
+    private final ProgressReader reader;
+    private final StepRows stepRows;
+    private final MilestoneRequirements requirements;
+    private final PhaseStatusTexts statusTexts;
+    private final CommunityCalendar calendar;
+    private final MessageSource messages;
+
+    PhaseViews(
+            InitiativeAccess access,
+            ProgressReader reader,
+            StepRows stepRows,
+            MilestoneRequirements requirements,
+            PhaseStatusTexts statusTexts,
+            CommunityCalendar calendar,
+            MessageSource messages) {
+        this.access = access;
+        this.reader = reader;
+        this.stepRows = stepRows;
+        this.requirements = requirements;
+        this.statusTexts = statusTexts;
+        this.calendar = calendar;
+        this.messages = messages;
+    }
+
+    /** The phase that leads the overview. Empty unless the initiative is in creation. */
+    public Optional<PhaseView> current(Initiative initiative) {
+        return WritablePhases.current(initiative).map(it -> of(initiative, it));
+    }
+
+    public PhaseView of(Initiative initiative, Phase phase) {
+        PhaseProgress progress = reader.of(initiative, phase);
+        if (access.sight(initiative).submittedOnly()) {
+            return new PhaseView(
+                    progress.milestone(),
+                    progress.count(),
+                    null,
+                    null,
+                    List.of(),
+                    List.of(),
+                    Map.of(),
+                    calendar.today());
+        }
+        List<StepRow> rows = stepRows.of(progress);
+        Optional<StepRow> next = NextStepRule.among(rows);
+        Map<Phase, String> phases = new EnumMap<>(Phase.class);
+        Stream.of(Phase.values()).forEach(it -> phases.put(it, PhaseView.path(initiative, it)));
+        return new PhaseView(
+                progress.milestone(),
+                progress.count(),
+                next.filter(it -> it.state() == StepState.OPEN).isPresent() ? null : statusTexts.of(progress, rows),
+                next.map(this::button).or(() -> nextPhase(initiative, phase)).orElse(null),
+                rows,
+                requirements.of(initiative, phase, progress.definition()).stream()
+                        .map(it -> check(it, rows))
+                        .toList(),
+                phases,
+                calendar.today());
+    }
+
+    private Link button(StepRow row) {
+        return new Link(
+                row.state() == StepState.OPEN ? row.title() : text("phase.next." + row.state(), row.title()),
+                row.url());
+    }
+
+    private Optional<Link> nextPhase(Initiative initiative, Phase phase) {
+        return phase.next()
+                .filter(it -> !initiative.milestone(phase).status().approved()
+                        && WritablePhases.permission(initiative, it).isGranted())
+                .filter(it -> access.sight(initiative) == InitiativeAccess.Sight.TEAM)
+                .map(it -> new Link(text("phase.next.phase", it.numeral()), PhaseView.path(initiative, it)));
+    }
+
+    private Check check(Requirement requirement, List<StepRow> rows) {
+        Optional<StepRow> row = rows.stream()
+                .filter(it -> it.step().form().equals(requirement.step()))
+                .findFirst();
+        Optional<Link> link = row.filter(it -> it.state() != StepState.WAIVED)
+                .map(it -> new Link(
+                        it.title(), it.state() == StepState.DONE ? it.step().path() + "?correct=true" : it.url()))
+                .or(() -> Optional.ofNullable(requirement.url()).map(it -> new Link(text("phase.check.resolve"), it)));
+        return new Check(
+                requirement.text(),
+                requirement.state(),
+                row.map(it -> it.step().name()).orElse(null),
+                link.orElse(null));
+    }
+
+    private String text(String key, Object... args) {
+        return messages.getMessage(key, args, LocaleContextHolder.getLocale());
+    }
+}

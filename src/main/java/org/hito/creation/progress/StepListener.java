@@ -1,0 +1,86 @@
+package org.hito.creation.progress;
+
+import java.util.Objects;
+import java.util.UUID;
+import org.hito.council.item.ItemKind;
+import org.hito.council.round.RoundClosed;
+import org.hito.council.rule.Outcome;
+import org.hito.creation.phase.PhaseModels;
+import org.hito.initiative.Initiatives;
+import org.hito.initiative.Phase;
+import org.hito.workflow.step.DeployedSteps;
+import org.hito.workflow.step.StepDraftTable;
+import org.hito.workflow.task.PlannedTask;
+import org.hito.workflow.task.PlannedTasks;
+import org.hito.workflow.task.TaskRow;
+import org.hito.workflow.task.TaskSubmitted;
+import org.hito.workflow.task.TaskWithdrawn;
+import org.hito.workflow.teamwork.StepTodos;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+
+/** Keeps the drafts and the to-dos of steps in line with what the engine and the council do. */
+@Component
+class StepListener {
+
+    private final StepDraftTable drafts;
+    private final StepTodos todos;
+    private final PlannedTasks plannedTasks;
+    private final DeployedSteps steps;
+    private final Initiatives initiatives;
+    private final ProgressReader reader;
+
+    StepListener(
+            StepDraftTable drafts,
+            StepTodos todos,
+            PlannedTasks plannedTasks,
+            DeployedSteps steps,
+            Initiatives initiatives,
+            ProgressReader reader) {
+        this.drafts = drafts;
+        this.todos = todos;
+        this.plannedTasks = plannedTasks;
+        this.steps = steps;
+        this.initiatives = initiatives;
+        this.reader = reader;
+    }
+
+    @EventListener
+    void on(TaskSubmitted event) {
+        TaskRow task = event.task();
+        PhaseModels.phase(task.partOf()).ifPresent(phase -> {
+            UUID initiative = Objects.requireNonNull(task.initiative());
+            boolean submission = task.form().equals(StepStates.SUBMISSION);
+            todos.complete(
+                    initiative,
+                    step -> submission ? !isInNextPhase(initiative, phase, step) : step.equals(task.form()));
+        });
+    }
+
+    /** The submission ends the to-dos of steps that were skipped. Those given out during an earlier vote stay. */
+    private boolean isInNextPhase(UUID initiative, Phase phase, String step) {
+        return phase.next()
+                .flatMap(it -> reader.of(initiatives.get(initiative), it).step(step))
+                .isPresent();
+    }
+
+    /** The team's draft outlives its task. That of a review does not. */
+    @EventListener
+    void on(TaskWithdrawn event) {
+        TaskRow task = event.task();
+        if (PhaseModels.phase(task.partOf()).isPresent()
+                && !StepStates.PROCEDURAL.contains(task.form())
+                && steps.of(task.processDefinition()).stream()
+                        .anyMatch(it -> it.form().equals(task.form()) && !it.personal())) {
+            drafts.keep(event, plannedTasks.isForTeamRoles(PlannedTask.of(task)));
+        }
+    }
+
+    @EventListener
+    void on(RoundClosed event) {
+        boolean approved = event.outcome() == Outcome.APPROVED || event.outcome() == Outcome.APPROVED_WITH_CONDITIONS;
+        if (approved && event.kind() == ItemKind.MILESTONE && event.initiative() != null && event.phase() != null) {
+            drafts.deleteAll(event.initiative(), PhaseModels.process(event.phase()));
+        }
+    }
+}

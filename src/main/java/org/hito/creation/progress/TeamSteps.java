@@ -1,0 +1,162 @@
+package org.hito.creation.progress;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.creation.phase.PhaseModels;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.Phase;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.Ids;
+import org.hito.platform.NotFound;
+import org.hito.workflow.draft.DraftLocks;
+import org.hito.workflow.engine.Models;
+import org.hito.workflow.step.StepDraftTable;
+import org.hito.workflow.task.MyTasks;
+import org.hito.workflow.task.PlannedTask;
+import org.hito.workflow.task.PlannedTasks;
+import org.hito.workflow.task.TaskRow;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Finds the steps of an initiative for its team and for auditors. For anybody else they do not exist. */
+@Component
+public class TeamSteps implements SubjectLoader<TeamStep> {
+
+    private static final String NOT_FOUND = "problem.step.unknown";
+
+    private final InitiativeAccess access;
+    private final ProgressReader reader;
+    private final PlannedTasks plannedTasks;
+    private final MyTasks myTasks;
+    private final StepDraftTable drafts;
+    private final DraftLocks locks;
+    private final Models models;
+    private final CurrentUser currentUser;
+
+    TeamSteps(
+            InitiativeAccess access,
+            ProgressReader reader,
+            PlannedTasks plannedTasks,
+            MyTasks myTasks,
+            StepDraftTable drafts,
+            DraftLocks locks,
+            Models models,
+            CurrentUser currentUser) {
+        this.access = access;
+        this.reader = reader;
+        this.plannedTasks = plannedTasks;
+        this.myTasks = myTasks;
+        this.drafts = drafts;
+        this.locks = locks;
+        this.models = models;
+        this.currentUser = currentUser;
+    }
+
+    public Initiative initiative(String id) {
+        Initiative initiative = access.visible(Ids.ofInitiative(id));
+        if (access.sight(initiative).submittedOnly()) {
+            throw new NotFound(NOT_FOUND);
+        }
+        return initiative;
+    }
+
+    /** If several phases have the step, the one that can be written comes first. */
+    public TeamStep get(String id, String name) {
+        Initiative initiative = initiative(id);
+        ProgressReader.Loaded loaded = reader.load(List.of(initiative.id()));
+        List<Phase> phases = Stream.concat(WritablePhases.writable(initiative).stream(), Stream.of(Phase.values()))
+                .distinct()
+                .toList();
+        for (Phase phase : phases) {
+            Optional<PhaseStep> step = loaded.of(initiative, phase).step(name);
+            if (step.isPresent()) {
+                return of(initiative, phase, List.of(step.get())).get(0);
+            }
+        }
+        StepDraftTable.Summary draft = drafts.in(initiative.id()).stream()
+                .filter(it -> it.form().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new NotFound(NOT_FOUND));
+        return of(initiative, PhaseModels.of(draft.partOf()), List.of(PhaseStep.removed(initiative.id(), draft)))
+                .get(0);
+    }
+
+    /** Reads the step under the lock of its draft. */
+    TeamStep lock(String id, String name) {
+        TeamStep found = get(id, name);
+        locks.lockStep(found.initiative().id(), found.step().form());
+        return get(id, name);
+    }
+
+    /** Auditors read the questions, but no drafts. */
+    public boolean readsDrafts(TeamStep step) {
+        return access.sight(step.initiative()) == InitiativeAccess.Sight.TEAM;
+    }
+
+    void requireTeam(TeamStep step) {
+        if (!readsDrafts(step)) {
+            throw new NotFound(NOT_FOUND);
+        }
+    }
+
+    List<TeamStep> of(Initiative initiative, Phase phase, List<PhaseStep> steps) {
+        Set<String> doable = myTasks.doable(steps.stream()
+                .flatMap(it -> it.open().stream())
+                .map(TaskRow::id)
+                .toList());
+        return steps.stream()
+                .map(step -> new TeamStep(
+                        initiative,
+                        phase,
+                        step,
+                        title(step),
+                        holders(step),
+                        currentUser.person(),
+                        step.open().stream()
+                                .filter(it -> doable.contains(it.id()))
+                                .findFirst()
+                                .orElse(null)))
+                .toList();
+    }
+
+    private Set<UUID> holders(PhaseStep step) {
+        return step.isPending()
+                ? plannedTasks.holdersInTeam(
+                        step.open().stream().findFirst().map(PlannedTask::of).orElse(step.planned()))
+                : Set.of();
+    }
+
+    private String title(PhaseStep step) {
+        PlannedTask planned = step.planned();
+        return step.kind() == PhaseStep.Kind.REMOVED
+                ? plannedTasks.emptyForm(planned).schema().title()
+                : models.labelIn(planned.definition(), planned.element(), LocaleContextHolder.getLocale());
+    }
+
+    /** The model's instructions for the step. */
+    public String purpose(TeamStep step) {
+        PlannedTask planned = step.step().planned();
+        return models.documentation(planned.definition(), planned.element(), LocaleContextHolder.getLocale());
+    }
+
+    @Override
+    public TeamStep find(Target target) {
+        return get(target.text("id"), target.text("step"));
+    }
+
+    @Override
+    public TeamStep lock(Target target) {
+        return lock(target.text("id"), target.text("step"));
+    }
+
+    @Override
+    public String page(TeamStep step) {
+        return step.phasePage();
+    }
+}

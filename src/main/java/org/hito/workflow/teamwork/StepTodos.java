@@ -1,0 +1,102 @@
+package org.hito.workflow.teamwork;
+
+import java.time.LocalDate;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.hito.audit.AuditLog;
+import org.hito.platform.CurrentUser;
+import org.hito.workflow.WorkflowAuditEvents;
+import org.hito.workflow.task.InAppNotifications;
+import org.hito.workflow.task.NextStepFinder;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Records who is responsible for a step of a creation phase, as a to-do of that person. Callers check the permission. */
+@Component
+public class StepTodos implements NextStepFinder.ResponsiblePeople {
+
+    private final TodoTable table;
+    private final Colleagues colleagues;
+    private final InAppNotifications notifications;
+    private final AuditLog auditLog;
+    private final CurrentUser currentUser;
+
+    StepTodos(
+            TodoTable table,
+            Colleagues colleagues,
+            InAppNotifications notifications,
+            AuditLog auditLog,
+            CurrentUser currentUser) {
+        this.table = table;
+        this.colleagues = colleagues;
+        this.notifications = notifications;
+        this.auditLog = auditLog;
+        this.currentUser = currentUser;
+    }
+
+    /** By the form of their step. */
+    public Map<String, Todo> in(UUID initiative) {
+        return in(List.of(initiative)).stream()
+                .collect(Collectors.toMap(it -> Objects.requireNonNull(it.step()), it -> it));
+    }
+
+    public List<Todo> in(Collection<UUID> initiatives) {
+        return initiatives.isEmpty() ? List.of() : table.ofSteps(initiatives);
+    }
+
+    @Override
+    public Map<String, UUID> byForm(UUID initiative) {
+        return in(initiative).entrySet().stream()
+                .filter(it -> !it.getValue().done())
+                .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().assignee()));
+    }
+
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void assign(UUID initiative, String step, String title, UUID person, LocalDate target) {
+        Todo before = in(initiative).get(step);
+        Todo todo = table.putForStep(
+                step,
+                new NewTodo(
+                        initiative,
+                        title,
+                        "",
+                        person,
+                        new Recurrence.Occurrence(target, null),
+                        null,
+                        null,
+                        currentUser.person()));
+        if (!todo.equals(before)) {
+            record(before == null ? WorkflowAuditEvents.TASK_TODO_ADDED : WorkflowAuditEvents.TASK_TODO_EDITED, todo);
+            colleagues.send("todo.assigned", initiative, Set.of(person), todo.title(), todo.path());
+        }
+    }
+
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void unassign(UUID initiative, String step) {
+        Optional.ofNullable(in(initiative).get(step))
+                .ifPresent(it -> record(WorkflowAuditEvents.TASK_TODO_EDITED, table.detachFromStep(it.id())));
+    }
+
+    /** Completes the open to-dos of the steps that pass the test. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void complete(UUID initiative, Predicate<String> steps) {
+        in(initiative).forEach((step, todo) -> {
+            if (!todo.done() && steps.test(step)) {
+                record(WorkflowAuditEvents.TASK_TODO_COMPLETED, table.setDone(todo.id(), true));
+            }
+        });
+    }
+
+    private void record(String event, Todo todo) {
+        auditLog.record(TeamworkRecords.TODOS.entry(event, todo));
+        notifications.withdraw(todo.path());
+    }
+}
