@@ -22,7 +22,7 @@ public final class FormSchema {
      * @param key the answer's key; no form may use it
      * @param part the label of the group that contains it
      */
-    public record ExtraQuestion(String key, String part, String label, String help) {}
+    public record ExtraQuestion(String key, String part, String label, String help, boolean required) {}
 
     private static final String ROW_NUMBER = "\\[\\d+]";
 
@@ -283,7 +283,7 @@ public final class FormSchema {
                 .put("key", question.key())
                 .put("label", question.label())
                 .put("description", question.help());
-        text.putObject("validate").put("required", true).put("maxLength", SchemaEdits.TEXTAREA_LENGTH);
+        text.putObject("validate").put("required", question.required()).put("maxLength", SchemaEdits.TEXTAREA_LENGTH);
         return new FormSchema(module, copy);
     }
 

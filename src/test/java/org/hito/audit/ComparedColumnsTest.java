@@ -154,6 +154,7 @@ public class ComparedColumnsTest {
             finance_comparison finance_entry_origin | * | voucher numbers, and what an accounting import remembers
             import_batch | * | the list of the records that an import stored
             creation_registration | deployment form_version | which form, task or rules a record came from
+            creation_justification | * | which form, task or rules a record came from
             creation_reopening creation_rework | * | reopened milestones
             encounter | times_asked person at | who recorded, convened or decided something
             encounter_change encounter_meeting encounter_opinion | * | changes to an event, and its guests' wishes and ratings

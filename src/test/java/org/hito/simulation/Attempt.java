@@ -77,6 +77,9 @@ final class Attempt {
         assertThat(offered && List.of(403, 404, 409).contains(reply.status()))
                 .as("Hito offered '%s' and then refused it", operation.offer)
                 .isFalse();
+        assertThat(reply.status() != 409 || operation.acceptsConflict.test(reply))
+                .as("Hito has a valid reason for %s", reply.summary())
+                .isTrue();
         if (List.of(403, 409).contains(reply.status()) && asksOnlyForReasons(input)) {
             checkNotOffered(path);
         }

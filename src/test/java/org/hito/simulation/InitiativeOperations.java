@@ -10,6 +10,7 @@ import static org.hito.simulation.Operation.put;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 
@@ -73,7 +74,10 @@ final class InitiativeOperations {
                     .by(Who.DIRECTOR)
                     .where("initiative", IN_CREATION)
                     .with(it -> Map.of("data", it.answers(ONE + "/dossier/{section}/correction", Map.of())))
+                    .conflictsOnlyIf(CorrectionRefusals::isValid)
                     .weight(2),
+            correct("assess-environment", it -> Map.of("politicalWill", it.oneOf("HIGH", "LOW", "NONE"))),
+            correct("assess-institutions", it -> Map.of("capacity", it.oneOf("HIGH", "LOW"))),
             rewrite("formulate-hypothesis", "hypothesis")
                     .then(post("/tasks/{review/task}/ask-again").where("review", is("/outdated", "true"))),
             rewrite("plan-actions", "strategy")
@@ -222,12 +226,17 @@ final class InitiativeOperations {
 
     /** Changes an answer that somebody may have reviewed. */
     private static Operation rewrite(String form, String key) {
+        return correct(form, it -> Map.of(key, it.unique("Otra apuesta")));
+    }
+
+    private static Operation correct(String form, Function<Chamber, Map<String, ?>> answers) {
         String correction = ONE + "/dossier/{section}/correction";
         return post(correction)
                 .by(Who.DIRECTOR)
                 .where("initiative", IN_CREATION)
                 .where("section", is("/form", form))
-                .with(it -> Map.of("data", it.answers(correction, Map.of(key, it.chamber.unique("Otra apuesta")))))
+                .with(it -> Map.of("data", it.answers(correction, answers.apply(it.chamber))))
+                .conflictsOnlyIf(CorrectionRefusals::isValid)
                 .weight(2)
                 .essential();
     }

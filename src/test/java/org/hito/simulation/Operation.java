@@ -28,6 +28,7 @@ final class Operation {
     Function<Attempt, @Nullable Object> input = attempt -> null;
     String offer = "";
     String creates = "";
+    Predicate<Reply> acceptsConflict = reply -> true;
     boolean essential;
     boolean remedy;
     boolean repeated;
@@ -111,6 +112,12 @@ final class Operation {
     /** The entry in the {@code may} list of the route's first subject. Hito must not offer it and then refuse this input. */
     Operation offeredAs(String command) {
         offer = command;
+        return this;
+    }
+
+    /** A conflict (409) for any other reason is a fault. */
+    Operation conflictsOnlyIf(Predicate<Reply> expected) {
+        acceptsConflict = expected;
         return this;
     }
 

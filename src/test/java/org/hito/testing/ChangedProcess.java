@@ -54,6 +54,27 @@ public final class ChangedProcess {
                         .formatted(id, attributes, flow.group(2), after, flow.group(1)));
     }
 
+    /** Adds a {@link #step} that runs in parallel with those after one element, up to and including another. */
+    public ChangedProcess beside(String after, String last, String id, String attributes) {
+        parallelGateway(after, "fork", "$1<bpmn:outgoing>Beside</bpmn:outgoing>");
+        parallelGateway(last, "join", "<bpmn:incoming>Beside</bpmn:incoming>$1");
+        String fork = "<bpmn:parallelGateway id=\"Task_fork\"";
+        replace(fork, "<bpmn:sequenceFlow id=\"Beside\" sourceRef=\"Task_fork\" targetRef=\"Task_join\"/>" + fork);
+        return step("Task_fork", id, attributes);
+    }
+
+    private void parallelGateway(String after, String id, String flows) {
+        step(after, id, "");
+        files.remove("forms/" + folder + "/" + id + ".form");
+        files.put(
+                file,
+                files.get(file)
+                        .replaceFirst(
+                                "(?s)<bpmn:userTask id=\"Task_%s\".*?(<bpmn:incoming>.*?)</bpmn:userTask>"
+                                        .formatted(id),
+                                "<bpmn:parallelGateway id=\"Task_%s\">%s</bpmn:parallelGateway>".formatted(id, flows)));
+    }
+
     /** Adds an embedded subprocess on the first flow that leaves an element, with one {@link #step} for each id. */
     public ChangedProcess subprocess(String after, String... ids) {
         step(after, "inner", "");

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.briefing.brief.Brief.Line;
 import org.hito.council.comparison.NamedStep;
 import org.hito.council.item.Item;
@@ -22,6 +23,7 @@ import org.hito.creation.phase.FormTitles;
 import org.hito.workflow.task.AnswerDifferences;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.context.support.DefaultMessageSourceResolvable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -96,7 +98,7 @@ class MilestoneReader implements SubmissionReader {
                 earlier != null && rounds.mayReadDocuments(earlier.item()) ? compare(earlier, content) : null));
     }
 
-    /** The gaps as the director justified them or, without that step, the findings of the failed checks. */
+    /** The justified gaps and then the others. An older dossier without a justification has only the findings of its failed checks. */
     private List<Line> gaps(JsonNode dossier) {
         List<JsonNode> failed = dossier.path("checks")
                 .valueStream()
@@ -107,8 +109,14 @@ class MilestoneReader implements SubmissionReader {
                 .valueStream()
                 .map(it -> Line.of(it.path("gap").asString("")))
                 .toList();
-        if (!failed.isEmpty() && !justified.isEmpty()) {
-            return justified;
+        List<Line> unjustified = failed.stream()
+                .flatMap(it -> it.path("unjustified").valueStream())
+                .map(it -> Line.of(texts.get(
+                        "creation.gaps.unjustified",
+                        new DefaultMessageSourceResolvable(new String[] {it.asString("")}, it.asString("")))))
+                .toList();
+        if (!failed.isEmpty() && !(justified.isEmpty() && unjustified.isEmpty())) {
+            return Stream.concat(justified.stream(), unjustified.stream()).toList();
         }
         return failed.stream()
                 .flatMap(it -> it.path("reasons").valueStream())

@@ -47,12 +47,24 @@ public class CheckPhase {
         this.checks = checks;
     }
 
-    /** Stores and logs the results. Returns true if nothing is missing. */
+    /** Stores and logs the results. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public boolean execute(UUID initiative, Phase phase, int round, String definition) {
+    public CheckedGaps execute(UUID initiative, Phase phase, int round, String definition) {
         List<CheckResult> results = evaluate(initiative, phase, definition, answers(initiative));
-        results.forEach(it -> checks.save(initiative, phase, round, it.check(), it.inputs()));
-        return results.stream().allMatch(it -> it.check().met());
+        List<PhaseCheck> stored = checks.of(initiative, phase, round);
+        results.stream()
+                .filter(it -> !stored.contains(it.check()))
+                .forEach(it -> checks.save(initiative, phase, round, it.check(), it.inputs()));
+        return gaps(round, results);
+    }
+
+    /** What {@link #execute} would find. */
+    public CheckedGaps preview(UUID initiative, Phase phase, int round, String definition) {
+        return gaps(round, evaluate(initiative, phase, definition, answers(initiative)));
+    }
+
+    private static CheckedGaps gaps(int round, List<CheckResult> results) {
+        return CheckedGaps.of(round, results.stream().map(CheckResult::check).toList());
     }
 
     boolean isInModel(Phase phase, String definition) {

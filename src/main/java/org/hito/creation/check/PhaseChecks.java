@@ -1,6 +1,8 @@
 package org.hito.creation.check;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
@@ -31,11 +33,8 @@ public class PhaseChecks {
         this.auditLog = auditLog;
     }
 
-    /** Stores and logs the result, unless it is unchanged. */
+    /** Stores and logs the result. */
     void save(UUID initiative, Phase phase, int round, PhaseCheck check, Object inputs) {
-        if (of(initiative, phase, round).contains(check)) {
-            return;
-        }
         String finding = json.writeValueAsString(check);
         jdbc.sql(
                         """
@@ -66,10 +65,24 @@ public class PhaseChecks {
                 .list();
     }
 
-    /** What is missing, in the order of the checks. */
-    List<RuleMessage> gaps(UUID initiative, Phase phase, int round) {
-        return of(initiative, phase, round).stream()
-                .flatMap(it -> it.gaps().stream())
-                .toList();
+    /** The gaps of the last submission that was checked, up to this one. Empty if the phase was never checked. */
+    public Optional<CheckedGaps> lastGaps(UUID initiative, Phase phase, int upToRound) {
+        var found = jdbc.sql(
+                        """
+                        SELECT round, finding FROM creation_check WHERE initiative = ? AND phase = ? AND round <= ?
+                        ORDER BY round DESC, kind
+                        """)
+                .params(initiative, phase.name(), upToRound)
+                .query((row, n) -> Map.entry(row.getInt(1), json.readValue(row.getString(2), PhaseCheck.class)))
+                .list();
+        return found.stream()
+                .findFirst()
+                .map(Map.Entry::getKey)
+                .map(round -> CheckedGaps.of(
+                        round,
+                        found.stream()
+                                .filter(it -> it.getKey().equals(round))
+                                .map(Map.Entry::getValue)
+                                .toList()));
     }
 }

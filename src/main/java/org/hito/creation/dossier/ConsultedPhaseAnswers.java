@@ -21,12 +21,13 @@ class ConsultedPhaseAnswers implements ConsultedAnswers {
         for (OpinionRequest request : requests) {
             Phase phase = request.phase();
             if (phase != null) {
-                covered.put(
-                        request.id(),
-                        it -> Dossiers.isIn(phase, it)
-                                && (it.isOwnStep() || it.form().equals(CorrectStep.ADVISED)));
+                covered.put(request.id(), it -> Dossiers.isIn(phase, it) && includes(it));
             }
         }
         return covered;
+    }
+
+    static boolean includes(FormEntry step) {
+        return step.isOwnStep() || step.form().equals(CorrectStep.ADVISED);
     }
 }

@@ -101,12 +101,14 @@ class CorrectRegistration {
     }
 
     private TaskForms.PreparedForm form(Initiative initiative, Registrations.StoredRegistration storedRegistration) {
-        return reason.addTo(forms.again(
-                        deployed.in(storedRegistration.deployment(), Registrations.FORM),
-                        new FormPrefill(null, options.all()),
-                        storedRegistration.data(),
-                        new StartFormSubject(initiative.id(), null))
-                .showing(SHOWN));
+        return reason.addTo(
+                forms.again(
+                                deployed.in(storedRegistration.deployment(), Registrations.FORM),
+                                new FormPrefill(null, options.all()),
+                                storedRegistration.data(),
+                                new StartFormSubject(initiative.id(), null))
+                        .showing(SHOWN),
+                initiative.milestone(Phase.MOBILISATION).round() > 0);
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
@@ -121,7 +123,7 @@ class CorrectRegistration {
         ObjectNode accepted = submission
                 .accept(preparedForm.schema(), sent, preparedForm.initial(), id)
                 .data();
-        String grounds = CorrectionReasonField.extract(accepted);
+        String grounds = reason.extract(accepted);
         store(id, before, accepted, grounds, preparedForm);
     }
 

@@ -3,12 +3,13 @@ package org.hito.creation.dossier;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.ChangeLog;
 import org.hito.command.FormVersion;
 import org.hito.council.advisory.Consultations;
-import org.hito.creation.check.RerunPhaseChecks;
+import org.hito.creation.gap.RecheckGaps;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.MilestoneStatus;
@@ -41,24 +42,27 @@ class CorrectStep {
 
     private final Dossiers dossiers;
     private final CorrectForm forms;
-    private final RerunPhaseChecks rerunPhaseChecks;
+    private final RecheckGaps recheck;
     private final Consultations consultations;
     private final Initiatives initiatives;
     private final ObjectProvider<CorrectionWarnings> correctionWarnings;
+    private final ReviewedWork reviewed;
 
     CorrectStep(
             Dossiers dossiers,
             CorrectForm forms,
-            RerunPhaseChecks rerunPhaseChecks,
+            RecheckGaps recheck,
             Consultations consultations,
             Initiatives initiatives,
-            ObjectProvider<CorrectionWarnings> correctionWarnings) {
+            ObjectProvider<CorrectionWarnings> correctionWarnings,
+            ReviewedWork reviewed) {
         this.dossiers = dossiers;
         this.forms = forms;
-        this.rerunPhaseChecks = rerunPhaseChecks;
+        this.recheck = recheck;
         this.consultations = consultations;
         this.initiatives = initiatives;
         this.correctionWarnings = correctionWarnings;
+        this.reviewed = reviewed;
     }
 
     /** Returns the permission to correct each step of a phase, by its form. */
@@ -97,13 +101,14 @@ class CorrectStep {
     }
 
     TaskForms.PreparedForm form(Initiative initiative, String form) {
-        return forms.correctionForm(found(initiative, form).entry());
+        Dossiers.Found found = found(initiative, form);
+        return forms.correctionForm(found.entry(), reviewed.includes(initiative, found.phase(), found.entry()));
     }
 
     List<String> warnings(Initiative initiative, String form, ObjectNode sent) {
         FormEntry before = found(initiative, form).entry();
         AnswersCorrected correction =
-                new AnswersCorrected(before, forms.correctionForm(before).schema(), sent, "");
+                new AnswersCorrected(before, forms.correctionForm(before, false).schema(), sent, "");
         return correctionWarnings.stream()
                 .flatMap(it -> it.of(correction).stream())
                 .toList();
@@ -118,19 +123,19 @@ class CorrectStep {
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
-    void execute(UUID id, String form, ObjectNode sent) {
+    Optional<RecheckGaps.Move> execute(UUID id, String form, ObjectNode sent) {
         // The lock makes a concurrent submission or correction wait.
         Initiative initiative = initiatives.change(id, it -> it);
         Dossiers.Found found = found(initiative, form);
+        boolean needsReason = reviewed.includes(initiative, found.phase(), found.entry());
         if (FormVersion.sent().isPresent()) {
             StaleForm.reject(
-                    forms.correctionForm(found.entry()),
+                    forms.correctionForm(found.entry(), needsReason),
                     sent,
                     ChangeLog.ofInitiative(id, WorkflowAuditEvents.TASK_CORRECTED)
                             .about(form));
         }
-        String processDefinition = forms.execute(found.entry(), sent);
-        int round = initiative.milestone(found.phase()).round() + 1;
-        rerunPhaseChecks.execute(id, found.phase(), round, processDefinition);
+        forms.execute(found.entry(), sent, needsReason);
+        return recheck.andMove(id, found.phase());
     }
 }

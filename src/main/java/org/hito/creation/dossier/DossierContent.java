@@ -1,11 +1,13 @@
 package org.hito.creation.dossier;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.hito.council.rule.RuleMessage;
 import org.hito.creation.check.PhaseChecks;
+import org.hito.creation.gap.Justifications;
 import org.hito.creation.phase.Registrations;
 import org.hito.creation.phase.Remarks;
 import org.hito.document.Documents;
@@ -38,6 +40,7 @@ public class DossierContent {
     private final DossierWaivers waivers;
     private final FrozenDossiers frozen;
     private final Reviews reviews;
+    private final Justifications justifications;
 
     DossierContent(
             Dossiers dossiers,
@@ -50,7 +53,8 @@ public class DossierContent {
             JsonMapper json,
             DossierWaivers waivers,
             FrozenDossiers frozen,
-            Reviews reviews) {
+            Reviews reviews,
+            Justifications justifications) {
         this.dossiers = dossiers;
         this.registrations = registrations;
         this.checks = checks;
@@ -62,6 +66,7 @@ public class DossierContent {
         this.waivers = waivers;
         this.frozen = frozen;
         this.reviews = reviews;
+        this.justifications = justifications;
     }
 
     /** @param round number of the submission that it is for */
@@ -93,8 +98,16 @@ public class DossierContent {
         }
         ArrayNode entries = content.putArray("entries");
         List<FormEntry> all = dossiers.entries(initiative.id(), phase);
-        Dossiers.steps(all).forEach(step -> entries.add(entry(initiative.id(), step, all)));
-        content.set("checks", json.valueToTree(checks(initiative.id(), phase, round)));
+        Justifications.Justification justification = justifications.of(initiative.id(), phase, round, all);
+        for (Dossiers.Step step : Dossiers.steps(all)) {
+            ObjectNode data = step.entry().form().equals(Justifications.FORM)
+                    ? justification.answers()
+                    : step.entry().data();
+            if (data != null) {
+                entries.add(entry(initiative.id(), step, data, all));
+            }
+        }
+        content.set("checks", json.valueToTree(checks(initiative.id(), phase, round, justification.unjustified())));
         content.set(
                 "remarks",
                 json.valueToTree(frozen.lastDecided(initiative.id(), phase, round)
@@ -112,20 +125,30 @@ public class DossierContent {
     }
 
     /** What each check found, by the keys of its sentences. */
-    private record Finding(String kind, boolean met, List<String> reasons, String source, List<String> rules) {}
+    private record Finding(
+            String kind,
+            boolean met,
+            List<String> reasons,
+            String source,
+            List<String> rules,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> unjustified) {}
 
-    private List<Finding> checks(UUID initiative, Phase phase, int round) {
+    private List<Finding> checks(UUID initiative, Phase phase, int round, List<String> unjustified) {
         return checks.of(initiative, phase, round).stream()
                 .map(it -> new Finding(
                         it.kind().name(),
                         it.met(),
                         it.reasons().stream().map(RuleMessage::key).toList(),
                         it.source(),
-                        it.rules()))
+                        it.rules(),
+                        it.gaps().stream()
+                                .map(RuleMessage::key)
+                                .filter(unjustified::contains)
+                                .toList()))
                 .toList();
     }
 
-    private ObjectNode entry(UUID initiative, Dossiers.Step step, List<FormEntry> all) {
+    private ObjectNode entry(UUID initiative, Dossiers.Step step, ObjectNode data, List<FormEntry> all) {
         FormEntry entry = step.entry();
         ObjectNode node = json.createObjectNode()
                 .put("form", entry.form())
@@ -135,13 +158,13 @@ public class DossierContent {
                 .put("author", entry.author().toString())
                 .put("at", entry.at().toString())
                 .put("earlierVersions", step.earlier().size());
-        node.set("data", entry.data());
+        node.set("data", data);
         List<ReplacedAnswer> changes = reviews.changedSince(entry, all);
         if (!changes.isEmpty()) {
             node.put("task", entry.task()).set("changedSince", json.valueToTree(changes));
         }
         ObjectNode evidence = node.putObject("evidence");
-        new TreeMap<>(documents.hashes(initiative, entry.strings())).forEach(evidence::put);
+        new TreeMap<>(documents.hashes(initiative, FormEntry.strings(data))).forEach(evidence::put);
         return node;
     }
 }

@@ -4,7 +4,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import org.hito.creation.gap.RecheckGaps;
 import org.hito.creation.phase.Registrations;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
@@ -78,14 +80,14 @@ public class DossierCorrections {
         return form.equals(Registrations.FORM) ? List.of() : steps.warnings(access.atWork(id), form, sent);
     }
 
-    /** Stores the correction with its reason. */
+    /** Stores the correction with its reason, and returns what that did to the justification of gaps. */
     @Transactional
-    public void execute(UUID id, String form, ObjectNode sent) {
+    public Optional<RecheckGaps.Move> execute(UUID id, String form, ObjectNode sent) {
         access.atWork(id);
         if (form.equals(Registrations.FORM)) {
             registration.execute(id, sent);
-        } else {
-            steps.execute(id, form, sent);
+            return Optional.empty();
         }
+        return steps.execute(id, form, sent);
     }
 }

@@ -115,8 +115,17 @@ public record DossierView(
         }
     }
 
-    /** @param notAssessed whether the check is not met because its step was not done */
-    public record Check(PhaseCheck.Kind kind, boolean met, boolean notAssessed, List<String> reasons, String source) {}
+    /**
+     * @param notAssessed whether the check is not met because its step was not done
+     * @param unjustified the reasons that are gaps without a measure
+     */
+    public record Check(
+            PhaseCheck.Kind kind,
+            boolean met,
+            boolean notAssessed,
+            List<String> reasons,
+            String source,
+            List<String> unjustified) {}
 
     /**
      * A consultation of the advisory council.

@@ -216,13 +216,17 @@ public class ReadDossier {
                     check.path("reasons").size() == 1
                             && NotAssessedReason.is(
                                     check.path("reasons").path(0).asString("")),
-                    check.path("reasons")
-                            .valueStream()
-                            .map(it -> messages.getMessage(it.asString(""), null, it.asString(""), locale()))
-                            .toList(),
-                    check.path("source").asString("")));
+                    sentences(check.path("reasons")),
+                    check.path("source").asString(""),
+                    sentences(check.path("unjustified"))));
         }
         return checks;
+    }
+
+    private List<String> sentences(JsonNode keys) {
+        return keys.valueStream()
+                .map(it -> messages.getMessage(it.asString(""), null, it.asString(""), locale()))
+                .toList();
     }
 
     private List<DossierView.WaivedStep> waivers(JsonNode dossier) {

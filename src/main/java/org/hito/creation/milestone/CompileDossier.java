@@ -15,6 +15,7 @@ import org.hito.council.round.OpenItem;
 import org.hito.creation.dossier.DossierContent;
 import org.hito.creation.dossier.FrozenDossier;
 import org.hito.creation.dossier.FrozenDossiers;
+import org.hito.creation.gap.RecheckGaps;
 import org.hito.creation.phase.NotifyDelay;
 import org.hito.creation.phase.Reopening;
 import org.hito.initiative.Initiative;
@@ -49,6 +50,7 @@ public class CompileDossier {
     private final NotifyDelay delay;
     private final AuditLog auditLog;
     private final Clock clock;
+    private final RecheckGaps recheck;
 
     CompileDossier(
             Initiatives initiatives,
@@ -59,7 +61,8 @@ public class CompileDossier {
             OpenItem openItem,
             NotifyDelay delay,
             AuditLog auditLog,
-            Clock clock) {
+            Clock clock,
+            RecheckGaps recheck) {
         this.initiatives = initiatives;
         this.content = content;
         this.frozen = frozen;
@@ -69,11 +72,14 @@ public class CompileDossier {
         this.delay = delay;
         this.auditLog = auditLog;
         this.clock = clock;
+        this.recheck = recheck;
     }
 
     /** Returns the id of the new matter. */
     @Transactional(propagation = Propagation.MANDATORY)
     public UUID execute(UUID id, Phase phase) {
+        // A chamber's steps may lie between the director's submission and this moment.
+        recheck.withoutMoving(id, phase);
         Initiative initiative = initiatives.change(id, it -> {
             it.submit(phase);
             return it;

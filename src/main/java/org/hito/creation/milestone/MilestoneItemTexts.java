@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.hito.council.item.MessageLineTemplates;
 import org.hito.council.item.TitleTemplates;
 import org.hito.creation.phase.Reopening;
@@ -44,6 +43,7 @@ class MilestoneItemTexts implements TitleTemplates {
                 "creation.item.risks",
                 "creation.item.checks-met",
                 "creation.item.checks-not-met",
+                "creation.item.unjustified",
                 "creation.item.remarks",
                 "creation.item.request",
                 "creation.item.opinions",
@@ -110,10 +110,7 @@ class MilestoneItemTexts implements TitleTemplates {
         if (risks > 0) {
             lines.add(text("creation.item.risks", risks));
         }
-        long gaps = StreamSupport.stream(dossier.path("checks").spliterator(), false)
-                .filter(it -> !it.path("met").asBoolean(true))
-                .count();
-        lines.add(gaps == 0 ? text("creation.item.checks-met") : text("creation.item.checks-not-met", gaps));
+        lines.add(checks(dossier.path("checks")));
         int remarks = dossier.path("remarks").size();
         if (remarks > 0) {
             lines.add(text("creation.item.remarks", remarks));
@@ -135,6 +132,19 @@ class MilestoneItemTexts implements TitleTemplates {
         lines.add(text("creation.item.request", submitted.path("request").asString("")));
         lines.removeIf(String::isBlank);
         return String.join("\n", lines);
+    }
+
+    private String checks(JsonNode checks) {
+        int unjustified = checks.valueStream()
+                .mapToInt(it -> it.path("unjustified").size())
+                .sum();
+        if (unjustified > 0) {
+            return text("creation.item.unjustified", unjustified);
+        }
+        long failed = checks.valueStream()
+                .filter(it -> !it.path("met").asBoolean(true))
+                .count();
+        return failed == 0 ? text("creation.item.checks-met") : text("creation.item.checks-not-met", failed);
     }
 
     static JsonNode entry(JsonNode dossier, String form) {

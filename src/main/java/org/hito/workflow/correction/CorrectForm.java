@@ -90,26 +90,23 @@ public class CorrectForm {
     }
 
     /** Returns the form with its current answers and an extra field for the reason. */
-    public TaskForms.PreparedForm correctionForm(FormEntry entry) {
-        return correctionForm(entry, handle.finished(entry.task()));
+    public TaskForms.PreparedForm correctionForm(FormEntry entry, boolean needsReason) {
+        return correctionForm(entry, handle.finished(entry.task()), needsReason);
     }
 
-    private TaskForms.PreparedForm correctionForm(FormEntry entry, HandleTask.Finished task) {
+    private TaskForms.PreparedForm correctionForm(FormEntry entry, HandleTask.Finished task, boolean needsReason) {
         // The second id keeps this draft apart from that of a command with the same form.
-        return reason.addTo(task.handed()).on(new StartFormSubject(entry.initiative(), entry.initiative()));
+        return reason.addTo(task.handed(), needsReason)
+                .on(new StartFormSubject(entry.initiative(), entry.initiative()));
     }
 
-    /**
-     * Stores the answers as the newest version and reapplies the form's effects.
-     *
-     * @return the process definition under which the task was done
-     */
+    /** Stores the answers as the newest version and reapplies the form's effects. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public String execute(FormEntry before, ObjectNode sent) {
+    public void execute(FormEntry before, ObjectNode sent, boolean needsReason) {
         HandleTask.Finished task = handle.finished(before.task());
-        TaskForms.PreparedForm preparedForm = correctionForm(before, task);
+        TaskForms.PreparedForm preparedForm = correctionForm(before, task, needsReason);
         FormSubmission.Accepted accepted = forms.accept(task.row(), preparedForm, sent);
-        String grounds = CorrectionReasonField.extract(accepted.data());
+        String grounds = reason.extract(accepted.data());
         ObjectNode after = (ObjectNode) json.readTree(accepted.data().toString());
         ObjectNode changes = AnswerChanges.between(before.data(), after);
         if (changes.isEmpty()) {
@@ -147,7 +144,6 @@ public class CorrectForm {
                         .with("submittedAt", now.toString())
                         .reference(preparedForm.form().reference())
                         .evidence(accepted.evidence()));
-        return task.row().processDefinition();
     }
 
     /** Returns a time after the previous version's, even within one clock tick, because the newest version counts. */

@@ -20,12 +20,19 @@ public class CorrectionReasonField {
     }
 
     public TaskForms.PreparedForm addTo(TaskForms.PreparedForm preparedForm) {
-        return preparedForm.asking(new ExtraQuestion(KEY, text("part"), text("label"), text("help")));
+        return addTo(preparedForm, true);
     }
 
-    /** Removes the reason from the answers and returns it. */
-    public static String extract(ObjectNode answers) {
-        return answers.remove(KEY).asString();
+    public TaskForms.PreparedForm addTo(TaskForms.PreparedForm preparedForm, boolean required) {
+        String help = text(required ? "help" : "help-optional");
+        return preparedForm.asking(new ExtraQuestion(KEY, text("part"), text("label"), help, required));
+    }
+
+    /** Removes the reason from the answers and returns it. A standard sentence stands in for one that was not required. */
+    public String extract(ObjectNode answers) {
+        String reason = answers.path(KEY).asString("");
+        answers.remove(KEY);
+        return reason.isBlank() ? text("no-reason") : reason;
     }
 
     private String text(String key) {

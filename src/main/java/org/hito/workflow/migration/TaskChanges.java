@@ -150,7 +150,7 @@ class TaskChanges {
         }
         added.remove(next.row.id());
         old.draft.ifPresent(it -> jdbc.sql(
-                        "INSERT INTO inbox_draft (task, data, saved_by, saved_at, merge_state) VALUES (?, ?, ?, ?, ?)")
+                        "INSERT INTO inbox_draft (task, data, saved_by, saved_at, merge_state) VALUES (?, ?, ?, ?, ?) ON CONFLICT DO NOTHING")
                 .params(next.row.id(), it.data.toString(), it.savedBy, it.savedAt)
                 .param(it.mergeState)
                 .update());

@@ -76,6 +76,7 @@ public class CompleteTask {
         auditLog.record(entry(row, preparedForm, accepted, now));
         events.publishEvent(new TaskSubmitted(row));
         processes.completeTask(taskId, facts);
+        events.publishEvent(new TaskCompleted(row));
     }
 
     /** Where completing one task can take another from its holder, the tasks of a record are completed one at a time. */

@@ -3,6 +3,7 @@ package org.hito.workflow.task;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.hito.form.FieldError;
 import org.hito.form.FormSchema;
@@ -92,6 +93,15 @@ public interface FormHandler<F> {
     /** Checks business rules that the schema cannot express and that need the whole form. Returns all errors at once. */
     default List<FieldError> check(TaskFacts task, F form) {
         return List.of();
+    }
+
+    /**
+     * Called before a page submits the form, and never for the API. It may cancel a task that is out of date, and open another.
+     *
+     * @return the key of the message that explains it, or empty if the task can be submitted
+     */
+    default Optional<String> replaceIfOutdated(TaskFacts task) {
+        return Optional.empty();
     }
 
     /**

@@ -535,7 +535,7 @@ class TaskTable {
                 .update();
     }
 
-    private static final RowMapper<TaskRow> ROW = (ResultSet row, int n) -> new TaskRow(
+    static final RowMapper<TaskRow> ROW = (ResultSet row, int n) -> new TaskRow(
             row.getString("id"),
             row.getString("process"),
             row.getString("process_definition"),

@@ -19,6 +19,8 @@ import org.hito.testing.HitoTest;
 import org.hito.testing.TestClock;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.MockMvc;
@@ -59,14 +61,12 @@ class CorrectionTest {
     }
 
     @Test
-    void correctingAFinishedStepNeedsAReasonAndLogsOldAndNewValues() {
+    void correctingAFinishedStepLogsItsReasonAndTheOldAndNewValues() {
         fixture.workUntil(stage, "assess-environment");
         assertThat(may("formulate-hypothesis")).containsExactly("correct");
         String form = "formulate-hypothesis";
         ObjectNode data = standing(form);
         String before = data.path("hypothesis").asString();
-        String nothing = send(422, post(path(form)), data);
-        assertThat(JsonPath.<List<String>>read(nothing, "$.errors[*].field")).containsExactly("correctionGrounds");
         send(400, post(path(form)), data.deepCopy().put("correctionGrounds", "Nada cambia"));
 
         correct(200, form, it -> it.put("hypothesis", RIGHT));
@@ -138,13 +138,35 @@ class CorrectionTest {
     }
 
     @Test
-    void anAnswerThatDecidedAGatewayCannotBeChanged() {
+    void aCorrectionThatOpensAGapReturnsToTheJustification() {
         fixture.workUntil(stage, "submit-milestone");
-        String refused = correct(409, "assess-environment", it -> it.put("politicalWill", "NONE"));
-        assertThat(JsonPath.<String>read(refused, "$.detail")).contains("revisión del método", "voluntad política");
-        assertThat(standing("assess-environment").path("politicalWill").asString())
-                .isEqualTo("HIGH");
+
         correct(200, "assess-environment", it -> it.put("politicalWillGrounds", RIGHT));
+        assertThat(fixture.openSteps(stage)).containsExactly("submit-milestone");
+
+        correct(200, "assess-environment", it -> it.put("politicalWill", "NONE"));
+        assertThat(section("assess-environment", "data.politicalWill")).containsExactly("NONE");
+        assertThat(fixture.openSteps(stage)).containsExactly("justify-gaps");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"formulate-hypothesis, hypothesis", "register-initiative, opportunity"})
+    void aReasonIsNeededOnlyOnceTheCouncilHasSeenTheAnswers(String form, String key) {
+        fixture.workUntil(stage, "assess-environment");
+        String before = standing(form).path(key).asString();
+
+        send(200, post(path(form)), standing(form).put(key, RIGHT));
+
+        String history = by(200, stage.director(), get("/api" + initiative() + "/history?limit=200"), null);
+        assertThat(JsonPath.<List<String>>read(history, "$.items[?(@.event=~/.*corrected/)].data.data." + key + ".*"))
+                .containsExactlyInAnyOrder(before, RIGHT);
+        assertThat(records.on(initiative() + "/dossier")).isEmpty();
+
+        fixture.completeAllSteps(stage);
+        fixture.council(stage, Vote.RETURN);
+
+        String refused = send(422, post(path(form)), standing(form).put(key, before));
+        assertThat(JsonPath.<List<String>>read(refused, "$.errors[*].field")).containsExactly("correctionGrounds");
     }
 
     @Test

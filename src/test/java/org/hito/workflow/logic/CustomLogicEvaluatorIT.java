@@ -189,7 +189,12 @@ class CustomLogicEvaluatorIT extends ReleaseTestBase {
                 entries.newestAbout(stage.initiative().toString(), "ask").orElseThrow();
         ObjectNode data = entry.data().deepCopy().put("correctionGrounds", "Se anotó por error");
         change.accept(data);
-        creation.as(stage.director(), () -> creation.inTransaction(() -> correctForm.execute(entry, data)));
+        creation.as(
+                stage.director(),
+                () -> creation.inTransaction(() -> {
+                    correctForm.execute(entry, data, true);
+                    return data;
+                }));
     }
 
     private String page(Stage stage, String path) {

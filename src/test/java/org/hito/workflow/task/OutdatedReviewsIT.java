@@ -216,6 +216,17 @@ class OutdatedReviewsIT extends ReleaseTestBase {
                 .group(1);
     }
 
+    @Test
+    void aCorrectionNeedsAReasonOnceAReviewerHasTheAnswers() {
+        creation.workOn(stage, HYPOTHESIS);
+        String path = "/api" + home + "/dossier/" + HYPOTHESIS + "/correction";
+        ObjectNode data = read(stage.director(), path).path("data").asObject();
+        data.put("hypothesis", "Otra apuesta, que nadie ha revisado todavía");
+
+        assertThat(Answer.of(mvc, 422, post(path).with(as.person(stage.director())), "{\"data\":" + data + "}"))
+                .contains("correctionGrounds");
+    }
+
     private void correctHypothesis(String text) {
         String path = "/api" + home + "/dossier/" + HYPOTHESIS + "/correction";
         ObjectNode data = read(stage.director(), path).path("data").asObject();

@@ -4,6 +4,7 @@ import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.creation.check.CheckPhase;
+import org.hito.creation.check.CheckedGaps;
 import org.hito.initiative.Phase;
 import org.springframework.stereotype.Component;
 
@@ -24,7 +25,8 @@ class CheckFoundationsDelegate implements JavaDelegate {
     public void execute(DelegateExecution execution) {
         UUID initiative = UUID.fromString(execution.getProcessBusinessKey());
         int round = (Integer) execution.getVariable("round");
-        boolean met = checkPhase.execute(initiative, Phase.IMPLEMENTATION, round, execution.getProcessDefinitionId());
-        execution.setVariable("checksMet", met);
+        CheckedGaps gaps =
+                checkPhase.execute(initiative, Phase.IMPLEMENTATION, round, execution.getProcessDefinitionId());
+        execution.setVariable(CheckedGaps.VARIABLE, gaps.isEmpty());
     }
 }

@@ -1,4 +1,4 @@
-/** The delegates and the form handler of the phase checks. They contain no business rules. */
+/** The delegates of the phase checks. They contain no business rules. */
 @NullMarked
 package org.hito.creation.check.process;
 

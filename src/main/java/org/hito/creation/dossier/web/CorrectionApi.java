@@ -49,7 +49,7 @@ class CorrectionApi {
     @NotACommand(NotACommand.Reason.TASK)
     @Operation(
             summary = "Correct a section of a dossier",
-            description = "Send all answers, with the reason in `correctionGrounds`.")
+            description = "Send all answers, with the reason in `correctionGrounds` if the form requires one.")
     CorrectionResult correct(@PathVariable String id, @PathVariable String form, @RequestBody FormDataRequest sent) {
         UUID initiative = Ids.ofInitiative(id);
         // The permission is checked first, so that an unauthorised user learns nothing about other errors.

@@ -58,8 +58,11 @@ class CorrectionPages {
         TaskForms.PreparedForm preparedForm = dossierCorrections.form(initiative, form);
         CommandFormPage.editing(preparedForm, model);
         return page.sent(around(initiative, preparedForm), preparedForm, request, model, data -> {
-            dossierCorrections.execute(initiative, form, data);
-            flash.addFlashAttribute("notice", "creation.correction.done");
+            String gaps = dossierCorrections
+                    .execute(initiative, form, data)
+                    .map(it -> " " + text(it.messageKey()))
+                    .orElse("");
+            flash.addFlashAttribute("notice", text("creation.correction.done") + gaps);
             flash.addFlashAttribute("noticeTone", "good");
             return "redirect:" + dossier(initiative) + "#"
                     + preparedForm.schema().id();
@@ -96,13 +99,15 @@ class CorrectionPages {
                         preparedForm.schema().title(),
                         path,
                         true,
-                        new PageLayout.Crumb(
-                                dossier(initiative),
-                                messages.getMessage("creation.dossier.title", null, LocaleContextHolder.getLocale())),
+                        new PageLayout.Crumb(dossier(initiative), text("creation.dossier.title")),
                         initiative)
                 .warning(data -> dossierCorrections.warnings(
                         initiative, preparedForm.schema().id(), data))
                 .keepingDraftsAt(path + "/draft");
+    }
+
+    private String text(String key) {
+        return messages.getMessage(key, null, LocaleContextHolder.getLocale());
     }
 
     private static String dossier(UUID initiative) {

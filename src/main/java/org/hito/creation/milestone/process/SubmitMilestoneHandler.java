@@ -1,21 +1,29 @@
 package org.hito.creation.milestone.process;
 
 import java.util.Map;
+import java.util.Optional;
+import org.hito.creation.gap.RecheckGaps;
 import org.hito.creation.milestone.SubmissionSummaryDraft;
 import org.hito.creation.phase.PhaseModels;
+import org.hito.platform.PlausibilityWarnings;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
+import org.springframework.context.support.DefaultMessageSourceResolvable;
 import org.springframework.stereotype.Component;
 
-/** Prefills the submission form with a draft summary. The dossier is compiled in the next process step. */
+/** Prefills the submission form with a draft summary, and checks the gaps once more. The dossier is compiled in the next process step. */
 @Component
 class SubmitMilestoneHandler implements FormHandler<SubmitMilestoneForm> {
 
     private final SubmissionSummaryDraft summary;
+    private final RecheckGaps recheck;
+    private final PlausibilityWarnings warnings;
 
-    SubmitMilestoneHandler(SubmissionSummaryDraft summary) {
+    SubmitMilestoneHandler(SubmissionSummaryDraft summary, RecheckGaps recheck, PlausibilityWarnings warnings) {
         this.summary = summary;
+        this.recheck = recheck;
+        this.warnings = warnings;
     }
 
     @Override
@@ -24,7 +32,15 @@ class SubmitMilestoneHandler implements FormHandler<SubmitMilestoneForm> {
     }
 
     @Override
+    public Optional<String> replaceIfOutdated(TaskFacts task) {
+        return recheck.andMove(task.initiativeId(), PhaseModels.of(task.process()))
+                .map(RecheckGaps.Move::messageKey);
+    }
+
+    @Override
     public Map<String, Object> submitted(TaskFacts task, SubmitMilestoneForm form) {
+        recheck.withoutMoving(task.initiativeId(), PhaseModels.of(task.process()))
+                .forEach(gap -> warnings.raise("GAP_NOT_JUSTIFIED", new DefaultMessageSourceResolvable(gap)));
         return Map.of();
     }
 }

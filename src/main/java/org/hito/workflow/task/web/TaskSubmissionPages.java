@@ -23,6 +23,7 @@ import org.hito.workflow.task.AnswerDifference;
 import org.hito.workflow.task.CompleteTask;
 import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.NextStepFinder;
+import org.hito.workflow.task.OutdatedTasks;
 import org.hito.workflow.task.TaskBrowserForm;
 import org.hito.workflow.task.TaskConfirmations;
 import org.hito.workflow.task.TaskContext;
@@ -85,6 +86,7 @@ class TaskSubmissionPages {
     private final TaskConfirmations confirmations;
     private final TransactionTemplate transaction;
     private final TaskContext context;
+    private final OutdatedTasks outdated;
 
     TaskSubmissionPages(
             TaskPage taskPage,
@@ -95,7 +97,8 @@ class TaskSubmissionPages {
             TaskBrowserForm browser,
             TaskConfirmations confirmations,
             TransactionTemplate transaction,
-            TaskContext context) {
+            TaskContext context,
+            OutdatedTasks outdated) {
         this.taskPage = taskPage;
         this.drafts = drafts;
         this.view = view;
@@ -105,6 +108,7 @@ class TaskSubmissionPages {
         this.confirmations = confirmations;
         this.transaction = transaction;
         this.context = context;
+        this.outdated = outdated;
     }
 
     @PostMapping("/tasks/{id}")
@@ -183,6 +187,13 @@ class TaskSubmissionPages {
             sent.response.setStatus(HttpStatus.CONFLICT.value());
             sent.model.addAttribute("unseen", unseen);
             return again(sent, List.of());
+        }
+        var replacement = Idempotency.preparing(
+                () -> outdated.replace(sent.id, sent.form().schema().id()));
+        if (replacement.isPresent()) {
+            flash.addFlashAttribute("notice", replacement.get().notice());
+            flash.addFlashAttribute("noticeTone", "warm");
+            return "redirect:" + replacement.get().path();
         }
         ObjectNode data = input.sent().data();
         Optional<Confirmation> question = confirmations.pending(sent.id, subject(sent.task), sent.form(), sent.typed);

@@ -1,4 +1,4 @@
-package org.hito.creation.check.process;
+package org.hito.creation.gap.process;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;

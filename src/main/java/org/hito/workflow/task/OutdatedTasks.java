@@ -1,0 +1,31 @@
+package org.hito.workflow.task;
+
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/** Leads a page to another task if its own is {@link FormHandler#replaceIfOutdated out of date}. */
+@Component
+public class OutdatedTasks {
+
+    /** @param notice the key of the message that explains it */
+    public record Replacement(String path, String notice) {}
+
+    private final MyTasks myTasks;
+    private final TaskForms forms;
+    private final NextStepFinder nextStepFinder;
+
+    OutdatedTasks(MyTasks myTasks, TaskForms forms, NextStepFinder nextStepFinder) {
+        this.myTasks = myTasks;
+        this.forms = forms;
+        this.nextStepFinder = nextStepFinder;
+    }
+
+    public Optional<Replacement> replace(String task, String form) {
+        return forms.handler(form)
+                .flatMap(it -> it.replaceIfOutdated(myTasks.load(task).row().facts()))
+                .map(notice -> {
+                    String next = nextStepFinder.after(task).task();
+                    return new Replacement(next == null ? "/inbox" : "/tasks/" + next, notice);
+                });
+    }
+}
