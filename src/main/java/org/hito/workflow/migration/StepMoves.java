@@ -82,7 +82,7 @@ public class StepMoves {
     }
 
     /** A join would wait for ever for a branch that began earlier, and a branch that ends later would run twice. */
-    private static boolean canRepeat(FlowGraph graph, FlowNode first, FlowNode last) {
+    static boolean canRepeat(FlowGraph graph, FlowNode first, FlowNode last) {
         Set<FlowNode> between = graph.from(List.of(first)).stream()
                 .filter(it -> graph.leadsTo(it, last))
                 .collect(Collectors.toSet());

@@ -222,10 +222,13 @@ public final class GapHistory {
                 .isEqualTo(!gaps().isEmpty());
         assertThat(dossier.path("waivers")).isEmpty();
         assertThat(client.liveDossier().path("round").asInt()).as("submissions").isEqualTo(round);
-        JsonNode votes = client.get("/api/rounds?status=OPEN&initiative=" + client.initiative())
-                .path("items");
+        List<JsonNode> votes = client.get("/api/rounds?initiative=" + client.initiative())
+                .path("items")
+                .valueStream()
+                .filter(it -> it.path("status").asString().equals("OPEN"))
+                .toList();
         assertThat(votes).hasSize(1);
-        return votes.at("/0/id").asString();
+        return votes.get(0).path("id").asString();
     }
 
     private Map<String, String> expectedMeasures() {
