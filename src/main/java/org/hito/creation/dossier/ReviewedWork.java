@@ -8,8 +8,8 @@ import org.hito.council.advisory.Consultations;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
-import org.hito.workflow.engine.FormRoles;
 import org.hito.workflow.task.FormEntry;
+import org.hito.workflow.task.Reviews;
 import org.hito.workflow.task.StepRuns;
 import org.hito.workflow.task.TaskRow;
 import org.springframework.stereotype.Component;
@@ -21,13 +21,13 @@ class ReviewedWork {
     private final FrozenDossiers frozen;
     private final Consultations consultations;
     private final StepRuns runs;
-    private final FormRoles roles;
+    private final Reviews reviews;
 
-    ReviewedWork(FrozenDossiers frozen, Consultations consultations, StepRuns runs, FormRoles roles) {
+    ReviewedWork(FrozenDossiers frozen, Consultations consultations, StepRuns runs, Reviews reviews) {
         this.frozen = frozen;
         this.consultations = consultations;
         this.runs = runs;
-        this.roles = roles;
+        this.reviews = reviews;
     }
 
     boolean includes(Initiative initiative, Phase phase, FormEntry step) {
@@ -50,7 +50,6 @@ class ReviewedWork {
     /** A reviewer reads the phase's answers from the moment their task opens. */
     private boolean isReviewSince(TaskRow task, Instant written) {
         Instant lastSeen = Objects.requireNonNullElse(task.doneAt(), task.created());
-        return (task.state() == TaskRow.State.OPEN || !lastSeen.isBefore(written))
-                && roles.inDefinition(task.processDefinition(), task.form()).review();
+        return (task.state() == TaskRow.State.OPEN || !lastSeen.isBefore(written)) && reviews.isReview(task);
     }
 }

@@ -33,6 +33,10 @@ public class Reviews {
         return role(entry).review();
     }
 
+    public boolean isReview(TaskRow task) {
+        return roles.inDefinition(task.processDefinition(), task.form()).review();
+    }
+
     public AnswerHistory history(String businessKey) {
         return history(entries.about(businessKey));
     }
