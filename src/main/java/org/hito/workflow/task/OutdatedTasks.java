@@ -23,9 +23,6 @@ public class OutdatedTasks {
     public Optional<Replacement> replace(String task, String form) {
         return forms.handler(form)
                 .flatMap(it -> it.replaceIfOutdated(myTasks.load(task).row().facts()))
-                .map(notice -> {
-                    String next = nextStepFinder.after(task).task();
-                    return new Replacement(next == null ? "/inbox" : "/tasks/" + next, notice);
-                });
+                .map(notice -> new Replacement(nextStepFinder.after(task).path(), notice));
     }
 }

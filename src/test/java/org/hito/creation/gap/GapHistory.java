@@ -114,7 +114,7 @@ public final class GapHistory {
             String path = client.path() + "/steps/" + step;
             ObjectNode data = client.fill(client.get(path + "/form"));
             write(step, data);
-            client.send(200, "PATCH " + path + "/draft", data);
+            client.send(204, "PATCH " + path + "/draft", data);
         }
     }
 
