@@ -14,6 +14,7 @@
             "council :: rule",
             "council :: session",
             "creation :: phase",
+            "creation :: progress",
             "creation :: registration",
             "document",
             "finance :: contribution",
