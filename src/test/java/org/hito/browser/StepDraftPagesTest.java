@@ -99,6 +99,23 @@ class StepDraftPagesTest {
     }
 
     @Test
+    void finishingOnesPartEndsTheTodoAndCompletesNoStep() {
+        team.assign(
+                204,
+                director,
+                STEP,
+                colleague,
+                creation.initiative(stage).milestone(MOBILISATION).planned());
+
+        assertThat(tab(colleague, STEP).type("interviewFindings", "Hay demanda").press("finish"))
+                .isEqualTo(302);
+
+        assertThat(api.page(colleague, "/inbox")).doesNotContain("/steps/" + STEP);
+        assertThat(api.page(director, team.home())).contains("terminó su parte");
+        assertThat(team.states(MOBILISATION)).contains(STEP + " DRAFTED");
+    }
+
+    @Test
     void aFileIsAttachedAndARefusedOneLosesNoText() {
         assertThat(attach(415, "programa.exe", new byte[] {'M', 'Z', 0, 1})).contains("Mi texto");
 

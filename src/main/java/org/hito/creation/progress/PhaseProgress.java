@@ -1,7 +1,6 @@
 package org.hito.creation.progress;
 
 import java.util.List;
-import java.util.Optional;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Milestone;
 import org.hito.initiative.Phase;
@@ -17,11 +16,8 @@ record PhaseProgress(Initiative initiative, Phase phase, String definition, List
                 (int) required.stream().filter(it -> it.state().isFinished()).count(), required.size());
     }
 
-    /** @param name the id of the step's form, or else its name */
-    Optional<PhaseStep> step(String name) {
-        return steps.stream().filter(it -> it.form().equals(name)).findFirst().or(() -> steps.stream()
-                .filter(it -> it.name().equals(name))
-                .findFirst());
+    boolean has(String form) {
+        return steps.stream().anyMatch(it -> it.form().equals(form));
     }
 
     Milestone milestone() {

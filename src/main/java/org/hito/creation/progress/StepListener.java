@@ -60,7 +60,7 @@ class StepListener {
     /** The submission ends the to-dos of steps that were skipped. Those given out during an earlier vote stay. */
     private boolean isInNextPhase(UUID initiative, Phase phase, String step) {
         return phase.next()
-                .flatMap(it -> reader.of(initiatives.get(initiative), it).step(step))
+                .filter(it -> reader.of(initiatives.get(initiative), it).has(step))
                 .isPresent();
     }
 

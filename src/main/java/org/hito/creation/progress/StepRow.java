@@ -45,6 +45,11 @@ public record StepRow(
         return state == StepState.DONE && note.isEmpty() ? found.dossierPage() : found.url();
     }
 
+    /** Whether the responsible person has written their part, so that the step only has to be completed. */
+    public boolean isReady() {
+        return assignment != null && assignment.done() && !state.isFinished();
+    }
+
     public @Nullable TaskRow claimed() {
         return step().open().stream()
                 .filter(it -> it.assignee() != null)

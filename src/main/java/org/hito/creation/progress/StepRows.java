@@ -72,7 +72,7 @@ class StepRows {
         List<PhaseStep> listed = Stream.concat(
                         progress.steps().stream().filter(it -> it.kind().isContent() || it.state() == StepState.OPEN),
                         drafted.values().stream()
-                                .filter(it -> progress.step(it.form()).isEmpty())
+                                .filter(it -> !progress.has(it.form()))
                                 .map(it -> PhaseStep.removed(initiative, it)))
                 .toList();
         List<TeamStep> steps = teamSteps.of(progress.initiative(), progress.phase(), listed);

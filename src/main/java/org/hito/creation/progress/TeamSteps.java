@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
@@ -27,8 +28,6 @@ import org.springframework.stereotype.Component;
 /** Finds the steps of an initiative for its team and for auditors. For anybody else they do not exist. */
 @Component
 public class TeamSteps implements SubjectLoader<TeamStep> {
-
-    private static final String NOT_FOUND = "problem.step.unknown";
 
     private final InitiativeAccess access;
     private final ProgressReader reader;
@@ -61,30 +60,44 @@ public class TeamSteps implements SubjectLoader<TeamStep> {
     public Initiative initiative(String id) {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
         if (access.sight(initiative).submittedOnly()) {
-            throw new NotFound(NOT_FOUND);
+            throw notFound();
         }
         return initiative;
     }
 
-    /** If several phases have the step, the one that can be written comes first. */
+    /** @param name the id of the step's form, or else its name */
     public TeamStep get(String id, String name) {
-        Initiative initiative = initiative(id);
+        return lookUp(initiative(id), name).orElseThrow(TeamSteps::notFound);
+    }
+
+    public Optional<TeamStep> lookUp(Initiative initiative, String name) {
         ProgressReader.Loaded loaded = reader.load(List.of(initiative.id()));
-        List<Phase> phases = Stream.concat(WritablePhases.writable(initiative).stream(), Stream.of(Phase.values()))
+        return inModels(initiative, loaded, it -> it.form().equals(name))
+                .or(() -> removed(initiative, name))
+                .or(() -> inModels(initiative, loaded, it -> it.name().equals(name)));
+    }
+
+    /** If several phases have the step, the one that can be written comes first. */
+    private Optional<TeamStep> inModels(
+            Initiative initiative, ProgressReader.Loaded loaded, Predicate<PhaseStep> wanted) {
+        return Stream.concat(WritablePhases.writable(initiative).stream(), Stream.of(Phase.values()))
                 .distinct()
-                .toList();
-        for (Phase phase : phases) {
-            Optional<PhaseStep> step = loaded.of(initiative, phase).step(name);
-            if (step.isPresent()) {
-                return of(initiative, phase, List.of(step.get())).get(0);
-            }
-        }
-        StepDraftTable.Summary draft = drafts.in(initiative.id()).stream()
-                .filter(it -> it.form().equals(name))
+                .flatMap(phase -> loaded.of(initiative, phase).steps().stream()
+                        .filter(wanted)
+                        .map(it -> of(initiative, phase, List.of(it)).get(0)))
+                .findFirst();
+    }
+
+    private Optional<TeamStep> removed(Initiative initiative, String form) {
+        return drafts.in(initiative.id()).stream()
+                .filter(it -> it.form().equals(form))
                 .findFirst()
-                .orElseThrow(() -> new NotFound(NOT_FOUND));
-        return of(initiative, PhaseModels.of(draft.partOf()), List.of(PhaseStep.removed(initiative.id(), draft)))
-                .get(0);
+                .map(it -> of(initiative, PhaseModels.of(it.partOf()), List.of(PhaseStep.removed(initiative.id(), it)))
+                        .get(0));
+    }
+
+    public static NotFound notFound() {
+        return new NotFound("problem.step.unknown");
     }
 
     /** Reads the step under the lock of its draft. */
@@ -101,7 +114,7 @@ public class TeamSteps implements SubjectLoader<TeamStep> {
 
     void requireTeam(TeamStep step) {
         if (!readsDrafts(step)) {
-            throw new NotFound(NOT_FOUND);
+            throw notFound();
         }
     }
 

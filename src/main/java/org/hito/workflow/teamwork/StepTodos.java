@@ -52,6 +52,11 @@ public class StepTodos implements NextStepFinder.ResponsiblePeople {
         return initiatives.isEmpty() ? List.of() : table.ofSteps(initiatives);
     }
 
+    /** The open to-do of a step. */
+    public Optional<Todo> open(UUID initiative, String step) {
+        return Optional.ofNullable(in(initiative).get(step)).filter(it -> !it.done());
+    }
+
     @Override
     public Map<String, UUID> byForm(UUID initiative) {
         return in(initiative).entrySet().stream()

@@ -11,6 +11,7 @@ import org.hito.initiative.Phase;
 import org.hito.platform.NotFound;
 import org.hito.platform.past.TodayOnly;
 import org.hito.workflow.task.TaskCorrections;
+import org.hito.workflow.teamwork.StepTodos;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -29,18 +30,21 @@ class PhasePages {
     private final StepPageView view;
     private final InitiativeFrames frames;
     private final ObjectProvider<TaskCorrections> corrections;
+    private final StepTodos todos;
 
     PhasePages(
             TeamSteps steps,
             PhaseViews views,
             StepPageView view,
             InitiativeFrames frames,
-            ObjectProvider<TaskCorrections> corrections) {
+            ObjectProvider<TaskCorrections> corrections,
+            StepTodos todos) {
         this.steps = steps;
         this.views = views;
         this.view = view;
         this.frames = frames;
         this.corrections = corrections;
+        this.todos = todos;
     }
 
     @GetMapping("/phases/{phase}")
@@ -59,7 +63,15 @@ class PhasePages {
             @PathVariable String step,
             @RequestParam(defaultValue = "false") boolean correct,
             Model model) {
-        TeamStep found = steps.get(id, step);
+        Initiative initiative = steps.initiative(id);
+        TeamStep found = steps.lookUp(initiative, step).orElse(null);
+        if (found == null) {
+            // A migration may have removed a step that is still among somebody's tasks.
+            return "redirect:"
+                    + todos.open(initiative.id(), step)
+                            .orElseThrow(TeamSteps::notFound)
+                            .path();
+        }
         if (found.permissionToDraft().isGranted()) {
             return "redirect:" + found.url();
         }

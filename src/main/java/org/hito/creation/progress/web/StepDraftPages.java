@@ -3,7 +3,9 @@ package org.hito.creation.progress.web;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Optional;
+import org.hito.command.Commands;
 import org.hito.command.NotACommand;
+import org.hito.command.Target;
 import org.hito.creation.progress.DraftStep;
 import org.hito.creation.progress.StepState;
 import org.hito.creation.progress.TeamStep;
@@ -22,6 +24,9 @@ import org.hito.workflow.task.TaskBrowserForm;
 import org.hito.workflow.task.TaskPage;
 import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.TypedForm;
+import org.hito.workflow.teamwork.CompleteTodo;
+import org.hito.workflow.teamwork.StepTodos;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
@@ -49,6 +54,8 @@ class StepDraftPages {
     private final MyTasks myTasks;
     private final TaskPage taskPage;
     private final LateInput lateInput;
+    private final StepTodos todos;
+    private final Commands commands;
 
     StepDraftPages(
             TeamSteps steps,
@@ -58,7 +65,9 @@ class StepDraftPages {
             FormDraftViews draftViews,
             MyTasks myTasks,
             TaskPage taskPage,
-            LateInput lateInput) {
+            LateInput lateInput,
+            StepTodos todos,
+            Commands commands) {
         this.steps = steps;
         this.drafts = drafts;
         this.view = view;
@@ -67,6 +76,8 @@ class StepDraftPages {
         this.myTasks = myTasks;
         this.taskPage = taskPage;
         this.lateInput = lateInput;
+        this.todos = todos;
+        this.commands = commands;
     }
 
     @GetMapping
@@ -112,12 +123,26 @@ class StepDraftPages {
         }
         Merged merged =
                 Idempotency.preparing(() -> drafts.save(id, step, typed, false)).merged();
-        if (merged.hasNews()) {
-            return view.reviewed(found, merged, model);
+        return merged.hasNews()
+                ? view.reviewed(found, merged, model)
+                : afterSaving(found, typed.getFirst(HtmlFormDecoder.ACTION), flash);
+    }
+
+    private String afterSaving(TeamStep step, @Nullable String button, RedirectAttributes flash) {
+        if (step.ownTask() != null) {
+            return redirect(step.url(), "phase.draft.now-open", flash);
         }
-        flash.addFlashAttribute("notice", found.ownTask() == null ? "inbox.draft.saved" : "phase.draft.now-open");
-        boolean leaves = "leave".equals(typed.getFirst(HtmlFormDecoder.ACTION)) && found.ownTask() == null;
-        return "redirect:" + (leaves ? found.phasePage() : found.url());
+        if ("finish".equals(button)) {
+            todos.open(step.initiative().id(), step.step().form())
+                    .ifPresent(it -> commands.run(CompleteTodo.class, Target.of(it.id())));
+            return redirect(step.phasePage(), "phase.draft.finished", flash);
+        }
+        return redirect("leave".equals(button) ? step.phasePage() : step.url(), "inbox.draft.saved", flash);
+    }
+
+    private static String redirect(String path, String notice, RedirectAttributes flash) {
+        flash.addFlashAttribute("notice", notice);
+        return "redirect:" + path;
     }
 
     /** The step's task, if a colleague has claimed or completed it since the page was opened. */

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.creation.progress.DraftStep;
-import org.hito.creation.progress.StepOwnerAside;
 import org.hito.creation.progress.TeamStep;
 import org.hito.creation.progress.TeamSteps;
 import org.hito.form.FieldError;
@@ -17,6 +16,7 @@ import org.hito.workflow.step.StepDraft;
 import org.hito.workflow.task.PlannedTasks;
 import org.hito.workflow.task.TaskBrowserForm;
 import org.hito.workflow.task.TaskForms.PreparedForm;
+import org.hito.workflow.teamwork.StepTodos;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
@@ -30,7 +30,7 @@ class StepPageView {
     private final TeamSteps steps;
     private final DraftStep drafts;
     private final PlannedTasks plannedTasks;
-    private final StepOwnerAside owners;
+    private final StepTodos todos;
     private final TaskBrowserForm browser;
     private final FormDraftViews draftViews;
 
@@ -38,13 +38,13 @@ class StepPageView {
             TeamSteps steps,
             DraftStep drafts,
             PlannedTasks plannedTasks,
-            StepOwnerAside owners,
+            StepTodos todos,
             TaskBrowserForm browser,
             FormDraftViews draftViews) {
         this.steps = steps;
         this.drafts = drafts;
         this.plannedTasks = plannedTasks;
-        this.owners = owners;
+        this.todos = todos;
         this.browser = browser;
         this.draftViews = draftViews;
     }
@@ -100,8 +100,8 @@ class StepPageView {
         model.addAttribute("teamStep", step);
         model.addAttribute("purpose", steps.purpose(step));
         model.addAttribute(
-                "owner",
-                owners.sentence(step.initiative().id(), step.step().form()).orElse(null));
+                "assignment",
+                todos.open(step.initiative().id(), step.step().form()).orElse(null));
     }
 
     private FormDocuments documents(TeamStep step) {
