@@ -113,6 +113,31 @@ class FormatThirteenIT extends ReleasedIntegrations {
     }
 
     @Test
+    void anOpenVotingTaskOnTheReleasedFormNamesSteps() {
+        JsonNode task = onlyTask("council4", named("phoneVoteInitiative"), "vote-on-milestone");
+
+        client.post(
+                        "council4",
+                        "/api/tasks/" + id(task) + "/complete",
+                        Map.of(
+                                "data",
+                                Map.of(
+                                        "vote",
+                                        "RETURN",
+                                        "grounds",
+                                        "Falta una universidad",
+                                        "steps",
+                                        List.of("identify-actors"))))
+                .must(200);
+
+        assertThat(rows(
+                        get("council4", "/api/rounds/" + named("phoneVote")).path("roll"),
+                        "/person",
+                        "/ballot/steps/0"))
+                .contains(tuple("council4", "identify-actors"));
+    }
+
+    @Test
     void aPhoneVoteKeepsItsObjection() {
         assertThat(rows(get("secretary", "/api/rounds/" + named("phoneVote") + "/phoned-votes"), "/name", "/objected"))
                 .containsExactlyInAnyOrder(

@@ -161,8 +161,17 @@ class RemarkStepsTest {
                 member(0),
                 "PUT /api" + round + "/ballot",
                 Map.of("data", Map.of("vote", "APPROVE", "steps", List.of(ACTORS))));
-        JsonNode approved = vote(0, Map.of("data", Map.of("vote", "APPROVE")));
-        assertThat(approved.at("/roll/0/ballot/steps")).hasToString("[]");
+        // Without script, the page still sends the steps that were ticked before.
+        Answer.of(
+                mvc,
+                302,
+                post(round + "/ballot")
+                        .with(as.visitor(member(0)))
+                        .with(csrf())
+                        .param("vote", "APPROVE")
+                        .param("steps", ACTORS));
+        assertThat(api.get(member(0), "/api" + round).at("/roll/0/ballot/steps"))
+                .hasToString("[]");
         assertThat(differences()).isEmpty();
     }
 
