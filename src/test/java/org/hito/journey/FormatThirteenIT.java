@@ -130,11 +130,10 @@ class FormatThirteenIT extends ReleasedIntegrations {
                                         List.of("identify-actors"))))
                 .must(200);
 
-        assertThat(rows(
-                        get("council4", "/api/rounds/" + named("phoneVote")).path("roll"),
-                        "/person",
-                        "/ballot/steps/0"))
-                .contains(tuple("council4", "identify-actors"));
+        assertThat(get("council4", "/api/rounds/" + named("phoneVote")).path("roll"))
+                .filteredOn(it -> it.path("mine").asBoolean())
+                .extracting(it -> it.at("/ballot/steps/0").asString())
+                .containsExactly("identify-actors");
     }
 
     @Test

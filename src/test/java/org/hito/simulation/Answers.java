@@ -103,7 +103,10 @@ record Answers(Chamber chamber, String form, Map<String, ?> fixed) implements Sc
             return chamber.unique(key.equals("contributor") ? "Aliados del Norte" : "Contrapartida");
         }
         if (initial.isString()) {
-            return null;
+            String written = initial.asString();
+            return written.contains(DraftInvariant.MARK)
+                    ? written.replace(DraftInvariant.MARK, "Texto definitivo")
+                    : null;
         }
         return switch (key) {
             case "contributor" -> chamber.pick(list.equals("contributions") || chamber.chance(30) ? FIRMS : FUNDERS);

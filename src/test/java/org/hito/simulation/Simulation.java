@@ -44,6 +44,7 @@ public final class Simulation {
     private final Corrections corrections;
     private final AccessInvariants access;
     private final ResubmissionInvariant resubmissions;
+    private final DraftInvariant drafts;
     private final EngineInvariants engine;
     private final ApprovalInvariants approvals;
 
@@ -61,6 +62,7 @@ public final class Simulation {
         this.corrections = new Corrections(chamber);
         this.access = new AccessInvariants(chamber);
         this.resubmissions = new ResubmissionInvariant(chamber);
+        this.drafts = new DraftInvariant(chamber);
         this.approvals = new ApprovalInvariants(chamber, context);
     }
 
@@ -193,6 +195,7 @@ public final class Simulation {
             if (is("/form", "submit-milestone", "plan-year", "report-year", "formulate-project")
                     .test(task)) {
                 resubmissions.check();
+                drafts.check(text(task, "/initiative/id"));
                 // A new vote draws attention.
                 areas.stream()
                         .filter(it -> it.name().equals("votes") && chamber.chance(60))
@@ -232,6 +235,10 @@ public final class Simulation {
         Map<String, String> figures = regretted ? corrections.figures() : Map.of();
         Optional<Reply> response = run(attempt);
         response.ifPresent(it -> tries.merge(operation, 1, Integer::sum));
+        if (operation == PhaseOperations.DRAFT
+                && response.filter(Reply::succeeded).isPresent()) {
+            drafts.checkSaved(attempt);
+        }
         response.filter(Reply::succeeded)
                 .filter(it -> !operation.creates.isEmpty())
                 .flatMap(reply -> attempt.entered(operation.creates, reply))
