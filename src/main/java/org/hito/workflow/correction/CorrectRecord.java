@@ -160,7 +160,7 @@ public class CorrectRecord
         if (!stored.type().needsGrounds()) {
             return form;
         }
-        return form.asking(new FormSchema.ExtraQuestion(GROUNDS, text("part"), text("grounds"), text("help")));
+        return form.asking(new FormSchema.ExtraQuestion(GROUNDS, text("part"), text("grounds"), text("help"), true));
     }
 
     private String text(String key) {
