@@ -88,7 +88,9 @@ public final class GapHistory {
 
     private void complete(String step) {
         log.add("complete " + step);
-        completed.put(step, client.complete(step, it -> write(step, it)));
+        // An organisation that a reopened step leaves out stays a participant. Only a correction removes it.
+        boolean keepsActors = step.equals(GapRules.ACTORS) && completed.containsKey(step);
+        completed.put(step, client.complete(step, keepsActors ? it -> {} : it -> write(step, it)));
     }
 
     private void correct(String step) {
