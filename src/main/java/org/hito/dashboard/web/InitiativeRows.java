@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.hito.creation.progress.StepCount;
+import org.hito.creation.progress.StepCounts;
 import org.hito.dashboard.DelayCalculator;
 import org.hito.dashboard.status.Health;
 import org.hito.dashboard.status.InitiativeHealth;
@@ -22,11 +24,21 @@ class InitiativeRows {
     /**
      * @param phases null if the reader may see only the name; so is {@code health}
      * @param lateBy working days
+     * @param steps null if no phase is running, or if the page does not count them
      */
-    record Line(InitiativeList.Row row, @Nullable PhaseProgressLine phases, @Nullable Health health, int lateBy) {
+    record Line(
+            InitiativeList.Row row,
+            @Nullable PhaseProgressLine phases,
+            @Nullable Health health,
+            int lateBy,
+            @Nullable StepCount steps) {
 
         static Line unrated(InitiativeList.Row row) {
-            return new Line(row, null, null, 0);
+            return new Line(row, null, null, 0, null);
+        }
+
+        Line withSteps(@Nullable StepCount count) {
+            return new Line(row, phases, health, lateBy, count);
         }
 
         public Level level() {
@@ -48,23 +60,38 @@ class InitiativeRows {
     private final InitiativeHealth health;
     private final InitiativeFrames frames;
     private final DelayCalculator delayCalculator;
+    private final StepCounts stepCounts;
 
-    InitiativeRows(InitiativeHealth health, InitiativeFrames frames, DelayCalculator delayCalculator) {
+    InitiativeRows(
+            InitiativeHealth health, InitiativeFrames frames, DelayCalculator delayCalculator, StepCounts stepCounts) {
         this.health = health;
         this.frames = frames;
         this.delayCalculator = delayCalculator;
+        this.stepCounts = stepCounts;
     }
 
     List<Line> of(List<InitiativeList.Row> rows) {
-        List<UUID> readable = rows.stream()
-                .filter(InitiativeList.Row::whole)
-                .map(InitiativeList.Row::id)
-                .toList();
+        List<UUID> readable = readable(rows);
         Map<UUID, Health> statuses = readable.isEmpty() ? Map.of() : health.of(readable);
         return rows.stream()
                 .map(row -> row.whole()
-                        ? new Line(row, frames.line(row), statuses.get(row.id()), delayCalculator.of(row))
+                        ? new Line(row, frames.line(row), statuses.get(row.id()), delayCalculator.of(row), null)
                         : Line.unrated(row))
+                .toList();
+    }
+
+    /** Also counts the steps of the running phases. */
+    List<Line> withSteps(List<InitiativeList.Row> rows) {
+        Map<UUID, StepCount> counts = stepCounts.of(readable(rows));
+        return of(rows).stream()
+                .map(it -> it.withSteps(counts.get(it.row().id())))
+                .toList();
+    }
+
+    private static List<UUID> readable(List<InitiativeList.Row> rows) {
+        return rows.stream()
+                .filter(InitiativeList.Row::whole)
+                .map(InitiativeList.Row::id)
                 .toList();
     }
 

@@ -60,7 +60,8 @@ class InitiativesPage {
         return new PagedSource<Line>(
                         (after, limit) -> initiatives.page(filter, after, limit).map(Line::unrated))
                 .completing(
-                        "status", lines -> rows.of(lines.stream().map(Line::row).toList()));
+                        "status",
+                        lines -> rows.withSteps(lines.stream().map(Line::row).toList()));
     }
 
     /** A value that the reader may not see is absent, so the order does not reveal it either. */

@@ -62,6 +62,17 @@ class InitiativePagesTest {
         assertThat(page("/")).contains("Hito 1: Devuelto");
     }
 
+    @Test
+    void theListCountsTheStepsOfTheRunningPhase() {
+        assertThat(page("/initiatives")).contains("0 de 6 pasos");
+
+        creation.completeAllSteps(stage);
+        creation.council(stage, Vote.APPROVE);
+        creation.work(stage);
+
+        assertThat(page("/initiatives")).contains("1 de 8 pasos").doesNotContain("de 6 pasos");
+    }
+
     private String overview() {
         return page("/initiatives/" + stage.initiative());
     }
