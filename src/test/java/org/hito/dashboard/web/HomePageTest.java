@@ -7,7 +7,10 @@ import java.math.RoundingMode;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.platform.PageLimit;
 import org.hito.testing.Api;
 import org.hito.testing.As;
@@ -20,6 +23,8 @@ import org.springframework.test.web.servlet.MockMvc;
 
 @DemoTest
 class HomePageTest {
+
+    private static final String ROW_LINK = "row-title\"[^>]*href=\"([^\"]+)";
 
     @Autowired
     MockMvc mvc;
@@ -52,9 +57,16 @@ class HomePageTest {
                 .get(as.view(user).id(), "/api/inbox?limit=100&due=WEEK")
                 .required("items")
                 .size();
-        assertThat(all(inbox, "(row-title)")).hasSize(Math.min(rows, PageLimit.DEFAULT));
-        assertThat(all(inbox.split(">Más adelante<", 2)[0], "(row-title)"))
-                .hasSize(Math.min(urgent, PageLimit.DEFAULT));
+        // One open step is assigned to the director. The page shows its task and its to-do as one row.
+        int merged = user.equals("director") ? 1 : 0;
+        assertThat(all(inbox, "(row-title)")).hasSize(Math.min(rows - merged, PageLimit.DEFAULT));
+        List<String> dueSoon = all(page(user, "/inbox?due=WEEK"), ROW_LINK);
+        List<String> openSteps = all(
+                String.join("", all(inbox, "(?s)>Pasos abiertos de las fases<(.*?)(?:list-group-heading|</table>)")),
+                ROW_LINK);
+        assertThat(dueSoon).hasSize(Math.min(urgent, PageLimit.DEFAULT));
+        assertThat(Set.copyOf(all(inbox.split(">Más adelante<", 2)[0], ROW_LINK)))
+                .isEqualTo(Stream.concat(openSteps.stream(), dueSoon.stream()).collect(Collectors.toSet()));
         for (String page : List.of(inbox, page(user, "/"))) {
             assertThat(all(page, "class=\"count\"><span aria-hidden=\"true\">([^<]+)"))
                     .isEqualTo(urgent == 0 ? List.of() : List.of(String.valueOf(urgent)));
