@@ -96,6 +96,15 @@ final class PlainForm {
         return HtmlUtils.htmlUnescape(form.getAttributeValue("action"));
     }
 
+    /** The value of the button with this label; empty if it has none. */
+    String actionOf(String label) {
+        return PlainVisitor.all(form, "button")
+                .filter(it -> PlainVisitor.text(it).strip().equals(label))
+                .map(it -> it.hasAttribute("value") ? it.getAttributeValue("value") : "")
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("No button " + label + " in the form to " + target()));
+    }
+
     PlainForm fill(String name, String value) {
         fields.stream().filter(it -> it.name().equals(name)).forEach(it -> it.value = value);
         return this;

@@ -97,6 +97,22 @@ final class PlainVisitor {
                 .findFirst();
     }
 
+    /** The text of the first list item that starts with these words. */
+    String listItem(String start) {
+        return all(page, "li")
+                .map(it -> text(it).replaceAll("\\s+", " ").strip())
+                .filter(it -> it.startsWith(start))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("No item " + start + " on " + at));
+    }
+
+    byte[] download(String path) throws IOException, InterruptedException {
+        HttpResponse<byte[]> response =
+                http.send(HttpRequest.newBuilder(base.resolve(path)).build(), BodyHandlers.ofByteArray());
+        assertThat(response.statusCode()).as(path).isEqualTo(200);
+        return response.body();
+    }
+
     /** The targets of the links inside elements of this CSS class. */
     List<String> links(String cssClass) {
         return all(page, "nav", "div", "ul")
