@@ -22,12 +22,7 @@ public final class FormSchema {
      * @param key the answer's key; no form may use it
      * @param part the label of the group that contains it
      */
-    public record ExtraQuestion(String key, String part, String label, String help, boolean required) {
-
-        public ExtraQuestion(String key, String part, String label, String help) {
-            this(key, part, label, help, true);
-        }
-    }
+    public record ExtraQuestion(String key, String part, String label, String help, boolean required) {}
 
     private static final String ROW_NUMBER = "\\[\\d+]";
 
