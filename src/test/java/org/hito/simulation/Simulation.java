@@ -146,6 +146,10 @@ public final class Simulation {
         int roll = chamber.random.nextInt(100);
         try {
             if (roll < 32) {
+                // Creation is a short part of a run, so its steps get more occasions than other areas.
+                areas.stream()
+                        .filter(it -> it.name().equals("phases") && chamber.chance(30))
+                        .forEach(this::visit);
                 work(areas);
             } else if (roll < 48) {
                 tasks.ballots().stream().filter(it -> !isAway(it.person())).forEach(this::run);
