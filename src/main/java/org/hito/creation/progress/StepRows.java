@@ -140,6 +140,12 @@ class StepRows {
         if (step.isPending() && step.lastDone() != null) {
             notes.add(text(step.state() == StepState.OPEN ? "phase.step.reopened" : "phase.step.again"));
         }
+        // Other tasks are due with the milestone, whose date is in the heading.
+        step.open().stream()
+                .filter(it -> it.workingDays() != null && !it.held())
+                .flatMap(it -> Stream.ofNullable(it.due()))
+                .findFirst()
+                .ifPresent(it -> notes.add(text("phase.step.term", dates.due(it))));
         if (draft != null) {
             String author = Optional.ofNullable(context.people.get(draft.savedBy()))
                     .map(PersonView::displayName)

@@ -35,6 +35,9 @@ public class PendingWork {
     /** More open steps than one person has in a chamber of twenty initiatives. Any others are listed by their due date. */
     private static final int MOST_STEPS = 20;
 
+    private static final Comparator<PendingItem> BY_DUE_DATE =
+            Comparator.comparing(it -> Objects.requireNonNullElse(it.due(), LocalDate.MAX));
+
     /** @param position the cursor after this item in its own list */
     private record Entry(PendingItem item, Cursor position) {}
 
@@ -118,6 +121,7 @@ public class PendingWork {
             listed.add(task.id());
             todo.ifPresent(it -> listed.add(it.id().toString()));
         }
+        items.sort(BY_DUE_DATE);
         return new OpenSteps(items, listed);
     }
 
@@ -157,9 +161,7 @@ public class PendingWork {
     }
 
     private static Stream<Entry> byDueDate(Stream<Entry> tasks, Stream<Entry> deadlines) {
-        return Stream.concat(tasks, deadlines)
-                .sorted(Comparator.comparing(
-                        it -> Objects.requireNonNullElse(it.item().due(), LocalDate.MAX)));
+        return Stream.concat(tasks, deadlines).sorted(Comparator.comparing(Entry::item, BY_DUE_DATE));
     }
 
     private Stream<Entry> tasks(TaskListFilter filter, String after, int limit) {

@@ -3,6 +3,7 @@ package org.hito.creation.progress.web;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.form.FieldType;
 import org.hito.form.FormField;
 import org.hito.form.FormOption;
 
@@ -19,10 +20,19 @@ record Question(String label, String help, String options, List<Question> parts)
     static List<Question> of(List<FormField> fields) {
         return fields.stream()
                 .filter(it -> !it.readonly())
-                .flatMap(it -> it.label().isBlank()
-                        ? of(it.children()).stream()
-                        : Stream.of(new Question(it.label(), it.help(), options(it), of(it.children()))))
+                .flatMap(Question::of)
                 .toList();
+    }
+
+    /** A group around a single question would only repeat its label. */
+    private static Stream<Question> of(FormField field) {
+        List<Question> parts = of(field.children());
+        boolean onlyWraps = field.type() == FieldType.GROUP
+                && parts.size() == 1
+                && field.help().isEmpty();
+        return onlyWraps || field.label().isBlank()
+                ? parts.stream()
+                : Stream.of(new Question(field.label(), field.help(), options(field), parts));
     }
 
     private static String options(FormField field) {
