@@ -1,6 +1,8 @@
 package org.hito.creation.progress;
 
+import java.util.HashSet;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import org.hito.council.item.ItemKind;
 import org.hito.council.round.RoundClosed;
@@ -51,17 +53,17 @@ class StepListener {
         PhaseModels.phase(task.partOf()).ifPresent(phase -> {
             UUID initiative = Objects.requireNonNull(task.initiative());
             boolean submission = task.form().equals(StepStates.SUBMISSION);
-            todos.complete(
-                    initiative,
-                    step -> submission ? !isInNextPhase(initiative, phase, step) : step.equals(task.form()));
+            todos.complete(initiative, submission ? skipped(initiative, phase) : Set.of(task.form()));
         });
     }
 
     /** The submission ends the to-dos of steps that were skipped. Those given out during an earlier vote stay. */
-    private boolean isInNextPhase(UUID initiative, Phase phase, String step) {
-        return phase.next()
-                .filter(it -> reader.of(initiatives.get(initiative), it).has(step))
-                .isPresent();
+    private Set<String> skipped(UUID initiative, Phase phase) {
+        Set<String> assigned = new HashSet<>(todos.byForm(initiative).keySet());
+        if (!assigned.isEmpty()) {
+            phase.next().ifPresent(it -> assigned.removeIf(reader.of(initiatives.get(initiative), it)::has));
+        }
+        return assigned;
     }
 
     /** The team's draft outlives its task. That of a review does not. */

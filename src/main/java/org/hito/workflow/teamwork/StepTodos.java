@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.hito.audit.AuditLog;
 import org.hito.platform.CurrentUser;
@@ -90,14 +89,13 @@ public class StepTodos implements NextStepFinder.ResponsiblePeople {
                 .ifPresent(it -> record(WorkflowAuditEvents.TASK_TODO_EDITED, table.detachFromStep(it.id())));
     }
 
-    /** Completes the open to-dos of the steps that pass the test. */
+    /** Completes the open to-dos of these steps. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void complete(UUID initiative, Predicate<String> steps) {
-        in(initiative).forEach((step, todo) -> {
-            if (!todo.done() && steps.test(step)) {
-                record(WorkflowAuditEvents.TASK_TODO_COMPLETED, table.setDone(todo.id(), true));
-            }
-        });
+    public void complete(UUID initiative, Collection<String> steps) {
+        if (!steps.isEmpty()) {
+            table.completeForSteps(initiative, steps)
+                    .forEach(it -> record(WorkflowAuditEvents.TASK_TODO_COMPLETED, it));
+        }
     }
 
     private void record(String event, Todo todo) {

@@ -129,6 +129,15 @@ class TodoTable {
                 todo.createdBy());
     }
 
+    List<Todo> completeForSteps(UUID initiative, Collection<String> steps) {
+        return jdbc.sql(
+                        "WITH changed AS (UPDATE inbox_todo SET done = true WHERE initiative = ? AND step = ANY (?) AND NOT done RETURNING *) "
+                                + SELECT.formatted("changed") + " ORDER BY t.step")
+                .params(initiative, steps.toArray(String[]::new))
+                .query(ROW)
+                .list();
+    }
+
     Todo detachFromStep(UUID id) {
         return change("UPDATE inbox_todo SET step = NULL, done = true WHERE id = ?", id);
     }

@@ -65,6 +65,8 @@ class StepDraftMigrationIT extends MigrationTestBase {
         api.call(200, chair, "POST " + task + "/complete", Map.of("data", Map.of("opinion", "Lo mío")));
         creation.completeAllSteps(stage);
         creation.council(stage, Vote.APPROVE);
-        api.call(404, stage.director(), "GET " + team.path("survey") + "/form", null);
+        assertThat(api.page(stage.director(), team.home() + "/phases/MOBILISATION"))
+                .contains("step-letter")
+                .doesNotContain("step-survey", "Borrador de");
     }
 }
