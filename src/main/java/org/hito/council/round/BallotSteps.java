@@ -6,9 +6,11 @@ import org.hito.council.item.Item;
 import org.hito.council.item.ItemSteps;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Asks a member who returns a milestone which steps the remark is about. The question is added to the deployed form, so that
@@ -32,7 +34,9 @@ public class BallotSteps {
     /** The ballot shows the question only with a vote to return. */
     public FormSchema addToBallot(FormSchema ballot, Item item) {
         FormSchema form = add(ballot, item, item.secret() ? "council.steps.hint.secret" : "council.steps.hint");
-        return form.field(KEY).isPresent() ? form.hiding(KEY, "=vote != \"RETURN\"") : form;
+        return ballot.field(KEY).isEmpty() && form.field(KEY).isPresent()
+                ? form.hiding(KEY, "=vote != \"RETURN\"")
+                : form;
     }
 
     public FormSchema addToBallot(FormSchema ballot, UUID item) {
@@ -44,13 +48,22 @@ public class BallotSteps {
         return add(form, item, "council.steps.hint.recorded");
     }
 
+    /** A chamber's own question may have the same key, and then any type of answer. */
+    public static List<String> named(@Nullable JsonNode answer) {
+        return answer == null || !answer.isArray()
+                ? List.of()
+                : answer.valueStream()
+                        .filter(JsonNode::isString)
+                        .map(JsonNode::stringValue)
+                        .toList();
+    }
+
+    /** A form that has its own question with the key stays as it is. */
     private FormSchema add(FormSchema form, Item item, String hint) {
-        List<FormOption> options = steps.repeatable(item);
-        // The key is reserved, because the answer is read as a list of steps.
-        FormSchema others = form.field(KEY).isPresent() ? form.without(KEY) : form;
+        List<FormOption> options = form.field(KEY).isPresent() ? List.of() : steps.repeatable(item);
         return options.isEmpty()
-                ? others
-                : others.withChecklist(KEY, text("council.steps"), options).withHelp(KEY, text(hint));
+                ? form
+                : form.withChecklist(KEY, text("council.steps"), options).withHelp(KEY, text(hint));
     }
 
     private String text(String key) {

@@ -71,10 +71,7 @@ class BallotForms {
         ChoiceCount choice = round.choice();
         if (choice == null) {
             return new BallotForm(
-                    votes.ballot(
-                            form(VoteOnMilestoneHandler.FORM).without(BallotSteps.KEY),
-                            round.item().id(),
-                            round.secret()),
+                    votes.ballot(form(VoteOnMilestoneHandler.FORM), round.item().id(), round.secret()),
                     json.createObjectNode());
         }
         FormPrefill prefill = chooseAmongHandler.prefill(choice);

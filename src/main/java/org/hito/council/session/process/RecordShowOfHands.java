@@ -355,7 +355,7 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
                                         .map(it -> new Condition(it.text().strip(), it.due()))
                                         .toList()
                                 : List.of())
-                .withSteps(form.steps());
+                .withSteps(BallotSteps.named(form.steps()));
     }
 
     private static @Nullable String grounds(ShowOfHandsForm form) {

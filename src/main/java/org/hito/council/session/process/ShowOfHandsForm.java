@@ -3,6 +3,7 @@ package org.hito.council.session.process;
 import java.time.LocalDate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The form for a show of hands: one row per present seat that has not voted, with shared reasons and conditions.
@@ -15,7 +16,7 @@ record ShowOfHandsForm(
         @Nullable List<Hand> hands,
         @Nullable String grounds,
         @Nullable List<Row> conditions,
-        @Nullable List<String> steps) {
+        @Nullable JsonNode steps) {
 
     /**
      * @param vote a vote, or the number of an option in a single choice; null for the common vote
