@@ -53,7 +53,11 @@ public record PhaseStep(
     }
 
     public String path() {
-        return "/initiatives/" + planned.initiative() + "/steps/" + form();
+        return path(planned.initiative(), form());
+    }
+
+    static String path(UUID initiative, String form) {
+        return "/initiatives/" + initiative + "/steps/" + form;
     }
 
     /** Whether the team can still plan who does it. */

@@ -75,7 +75,7 @@ public class PhaseViews {
                 next.map(this::button).or(() -> nextPhase(initiative, phase)).orElse(null),
                 rows,
                 requirements.of(initiative, phase, progress.definition()).stream()
-                        .map(it -> check(it, rows))
+                        .map(it -> check(initiative, it, rows))
                         .toList(),
                 phases,
                 calendar.today());
@@ -95,19 +95,18 @@ public class PhaseViews {
                 .map(it -> new Link(text("phase.next.phase", it.numeral()), PhaseView.path(initiative, it)));
     }
 
-    private Check check(Requirement requirement, List<StepRow> rows) {
-        Optional<StepRow> row = rows.stream()
-                .filter(it -> it.step().form().equals(requirement.step()))
-                .findFirst();
-        Optional<Link> link = row.filter(it -> it.state() != StepState.WAIVED)
-                .map(it -> new Link(
-                        it.title(), it.state() == StepState.DONE ? it.step().path() + "?correct=true" : it.url()))
-                .or(() -> Optional.ofNullable(requirement.url()).map(it -> new Link(text("phase.check.resolve"), it)));
+    private Check check(Initiative initiative, Requirement requirement, List<StepRow> rows) {
+        String form = requirement.step();
+        Optional<StepRow> row =
+                rows.stream().filter(it -> it.step().form().equals(form)).findFirst();
+        // The step can also belong to an earlier phase that is still open.
+        String url = form == null ? requirement.url() : PhaseStep.path(initiative.id(), form) + "?correct=true";
+        String label = row.map(StepRow::title).orElseGet(() -> text("phase.check.resolve"));
         return new Check(
                 requirement.text(),
                 requirement.state(),
-                row.map(it -> it.step().name()).orElse(null),
-                link.orElse(null));
+                row.map(it -> it.step().name()).orElse(form),
+                url == null ? null : new Link(label, url));
     }
 
     private String text(String key, Object... args) {
