@@ -85,6 +85,7 @@ class ExactDocumentTest {
                         it -> operations.get(it).path("requestBody").toString().contains("/SentForm\""))
                 .as("the form of these depends on the record")
                 .containsExactlyInAnyOrder(
+                        "PATCH /api/initiatives/{id}/steps/{step}/draft",
                         "POST /api/firm/questions/{id}/answer",
                         "POST /api/initiatives/{id}/dossier/{form}/correction",
                         "POST /api/tasks/{id}/complete",
