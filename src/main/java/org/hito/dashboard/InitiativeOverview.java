@@ -36,8 +36,11 @@ public class InitiativeOverview {
 
     private static final int DECISIONS = 5;
 
-    /** @param days since the running phase began, or null where none runs */
-    public record Metrics(long actors, int documents, @Nullable Integer days) {}
+    /**
+     * @param documents null for councils and advisers, because the files of drafts count too
+     * @param days since the running phase began, or null where none runs
+     */
+    public record Metrics(long actors, @Nullable Integer documents, @Nullable Integer days) {}
 
     /**
      * @param steps null for users who may not see work in progress
@@ -108,7 +111,7 @@ public class InitiativeOverview {
                         .page(new ConditionList.Filter(initiative.id(), null, true), null, PageLimit.MAX)
                         .items(),
                 roundOf(all),
-                figures(initiative),
+                figures(initiative, sight),
                 members.stream().anyMatch(it -> it.person().equals(reader) && it.role() == TeamRole.DIRECTOR));
     }
 
@@ -135,11 +138,12 @@ public class InitiativeOverview {
         return paths;
     }
 
-    private Metrics figures(Initiative initiative) {
+    private Metrics figures(Initiative initiative, Sight sight) {
         long participants = participantRegister.of(initiative.id()).stream()
                 .filter(RegisteredParticipant::takesPart)
                 .count();
-        return new Metrics(participants, documents.count(initiative.id()), days(initiative));
+        return new Metrics(
+                participants, sight.submittedOnly() ? null : documents.count(initiative.id()), days(initiative));
     }
 
     private @Nullable Integer days(Initiative initiative) {

@@ -265,11 +265,12 @@ public final class FormSchema {
         }
     }
 
-    /** Returns a copy with an extra text field in its own group, before all other fields. */
+    /** Returns a copy with an extra text field in its own group: first if it is required, and otherwise last. */
     public FormSchema withExtraQuestion(ExtraQuestion question) {
         ObjectNode copy = json();
-        ObjectNode part = ((ArrayNode) copy.path("components"))
-                .insertObject(0)
+        ArrayNode components = (ArrayNode) copy.path("components");
+        ObjectNode part = components
+                .insertObject(question.required() ? 0 : components.size())
                 .put("type", "group")
                 .put("id", "Field_Group_" + question.key())
                 .put("label", question.part());

@@ -6,9 +6,10 @@ import static org.hito.initiative.Phase.MOBILISATION;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
-import org.hito.creation.progress.PhaseClient;
+import org.hito.creation.progress.StepsClient;
 import org.hito.testing.Answer;
 import org.hito.testing.Api;
 import org.hito.testing.As;
@@ -38,7 +39,7 @@ class StepDraftPagesTest {
 
     private Api api;
     private Stage stage;
-    private PhaseClient team;
+    private StepsClient team;
     private UUID director;
     private UUID colleague;
 
@@ -46,7 +47,7 @@ class StepDraftPagesTest {
     void register() {
         api = new Api(mvc, as);
         stage = creation.registered();
-        team = new PhaseClient(api, stage);
+        team = new StepsClient(api, stage);
         director = stage.director();
         colleague = creation.member(stage, "PROFESSIONAL");
     }
@@ -108,7 +109,14 @@ class StepDraftPagesTest {
                 creation.initiative(stage).milestone(MOBILISATION).planned());
 
         assertThat(tab(colleague, STEP).type("interviewFindings", "Hay demanda").press("finish"))
-                .isEqualTo(302);
+                .isEqualTo(422);
+        FormTab his = tab(colleague, STEP);
+        assertThat(his.value("interviewFindings")).isEqualTo("Hay demanda");
+        Stream.of("businessCapacity", "institutionalCapacity", "politicalWill", "marketDynamics")
+                .forEach(it -> his.type(it, "HIGH").type(it + "Grounds", "Lo dicen las cifras"));
+        assertThat(his.press("finish")).isEqualTo(302);
+
+        assertThat(api.page(director, "/inbox")).contains("completó «Valorar el entorno»");
 
         assertThat(api.page(colleague, "/inbox")).doesNotContain("/steps/" + STEP);
         assertThat(api.page(director, team.home())).contains("terminó su parte");

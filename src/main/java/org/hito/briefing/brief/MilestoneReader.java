@@ -151,7 +151,8 @@ class MilestoneReader implements SubmissionReader {
                                 "brief.risk",
                                 level(it, "likelihood"),
                                 level(it, "impact"),
-                                it.path("response").asString(""))))
+                                it.path("response").asString(""),
+                                it.path("response").asString("").length())))
                 .toList();
     }
 

@@ -44,7 +44,9 @@ public final class LabelledValues {
         if (!cells.isEmpty()) {
             add(
                     join(table, cells.get(0).line()),
-                    cells.stream().map(it -> it.label() + ": " + it.line()).toList(),
+                    cells.stream()
+                            .map(it -> it.label() + (it.label().endsWith("?") ? " " : ": ") + it.line())
+                            .toList(),
                     cells.stream().flatMap(cell -> figures(cell).map(it -> it + " (" + cell.label() + ")")));
         }
     }

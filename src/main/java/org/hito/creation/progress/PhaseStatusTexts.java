@@ -50,13 +50,21 @@ class PhaseStatusTexts {
         return rows.stream()
                 .filter(it -> it.state() == StepState.OPEN)
                 .findFirst()
-                .map(this::waitsFor)
+                .map(it -> ofLoop(rows).map(loop -> loop + " ").orElse("") + waitsFor(it))
                 .orElseGet(() -> withoutOpenStep(initiative));
+    }
+
+    /** Names the step whose answer has sent the phase back. */
+    Optional<String> ofLoop(List<StepRow> rows) {
+        return rows.stream()
+                .filter(it -> it.step().isRepeated() && it.state() != StepState.OPEN)
+                .reduce((earlier, later) -> later)
+                .map(it -> text("phase.status.loop", it.title()));
     }
 
     private String waitsFor(StepRow row) {
         TaskRow task = row.step().open().get(0);
-        String names = row.responsible() != null && task.assignee() == null
+        String names = row.responsible() != null
                 ? row.responsible().displayName()
                 : assigneeNames.stream().flatMap(it -> it.names(task).stream()).collect(Collectors.joining(", "));
         return text(names.isEmpty() ? "phase.status.nobody" : "phase.status.person", row.title(), names);

@@ -60,6 +60,11 @@ public record PhaseStep(
         return "/initiatives/" + initiative + "/steps/" + form;
     }
 
+    /** Whether it was completed before, and has to be completed again. */
+    boolean isRepeated() {
+        return isPending() && lastDone != null;
+    }
+
     /** Whether the team can still plan who does it. */
     boolean isPending() {
         return kind.isContent() && !state.isFinished();

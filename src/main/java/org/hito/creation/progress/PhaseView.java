@@ -1,9 +1,12 @@
 package org.hito.creation.progress;
 
 import java.time.LocalDate;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.hito.creation.check.Requirement;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Milestone;
@@ -45,6 +48,16 @@ public record PhaseView(
                 case UNANSWERED -> "circle-dashed";
             };
         }
+    }
+
+    /** The checks that share a state and the place to close them. */
+    public Collection<List<Check>> groupedChecks() {
+        return checks.stream()
+                .collect(Collectors.groupingBy(
+                        it -> Map.entry(it.state, Optional.ofNullable(it.link)),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .values();
     }
 
     public Phase phase() {

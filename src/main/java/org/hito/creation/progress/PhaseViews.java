@@ -71,7 +71,9 @@ public class PhaseViews {
         return new PhaseView(
                 progress.milestone(),
                 progress.count(),
-                next.filter(it -> it.state() == StepState.OPEN).isPresent() ? null : statusTexts.of(progress, rows),
+                next.filter(it -> it.state() == StepState.OPEN).isPresent()
+                        ? statusTexts.ofLoop(rows).orElse(null)
+                        : statusTexts.of(progress, rows),
                 next.map(this::button).or(() -> nextPhase(initiative, phase)).orElse(null),
                 rows,
                 requirements.of(initiative, phase, progress.definition()).stream()

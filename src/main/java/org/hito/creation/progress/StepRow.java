@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A step on the page of its phase.
  *
- * @param responsible to whom it was given, or else who has claimed or completed it
+ * @param responsible who has claimed or completed it, or else to whom it was given
  * @param assignment the to-do by which it was given
  * @param note what else the reader should know about its state
  * @param remarks the council's remarks that name it
@@ -47,7 +47,7 @@ public record StepRow(
 
     /** Whether the responsible person has written their part, so that the step only has to be completed. */
     public boolean isReady() {
-        return assignment != null && assignment.done() && !state.isFinished();
+        return assignment != null && assignment.done() && !state.isFinished() && claimed() == null;
     }
 
     public @Nullable TaskRow claimed() {
@@ -69,6 +69,22 @@ public record StepRow(
         return Optional.ofNullable(found.ownTask()).map(TaskRow::assignee).or(() -> Optional.ofNullable(assignment)
                 .filter(it -> !it.done())
                 .map(Todo::assignee));
+    }
+
+    /** The message key of its state. */
+    public String stateLabel() {
+        if (step().isRepeated()) {
+            return state == StepState.OPEN ? "phase.step.reopened" : "phase.step.again";
+        }
+        return "StepState." + state;
+    }
+
+    public boolean isDueAfterMilestone() {
+        return assignment != null
+                && !assignment.done()
+                && assignment
+                        .due()
+                        .isAfter(found.initiative().milestone(found.phase()).planned());
     }
 
     public String icon() {

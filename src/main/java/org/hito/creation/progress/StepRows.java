@@ -110,8 +110,8 @@ class StepRows {
         return new StepRow(
                 found,
                 step.state() == StepState.NOT_STARTED && draft != null ? StepState.DRAFTED : step.state(),
-                todo.map(Todo::assignee)
-                        .or(() -> claimedOrDoneBy(step))
+                claimedOrDoneBy(step)
+                        .or(() -> todo.map(Todo::assignee))
                         .map(context.people::get)
                         .orElse(null),
                 todo.orElse(null),
@@ -137,9 +137,7 @@ class StepRows {
         if (step.kind() == PhaseStep.Kind.IF_NEEDED || step.kind() == PhaseStep.Kind.REMOVED) {
             notes.add(text("phase.step." + step.kind()));
         }
-        if (step.isPending() && step.lastDone() != null) {
-            notes.add(text(step.state() == StepState.OPEN ? "phase.step.reopened" : "phase.step.again"));
-        }
+
         // Other tasks are due with the milestone, whose date is in the heading.
         step.open().stream()
                 .filter(it -> it.workingDays() != null && !it.held())

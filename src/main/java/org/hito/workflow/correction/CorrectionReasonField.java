@@ -28,7 +28,7 @@ public class CorrectionReasonField {
         return preparedForm.asking(new ExtraQuestion(KEY, text("part"), text("label"), help, required));
     }
 
-    /** Removes the reason from the answers and returns it. A standard sentence stands in for one that was not required. */
+    /** Removes the reason from the answers and returns it. An optional reason that was left empty becomes a standard sentence. */
     public String extract(ObjectNode answers) {
         String reason = answers.path(KEY).asString("");
         answers.remove(KEY);

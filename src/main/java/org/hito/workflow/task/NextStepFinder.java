@@ -29,12 +29,6 @@ public class NextStepFinder {
      */
     public record NextStep(String path, String said) {}
 
-    /** Knows to whom the steps of an initiative's creation phases were given. */
-    public interface ResponsiblePeople {
-
-        Map<String, UUID> byForm(UUID initiative);
-    }
-
     /** Names the people whom an open task waits for. The module that knows the holders of all roles implements it. */
     public interface AssigneeNames {
 
@@ -55,7 +49,7 @@ public class NextStepFinder {
     private final CurrentUser currentUser;
     private final DateFormatter dateFormatter;
     private final MessageSource messages;
-    private final ResponsiblePeople responsible;
+    private final StepOwners owners;
     private final Team team;
 
     NextStepFinder(
@@ -69,7 +63,7 @@ public class NextStepFinder {
             CurrentUser currentUser,
             DateFormatter dateFormatter,
             MessageSource messages,
-            ResponsiblePeople responsible,
+            StepOwners owners,
             Team team) {
         this.myTasks = myTasks;
         this.table = table;
@@ -81,7 +75,7 @@ public class NextStepFinder {
         this.currentUser = currentUser;
         this.dateFormatter = dateFormatter;
         this.messages = messages;
-        this.responsible = responsible;
+        this.owners = owners;
         this.team = team;
     }
 
@@ -90,29 +84,32 @@ public class NextStepFinder {
         TaskRow row = myTasks.load(done).row();
         List<TaskRow> open = table.openOf(row.businessKey(), null);
         UUID person = currentUser.person();
-        UUID creating = row.createsInitiative() && !open.isEmpty() ? row.initiative() : null;
-        Map<String, UUID> given = creating == null ? Map.of() : responsible.byForm(creating);
+        UUID creating = row.createsInitiative() ? row.initiative() : null;
+        Map<String, StepOwners.Owner> given = creating == null ? Map.of() : owners.byForm(creating);
         Optional<TaskRow> next = open.stream()
-                .filter(it -> given.getOrDefault(it.form(), person).equals(person))
+                .filter(it -> Stream.ofNullable(given.get(it.form()))
+                        .allMatch(owner -> owner.person().equals(person)))
                 .sorted(Comparator.comparing(it -> !given.containsKey(it.form())))
                 .filter(this::offered)
                 .findFirst();
         if (next.isPresent()) {
             return new NextStep("/tasks/" + next.get().id(), message("inbox.completed.next"));
         }
-        if (creating != null && team.has(creating, person)) {
-            TaskRow waiting = open.get(0);
-            return new NextStep(
-                    "/initiatives/" + creating,
-                    given.containsKey(waiting.form()) ? message("inbox.now", names.of(waiting)) : now(waiting));
-        }
-        Instant since = row.doneAt();
+        String said = ahead(row, open)
+                .map(it -> given.containsKey(it.form()) ? message("inbox.now", names.of(it)) : now(it))
+                .orElseGet(() -> message("inbox.completed"));
+        return new NextStep(
+                creating != null && team.has(creating, person) ? "/initiatives/" + creating : "/inbox", said);
+    }
+
+    /** The task that others work on now. */
+    private Optional<TaskRow> ahead(TaskRow done, List<TaskRow> open) {
+        Instant since = done.doneAt();
         // The holder of a seat does not see the work that their answer starts.
-        List<TaskRow> opened = since == null || row.seat() != null ? List.of() : table.openedAfter(row, since);
-        Optional<TaskRow> ahead = opened.stream().findFirst().or(() -> open.stream()
+        List<TaskRow> opened = since == null || done.seat() != null ? List.of() : table.openedAfter(done, since);
+        return opened.stream().findFirst().or(() -> open.stream()
                 .filter(it -> !ShippedModels.hasForm(it.form()))
                 .findFirst());
-        return new NextStep("/inbox", ahead.map(this::now).orElseGet(() -> message("inbox.completed")));
     }
 
     private boolean offered(TaskRow row) {

@@ -32,17 +32,18 @@ public class StepRuns {
 
     private record TasksOf(String process, String businessKey) {}
 
-    /** The answers, or else the drafts, of the ended tasks of the same step and process instance. By task id, oldest first. */
+    /** The answers, or else the drafts, of the ended tasks of the same step in any round. By task id, oldest first. */
     public Map<String, ObjectNode> writtenBefore(TaskRow task) {
         Map<String, ObjectNode> written = new LinkedHashMap<>();
         jdbc.sql(
                         """
                         SELECT t.id, coalesce(e.data, d.data) FROM inbox_task t
                         LEFT JOIN inbox_entry e ON e.task = t.id AND e.grounds IS NULL LEFT JOIN inbox_draft d ON d.task = t.id
-                        WHERE t.process_instance = ? AND t.element = ? AND t.state <> 'OPEN' AND coalesce(e.data, d.data) IS NOT NULL
+                        WHERE t.business_key = ? AND t.process = ? AND t.element = ?
+                          AND t.state <> 'OPEN' AND coalesce(e.data, d.data) IS NOT NULL
                         ORDER BY t.created, t.id
                         """)
-                .params(task.processInstance(), task.element())
+                .params(task.businessKey(), task.process(), task.element())
                 .query(row -> {
                     written.put(row.getString(1), (ObjectNode) json.readTree(row.getString(2)));
                 });

@@ -1,8 +1,11 @@
 package org.hito.workflow.task;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -24,12 +27,14 @@ public class TaskPage {
     /**
      * The content of a task's page.
      *
-     * @param holders its assignee or, if it is unclaimed, everyone who may do it
+     * @param holders whoever has claimed it or was given its step, or else everyone who may do it
      * @param next the following user tasks, and the end events that an answer can lead to
      * @param elsewhere a page of another module that is better for doing the task, or null
      * @param guest whether the user holds a step that the chamber has assigned, without being in the initiative's team
      * @param obstacle why it cannot be completed yet, or null
      * @param reviewedUpTo for a review, the time of the newest answers that the page shows; otherwise null
+     * @param target the date by which the director has asked for the step, or null
+     * @param phasePage the page that lists the step for its team, or null
      */
     public record TaskDetails(
             TaskView task,
@@ -47,7 +52,9 @@ public class TaskPage {
             List<TaskContext.EarlierStep> earlier,
             List<String> warnings,
             @Nullable String obstacle,
-            @Nullable Instant reviewedUpTo) {}
+            @Nullable Instant reviewedUpTo,
+            @Nullable LocalDate target,
+            @Nullable String phasePage) {}
 
     /** The task's state for the current user, who can work on it if it is FREE or MINE. */
     public enum State {
@@ -56,7 +63,8 @@ public class TaskPage {
         TAKEN,
         HELD,
         UNAVAILABLE,
-        DONE;
+        DONE,
+        CANCELLED;
 
         public boolean workable() {
             return this == FREE || this == MINE;
@@ -64,7 +72,7 @@ public class TaskPage {
 
         /** Whether somebody else has claimed the task, or it has ended. */
         public boolean isWithOthers() {
-            return this == TAKEN || this == DONE;
+            return this == TAKEN || this == DONE || this == CANCELLED;
         }
     }
 
@@ -90,6 +98,7 @@ public class TaskPage {
     private final Team team;
     private final UnavailableTasks unavailable;
     private final ObjectProvider<NextStepFinder.AssigneeNames> assigneeNames;
+    private final StepOwners owners;
 
     TaskPage(
             MyTasks myTasks,
@@ -101,7 +110,8 @@ public class TaskPage {
             TaskContext context,
             Team team,
             UnavailableTasks unavailable,
-            ObjectProvider<NextStepFinder.AssigneeNames> assigneeNames) {
+            ObjectProvider<NextStepFinder.AssigneeNames> assigneeNames,
+            StepOwners owners) {
         this.myTasks = myTasks;
         this.models = models;
         this.processes = processes;
@@ -112,6 +122,7 @@ public class TaskPage {
         this.team = team;
         this.unavailable = unavailable;
         this.assigneeNames = assigneeNames;
+        this.owners = owners;
     }
 
     @Transactional(readOnly = true)
@@ -122,10 +133,14 @@ public class TaskPage {
                 && row.initiative() != null
                 && !team.has(row.initiative(), currentUser.person());
         List<TaskAside> visible = guest ? List.of() : asides;
+        Optional<UUID> creating = Optional.ofNullable(row.initiative()).filter(it -> row.createsInitiative() && !guest);
+        Optional<StepOwners.Owner> owner = creating.map(it -> owners.byForm(it).get(row.form()));
         return new TaskDetails(
                 myTasks.view(id),
                 state(row),
-                holders(row),
+                owner.filter(it -> row.assignee() == null)
+                        .map(it -> List.of(it.name()))
+                        .orElseGet(() -> holders(row)),
                 visible.stream()
                         .flatMap(it -> it.instructions(row.facts()).stream())
                         .findFirst()
@@ -158,7 +173,9 @@ public class TaskPage {
                         .flatMap(it -> it.obstacle(row.facts()).stream())
                         .findFirst()
                         .orElse(null),
-                context.reviewedUpTo(row).orElse(null));
+                context.reviewedUpTo(row).orElse(null),
+                owner.map(StepOwners.Owner::target).orElse(null),
+                creating.map(it -> "/initiatives/" + it).orElse(null));
     }
 
     private List<Models.Next> next(TaskRow row) {
@@ -203,7 +220,7 @@ public class TaskPage {
 
     private State state(TaskRow row) {
         if (row.state() != TaskRow.State.OPEN) {
-            return State.DONE;
+            return row.state() == TaskRow.State.DONE ? State.DONE : State.CANCELLED;
         }
         if (unavailable.lacksForm(row)) {
             return State.UNAVAILABLE;

@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The open steps of a person's creation phases. They lead the pending work, however far away their milestones are.
+ * A person's open and assigned steps of creation phases. They lead the pending work, however far away their milestones are.
  *
  * @param ids of their tasks and to-dos, which the rest of the list leaves out
  */

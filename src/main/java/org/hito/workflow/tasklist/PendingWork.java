@@ -3,12 +3,9 @@ package org.hito.workflow.tasklist;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -21,8 +18,6 @@ import org.hito.workflow.deadline.Deadline;
 import org.hito.workflow.deadline.Deadlines;
 import org.hito.workflow.deadline.Urgency;
 import org.hito.workflow.task.MyTasks;
-import org.hito.workflow.teamwork.StepTodos;
-import org.hito.workflow.teamwork.Todo;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -32,10 +27,7 @@ public class PendingWork {
 
     private static final String TASK = "TASK";
 
-    /** More open steps than one person has in a chamber of twenty initiatives. Any others are listed by their due date. */
-    private static final int MOST_STEPS = 20;
-
-    private static final Comparator<PendingItem> BY_DUE_DATE =
+    static final Comparator<PendingItem> BY_DUE_DATE =
             Comparator.comparing(it -> Objects.requireNonNullElse(it.due(), LocalDate.MAX));
 
     /** @param position the cursor after this item in its own list */
@@ -45,14 +37,15 @@ public class PendingWork {
     private final Deadlines deadlines;
     private final CommunityCalendar calendar;
     private final Clock clock;
-    private final StepTodos stepTodos;
+    private final OpenStepFinder stepFinder;
 
-    PendingWork(MyTasks tasks, Deadlines deadlines, CommunityCalendar calendar, Clock clock, StepTodos stepTodos) {
+    PendingWork(
+            MyTasks tasks, Deadlines deadlines, CommunityCalendar calendar, Clock clock, OpenStepFinder stepFinder) {
         this.tasks = tasks;
         this.deadlines = deadlines;
         this.calendar = calendar;
         this.clock = clock;
-        this.stepTodos = stepTodos;
+        this.stepFinder = stepFinder;
     }
 
     public List<String> types() {
@@ -104,42 +97,8 @@ public class PendingWork {
                 merged.size() > limit ? Cursor.of(afterTask, afterDeadline).encoded() : null);
     }
 
-    /** A step that was given to somebody is due on its target date. */
     public OpenSteps openSteps() {
-        List<MyTasks.TaskView> open = tasks.ofPhases(MOST_STEPS);
-        List<Todo> todos =
-                stepTodos.in(open.stream().map(PendingWork::initiative).toList());
-        List<PendingItem> items = new ArrayList<>();
-        Set<String> listed = new HashSet<>();
-        for (MyTasks.TaskView task : open) {
-            Optional<Todo> todo = todos.stream()
-                    .filter(it -> !it.done()
-                            && it.initiative().equals(initiative(task))
-                            && task.form().equals(it.step()))
-                    .findFirst();
-            items.add(todo.map(it -> item(task, it)).orElseGet(() -> item(task)));
-            listed.add(task.id());
-            todo.ifPresent(it -> listed.add(it.id().toString()));
-        }
-        items.sort(BY_DUE_DATE);
-        return new OpenSteps(items, listed);
-    }
-
-    private static UUID initiative(MyTasks.TaskView step) {
-        return Objects.requireNonNull(step.initiative()).id();
-    }
-
-    private PendingItem item(MyTasks.TaskView step, Todo todo) {
-        PendingItem task = item(step);
-        return new PendingItem(
-                TASK,
-                task.id(),
-                task.title(),
-                task.about() + " · " + todo.assigneeName(),
-                todo.due(),
-                calendar.past(todo.due()),
-                task.claimed(),
-                task.url());
+        return stepFinder.find(this::item);
     }
 
     /** The open steps and the first rows of the unfiltered list, without the tasks that the caller shows elsewhere. */

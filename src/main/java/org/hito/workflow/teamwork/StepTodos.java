@@ -13,14 +13,14 @@ import org.hito.audit.AuditLog;
 import org.hito.platform.CurrentUser;
 import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.task.InAppNotifications;
-import org.hito.workflow.task.NextStepFinder;
+import org.hito.workflow.task.StepOwners;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /** Records who is responsible for a step of a creation phase, as a to-do of that person. Callers check the permission. */
 @Component
-public class StepTodos implements NextStepFinder.ResponsiblePeople {
+public class StepTodos implements StepOwners {
 
     private final TodoTable table;
     private final Colleagues colleagues;
@@ -43,12 +43,13 @@ public class StepTodos implements NextStepFinder.ResponsiblePeople {
 
     /** By the form of their step. */
     public Map<String, Todo> in(UUID initiative) {
-        return in(List.of(initiative)).stream()
+        return table.ofSteps(initiative).stream()
                 .collect(Collectors.toMap(it -> Objects.requireNonNull(it.step()), it -> it));
     }
 
-    public List<Todo> in(Collection<UUID> initiatives) {
-        return initiatives.isEmpty() ? List.of() : table.ofSteps(initiatives);
+    /** The current user's open to-dos of steps, and those of their colleagues in these initiatives, by due date. */
+    public List<Todo> openWithColleaguesIn(Collection<UUID> initiatives) {
+        return table.openOfSteps(initiatives, currentUser.person());
     }
 
     /** The open to-do of a step. */
@@ -57,10 +58,14 @@ public class StepTodos implements NextStepFinder.ResponsiblePeople {
     }
 
     @Override
-    public Map<String, UUID> byForm(UUID initiative) {
+    public Map<String, StepOwners.Owner> byForm(UUID initiative) {
         return in(initiative).entrySet().stream()
                 .filter(it -> !it.getValue().done())
-                .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().assignee()));
+                .collect(Collectors.toMap(Map.Entry::getKey, it -> owner(it.getValue())));
+    }
+
+    private static StepOwners.Owner owner(Todo todo) {
+        return new StepOwners.Owner(todo.assignee(), todo.assigneeName(), todo.due());
     }
 
     @Transactional(propagation = Propagation.MANDATORY)

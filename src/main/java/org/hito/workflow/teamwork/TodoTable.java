@@ -103,9 +103,24 @@ class TodoTable {
                 id);
     }
 
-    List<Todo> ofSteps(Collection<UUID> initiatives) {
-        return jdbc.sql(ALL + "WHERE t.initiative = ANY (?) AND t.step IS NOT NULL")
-                .param(initiatives.toArray(UUID[]::new))
+    List<Todo> ofSteps(UUID initiative) {
+        return jdbc.sql(ALL + "WHERE t.initiative = ? AND t.step IS NOT NULL")
+                .param(initiative)
+                .query(ROW)
+                .list();
+    }
+
+    List<Todo> openOfSteps(Collection<UUID> initiatives, UUID person) {
+        return jdbc.sql(ALL
+                        + """
+                                WHERE t.step IS NOT NULL AND NOT t.done AND (t.initiative = ANY (:initiatives) OR t.assignee = :person)
+                                  AND i.status NOT IN ('ON_HOLD', 'CLOSED')
+                                  AND EXISTS (SELECT 1 FROM %s m WHERE m.initiative = t.initiative AND m.person = :person)
+                                ORDER BY t.due, t.id
+                                """
+                                .formatted(Team.TODAY))
+                .param("initiatives", initiatives.toArray(UUID[]::new))
+                .param("person", person)
                 .query(ROW)
                 .list();
     }

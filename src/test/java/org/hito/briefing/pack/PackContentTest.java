@@ -84,10 +84,7 @@ class PackContentTest {
     @Test
     void aResubmissionShowsTheAnswersAndTheChanges() {
         assertThat(print(ItemKind.MILESTONE, 2).get(0).text())
-                .containsSubsequence(
-                        "Cambios desde la presentación anterior",
-                        "Observaciones de la decisión anterior",
-                        "Respuesta:");
+                .containsSubsequence("Observaciones de la decisión anterior", "Respuesta:", "Cambios en el paso");
     }
 
     private record Printed(int pages, String text) {}

@@ -81,6 +81,28 @@ class GapsTest {
     }
 
     @Test
+    void aSubmissionThatANewGapCancelledDoesNotClaimToBeCompleted() throws Exception {
+        String oldPage = client.task(SUBMISSION);
+        rate("HIGH", "LOW");
+
+        assertThat(press(oldPage, "summary", SUMMARY).getContentAsString())
+                .contains("El hito no se presentó", "Volver a la fase", SUMMARY)
+                .doesNotContain("Tarea completada");
+    }
+
+    @Test
+    void aGapKeepsItsMeasureAfterAReturn() {
+        rate("LOW", "LOW");
+        justify("Visitar empresas", "Ir a ferias");
+        submit();
+        creation.council(stage, Vote.RETURN);
+
+        creation.workUntil(stage, JUSTIFICATION);
+
+        assertThat(openMeasures()).containsEntry(MARKETS, "Ir a ferias");
+    }
+
+    @Test
     void aJustificationOfClosedGapsIsLeftOutOfTheDossier() {
         rate("LOW", "HIGH");
         justify("Visitar empresas");

@@ -54,7 +54,7 @@ class AssignStepTest {
 
     private Api api;
     private Stage stage;
-    private PhaseClient team;
+    private StepsClient team;
     private UUID director;
     private UUID colleague;
 
@@ -62,7 +62,7 @@ class AssignStepTest {
     void register() {
         api = new Api(mvc, as);
         stage = creation.registered();
-        team = new PhaseClient(api, stage);
+        team = new StepsClient(api, stage);
         director = stage.director();
         colleague = creation.member(stage, "PROFESSIONAL");
     }
@@ -161,6 +161,32 @@ class AssignStepTest {
             assertThat(page.indexOf(openTask())).as(path).isBetween(0, page.indexOf("Llamar"));
         }
         assertThat(api.page(director, team.home())).contains("venció el");
+    }
+
+    @Test
+    void everyPageNamesTheSameOwnerAndOnesOwnStepsComeFirst() {
+        assign("formulate-hypothesis", colleague);
+        assign(SECOND, director);
+
+        assertThat(api.page(director, openTask())).containsOnlyOnce("class=\"holder\"");
+        assertThat(api.page(director, "/")).containsSubsequence("/steps/" + SECOND, openTask());
+
+        api.call(200, director, "POST /api" + openTask() + "/claim", null);
+        assertThat(team.phase(MOBILISATION).at("/steps/0/responsible").asString())
+                .isEqualTo(team.username(director));
+        assertThat(team.next(colleague)).endsWith("/identify-actors/draft");
+    }
+
+    @Test
+    void aTargetAfterTheMilestoneIsMarked() {
+        team.assign(
+                204,
+                director,
+                SECOND,
+                colleague,
+                creation.initiative(stage).milestone(MOBILISATION).planned().plusDays(1));
+
+        assertThat(api.page(director, team.home())).contains("después del hito");
     }
 
     private String completeAndGoOn() {

@@ -42,7 +42,7 @@ class DraftAheadTest {
 
     private Api api;
     private Stage stage;
-    private PhaseClient team;
+    private StepsClient team;
     private UUID director;
     private UUID colleague;
 
@@ -50,7 +50,7 @@ class DraftAheadTest {
     void register() {
         api = new Api(mvc, as);
         stage = creation.registered();
-        team = new PhaseClient(api, stage);
+        team = new StepsClient(api, stage);
         director = stage.director();
         colleague = creation.member(stage, "PROFESSIONAL");
     }
@@ -132,7 +132,7 @@ class DraftAheadTest {
             Answer.of(mvc, 404, get("/documents/" + file).with(as.visitor(outsider)));
             assertThat(api.page(outsider, team.home()))
                     .contains("0 de 6 pasos")
-                    .doesNotContain("Borrador", "Qué necesita", LATER);
+                    .doesNotContain("Borrador", "Qué necesita", LATER, ">documentos<");
         }
         api.call(404, auditor, "GET " + team.path(LATER) + "/form", null);
         assertThat(api.page(auditor, team.home())).contains("En borrador");
@@ -165,6 +165,7 @@ class DraftAheadTest {
 
         assertThat(team.states(STRATEGY))
                 .startsWith("describe-background DONE", "characterise-cluster OPEN", "identify-markets NOT_STARTED");
+        assertThat(api.page(director, team.home())).contains("«Validar la actividad» devolvió la fase", "Por repetir");
         team.draft("identify-markets", Map.of("studySummary", "Otro foco"));
         assertThat(team.data("identify-markets").path("markets")).isNotEmpty();
 

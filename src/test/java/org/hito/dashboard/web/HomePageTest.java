@@ -62,8 +62,7 @@ class HomePageTest {
         assertThat(all(inbox, "(row-title)")).hasSize(Math.min(rows - merged, PageLimit.DEFAULT));
         List<String> dueSoon = all(page(user, "/inbox?due=WEEK"), ROW_LINK);
         List<String> openSteps = all(
-                String.join("", all(inbox, "(?s)>Pasos abiertos de las fases<(.*?)(?:list-group-heading|</table>)")),
-                ROW_LINK);
+                String.join("", all(inbox, "(?s)>Pasos de las fases<(.*?)(?:list-group-heading|</table>)")), ROW_LINK);
         assertThat(dueSoon).hasSize(Math.min(urgent, PageLimit.DEFAULT));
         assertThat(Set.copyOf(all(inbox.split(">Más adelante<", 2)[0], ROW_LINK)))
                 .isEqualTo(Stream.concat(openSteps.stream(), dueSoon.stream()).collect(Collectors.toSet()));

@@ -8,7 +8,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationFixture.Stage;
-import org.hito.creation.progress.PhaseClient;
+import org.hito.creation.progress.StepsClient;
 import org.hito.testing.Api;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
@@ -30,7 +30,7 @@ class StepDraftMigrationIT extends MigrationTestBase {
                 .files());
         Stage stage = at("survey");
         Api api = new Api(mvc, as);
-        PhaseClient team = new PhaseClient(api, stage);
+        StepsClient team = new StepsClient(api, stage);
         UUID professional = creation.member(stage, "PROFESSIONAL");
         assertThat(team.count(MOBILISATION)).isEqualTo("1/9");
         assertThat(team.states(MOBILISATION)).contains("survey OPEN", "visit OPEN", "letter NOT_STARTED");

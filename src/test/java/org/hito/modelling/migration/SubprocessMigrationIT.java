@@ -75,9 +75,9 @@ class SubprocessMigrationIT extends MigrationTestBase {
 
         assertThat(taskPage(stage, "submit-milestone"))
                 .contains("hay que completar estas tareas", "Guardar borrador")
-                .doesNotContain("Completar la tarea");
+                .doesNotContain("Presentar al consejo");
         complete(stage, "one");
-        assertThat(taskPage(stage, "submit-milestone")).contains("Completar la tarea");
+        assertThat(taskPage(stage, "submit-milestone")).contains("Presentar al consejo");
     }
 
     @ParameterizedTest

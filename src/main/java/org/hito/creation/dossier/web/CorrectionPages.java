@@ -64,8 +64,11 @@ class CorrectionPages {
                     .orElse("");
             flash.addFlashAttribute("notice", text("creation.correction.done") + gaps);
             flash.addFlashAttribute("noticeTone", "good");
-            return "redirect:" + dossier(initiative) + "#"
-                    + preparedForm.schema().id();
+            // The overview shows the task that has opened.
+            return "redirect:"
+                    + (gaps.isEmpty()
+                            ? dossier(initiative) + "#" + preparedForm.schema().id()
+                            : "/initiatives/" + initiative);
         });
     }
 

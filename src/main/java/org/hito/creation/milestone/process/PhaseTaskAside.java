@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.creation.dossier.Dossiers;
+import org.hito.creation.gap.Justifications;
 import org.hito.creation.phase.FormTitles;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.creation.phase.VoteDelayMessages;
@@ -56,9 +57,15 @@ class PhaseTaskAside implements TaskAside {
                 new Section(text("creation.aside.dossier"), false, steps(task.initiativeId(), phase.get())));
     }
 
-    /** The remarks that name the task's step stand above its form. */
+    /** The remarks that name the task's step, or for the justification the way to close its gaps. */
     @Override
     public List<Line> essentials(TaskFacts task) {
+        if (task.form().equals(Justifications.FORM)) {
+            return List.of(new Line(
+                    text("creation.aside.close-gaps"),
+                    text("creation.aside.close-gaps.how"),
+                    "/initiatives/" + task.initiative() + "#phase-checks"));
+        }
         return PhaseModels.phase(task.process())
                 .filter(it -> task.initiative() != null)
                 .map(it -> remarks.of(task, it).own())

@@ -46,7 +46,7 @@ class PhaseApi {
             String title,
             StepState state,
             @Schema(description = "Whether a first round can skip it, so that it is not counted") boolean ifNeeded,
-            @Schema(description = "The username of whoever was given it, or else claimed or completed it") @Nullable
+            @Schema(description = "The username of whoever has claimed or completed it, or else was given it") @Nullable
                     String responsible,
             @Nullable LocalDate target,
             List<String> remarks) {

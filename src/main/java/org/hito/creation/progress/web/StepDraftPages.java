@@ -10,6 +10,8 @@ import org.hito.creation.progress.DraftStep;
 import org.hito.creation.progress.StepState;
 import org.hito.creation.progress.TeamStep;
 import org.hito.creation.progress.TeamSteps;
+import org.hito.form.FieldError;
+import org.hito.form.FormDataValidator;
 import org.hito.form.FormInvalid;
 import org.hito.form.HtmlFormDecoder;
 import org.hito.platform.ProblemException;
@@ -17,10 +19,12 @@ import org.hito.platform.idempotency.Idempotency;
 import org.hito.platform.past.TodayOnly;
 import org.hito.workflow.draft.FormDraftViews;
 import org.hito.workflow.draft.Merged;
+import org.hito.workflow.prefill.AttachmentReuse;
 import org.hito.workflow.step.StepDraft;
 import org.hito.workflow.task.LateInput;
 import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.TaskBrowserForm;
+import org.hito.workflow.task.TaskForms.PreparedForm;
 import org.hito.workflow.task.TaskPage;
 import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.TypedForm;
@@ -39,12 +43,15 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.multipart.MultipartFile;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The page on which a step is written ahead. It goes on saving when the step opens meanwhile. */
 @Controller
 @RequestMapping("/initiatives/{id}/steps/{step}/draft")
 @NotACommand(NotACommand.Reason.FORM_SUPPORT)
 class StepDraftPages {
+
+    private static final String FINISH = "finish";
 
     private final TeamSteps steps;
     private final DraftStep drafts;
@@ -123,16 +130,31 @@ class StepDraftPages {
         }
         Merged merged =
                 Idempotency.preparing(() -> drafts.save(id, step, typed, false)).merged();
-        return merged.hasNews()
-                ? view.reviewed(found, merged, model)
-                : afterSaving(found, typed.getFirst(HtmlFormDecoder.ACTION), flash);
+        if (merged.hasNews()) {
+            return view.reviewed(found, merged, List.of(), model);
+        }
+        String button = typed.getFirst(HtmlFormDecoder.ACTION);
+        List<FieldError> errors = FINISH.equals(button) ? errors(draft.form(), typed) : List.of();
+        if (!errors.isEmpty()) {
+            response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
+            return view.reviewed(found, merged, errors, model);
+        }
+        return afterSaving(found, button, flash);
+    }
+
+    /** What the form itself would reject. Rules that depend on earlier steps apply when the step is completed. */
+    private static List<FieldError> errors(PreparedForm form, MultiValueMap<String, String> typed) {
+        ObjectNode answers =
+                AttachmentReuse.apply(form.schema(), TypedForm.of(form, typed).data());
+        return FormDataValidator.check(form.schema(), answers, form.initial(), FormDataValidator.Mode.COMPLETE)
+                .errors();
     }
 
     private String afterSaving(TeamStep step, @Nullable String button, RedirectAttributes flash) {
         if (step.ownTask() != null) {
             return redirect(step.url(), "phase.draft.now-open", flash);
         }
-        if ("finish".equals(button)) {
+        if (FINISH.equals(button)) {
             todos.open(step.initiative().id(), step.step().form())
                     .ifPresent(it -> commands.run(CompleteTodo.class, Target.of(it.id())));
             return redirect(step.phasePage(), "phase.draft.finished", flash);

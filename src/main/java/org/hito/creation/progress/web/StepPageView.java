@@ -82,10 +82,10 @@ class StepPageView {
     }
 
     /** The merged draft, with what others have changed in it. */
-    String reviewed(TeamStep step, Merged merged, Model model) {
+    String reviewed(TeamStep step, Merged merged, List<FieldError> errors, Model model) {
         StepDraft draft = drafts.read(step);
         model.addAttribute("formDraft", draftViews.reviewed(merged, draft.savedAt(), false, documents(step)));
-        return show(step, draft.form(), merged.draft().answers(), List.of(), model);
+        return show(step, draft.form(), merged.draft().answers(), errors, model);
     }
 
     private String show(TeamStep step, PreparedForm form, ObjectNode answers, List<FieldError> errors, Model model) {

@@ -12,7 +12,7 @@ import org.hito.testing.Api;
 import tools.jackson.databind.JsonNode;
 
 /** Calls the API of an initiative's phases and steps, as its director unless another user is named. */
-public record PhaseClient(Api api, Stage stage) {
+public record StepsClient(Api api, Stage stage) {
 
     public String home() {
         return "/initiatives/" + stage.initiative();

@@ -1,0 +1,106 @@
+package org.hito.workflow.tasklist;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.CurrentUser;
+import org.hito.workflow.task.MyTasks;
+import org.hito.workflow.teamwork.StepTodos;
+import org.hito.workflow.teamwork.Todo;
+import org.springframework.stereotype.Component;
+
+/** Finds the steps that lead the current user's pending work. A step that was given to somebody is due on its target date. */
+@Component
+class OpenStepFinder {
+
+    /** More than one person has in a chamber of twenty initiatives. Any others are listed by their due date. */
+    private static final int MOST_OPEN = 20;
+
+    private static final int MOST_AHEAD = 5;
+
+    private final MyTasks tasks;
+    private final StepTodos stepTodos;
+    private final CurrentUser currentUser;
+    private final CommunityCalendar calendar;
+
+    OpenStepFinder(MyTasks tasks, StepTodos stepTodos, CurrentUser currentUser, CommunityCalendar calendar) {
+        this.tasks = tasks;
+        this.stepTodos = stepTodos;
+        this.currentUser = currentUser;
+        this.calendar = calendar;
+    }
+
+    /** What the user can complete comes first, then what they should draft, and then the open steps of colleagues. */
+    OpenSteps find(Function<MyTasks.TaskView, PendingItem> asItem) {
+        List<MyTasks.TaskView> open = tasks.ofPhases(MOST_OPEN);
+        List<Todo> todos = stepTodos.openWithColleaguesIn(
+                open.stream().map(OpenStepFinder::initiative).toList());
+        List<PendingItem> own = new ArrayList<>();
+        List<PendingItem> free = new ArrayList<>();
+        List<PendingItem> ofColleagues = new ArrayList<>();
+        Set<String> ids = new HashSet<>();
+        for (MyTasks.TaskView task : open) {
+            PendingItem item = asItem.apply(task);
+            Todo todo = todos.stream()
+                    .filter(it -> it.initiative().equals(initiative(task))
+                            && task.form().equals(it.step()))
+                    .findFirst()
+                    .orElse(null);
+            if (todo == null) {
+                (item.claimed() ? own : free).add(item);
+            } else {
+                boolean isOwn = item.claimed() || isOwn(todo);
+                (isOwn ? own : ofColleagues).add(withTarget(item, isOwn ? "" : " · " + todo.assigneeName(), todo));
+                ids.add(todo.id().toString());
+            }
+        }
+        List<PendingItem> ahead = todos.stream()
+                .filter(it -> isOwn(it) && !ids.contains(it.id().toString()))
+                .limit(MOST_AHEAD)
+                .map(this::ahead)
+                .toList();
+        List<PendingItem> items = Stream.of(own, free, ahead, ofColleagues)
+                .flatMap(it -> it.stream().sorted(PendingWork.BY_DUE_DATE))
+                .toList();
+        items.forEach(it -> ids.add(it.id()));
+        return new OpenSteps(items, ids);
+    }
+
+    private boolean isOwn(Todo todo) {
+        return todo.assignee().equals(currentUser.person());
+    }
+
+    private static UUID initiative(MyTasks.TaskView step) {
+        return Objects.requireNonNull(step.initiative()).id();
+    }
+
+    private PendingItem withTarget(PendingItem task, String owner, Todo todo) {
+        return new PendingItem(
+                task.type(),
+                task.id(),
+                task.title(),
+                task.about() + owner,
+                todo.due(),
+                calendar.past(todo.due()),
+                task.claimed(),
+                task.url());
+    }
+
+    private PendingItem ahead(Todo todo) {
+        return new PendingItem(
+                "TODO",
+                todo.id().toString(),
+                todo.title(),
+                todo.initiativeName(),
+                todo.due(),
+                calendar.past(todo.due()),
+                false,
+                "/initiatives/" + todo.initiative() + "/steps/" + todo.step());
+    }
+}
