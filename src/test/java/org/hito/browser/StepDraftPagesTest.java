@@ -84,6 +84,7 @@ class StepDraftPagesTest {
         assertThat(hers.type("interviewFindings", "Texto de ella").press("leave"))
                 .isEqualTo(200);
         team.draft(STEP, Map.of("firmCount", 120));
+        assertThat(api.page(colleague, team.home())).contains("Hay dos versiones");
         creation.work(stage);
 
         assertThat(task().text("draft-review")).contains("Texto de él", "Texto de ella");
@@ -116,11 +117,20 @@ class StepDraftPagesTest {
                 .forEach(it -> his.type(it, "HIGH").type(it + "Grounds", "Lo dicen las cifras"));
         assertThat(his.press("finish")).isEqualTo(302);
 
-        assertThat(api.page(director, "/inbox")).contains("completó «Valorar el entorno»");
+        assertThat(api.page(director, "/inbox")).contains("terminó su parte de «Valorar el entorno»");
 
         assertThat(api.page(colleague, "/inbox")).doesNotContain("/steps/" + STEP);
         assertThat(api.page(director, team.home())).contains("terminó su parte");
         assertThat(team.states(MOBILISATION)).contains(STEP + " DRAFTED");
+    }
+
+    @Test
+    void somebodyWhoTypedNothingIsNotToldOfLostChanges() {
+        FormTab hers = task();
+        creation.work(stage);
+
+        assertThat(hers.press("complete")).isEqualTo(409);
+        assertThat(hers.text("page")).contains("Volver a la fase").doesNotContain("Sus últimos cambios");
     }
 
     @Test

@@ -85,7 +85,7 @@ class TeamworkMailTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"todo.assigned", "todo.completed", "comment.mentioned"})
+    @ValueSource(strings = {"todo.assigned", "todo.completed", "todo.step-written", "comment.mentioned"})
     void teamworkMailIsSentOnlyToTeamMembers(String event) {
         CreationFixture.Stage stage = creation.registered();
         UUID outsider = creation.person("externa", "PROFESSIONAL");

@@ -16,12 +16,12 @@ final class NextStepRule {
                 .min(Comparator.comparingInt(NextStepRule::rank));
     }
 
-    /** An open step that nobody has is the director's first concern. A colleague first writes the steps that she was given. */
+    /** An open step that nobody has is the director's first concern. Unless it is written already, a colleague first drafts her own. */
     private static int rank(StepRow row) {
         if (row.state() == StepState.OPEN) {
             boolean directs =
                     row.found().initiative().directing().equals(row.found().reader());
-            return isOwn(row) ? 0 : directs ? 1 : 4;
+            return isOwn(row) ? 0 : directs || row.isReady() ? 1 : 4;
         }
         return (isOwn(row) ? 2 : 5) + (row.state() == StepState.DRAFTED ? 1 : 0);
     }

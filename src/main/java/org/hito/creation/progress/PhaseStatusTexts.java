@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
+import org.hito.workflow.engine.Models;
 import org.hito.workflow.task.NextStepFinder;
 import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskRow;
@@ -20,12 +21,17 @@ class PhaseStatusTexts {
     private final TaskOperations tasks;
     private final ObjectProvider<NextStepFinder.AssigneeNames> assigneeNames;
     private final MessageSource messages;
+    private final Models models;
 
     PhaseStatusTexts(
-            TaskOperations tasks, ObjectProvider<NextStepFinder.AssigneeNames> assigneeNames, MessageSource messages) {
+            TaskOperations tasks,
+            ObjectProvider<NextStepFinder.AssigneeNames> assigneeNames,
+            MessageSource messages,
+            Models models) {
         this.tasks = tasks;
         this.assigneeNames = assigneeNames;
         this.messages = messages;
+        this.models = models;
     }
 
     String of(PhaseProgress progress, List<StepRow> rows) {
@@ -50,21 +56,23 @@ class PhaseStatusTexts {
         return rows.stream()
                 .filter(it -> it.state() == StepState.OPEN)
                 .findFirst()
-                .map(it -> ofLoop(rows).map(loop -> loop + " ").orElse("") + waitsFor(it))
+                .map(it -> ofLoop(progress).map(loop -> loop + " ").orElse("") + waitsFor(it))
                 .orElseGet(() -> withoutOpenStep(initiative));
     }
 
     /** Names the step whose answer has sent the phase back. */
-    Optional<String> ofLoop(List<StepRow> rows) {
-        return rows.stream()
-                .filter(it -> it.step().isRepeated() && it.state() != StepState.OPEN)
+    Optional<String> ofLoop(PhaseProgress progress) {
+        return progress.steps().stream()
+                .filter(it -> it.isRepeated() && it.state() != StepState.OPEN)
                 .reduce((earlier, later) -> later)
-                .map(it -> text("phase.status.loop", it.title()));
+                .map(PhaseStep::planned)
+                .map(it -> models.labelIn(it.definition(), it.element(), LocaleContextHolder.getLocale()))
+                .map(it -> text("phase.status.loop", it));
     }
 
     private String waitsFor(StepRow row) {
         TaskRow task = row.step().open().get(0);
-        String names = row.responsible() != null
+        String names = row.responsible() != null && !row.isReady()
                 ? row.responsible().displayName()
                 : assigneeNames.stream().flatMap(it -> it.names(task).stream()).collect(Collectors.joining(", "));
         return text(names.isEmpty() ? "phase.status.nobody" : "phase.status.person", row.title(), names);

@@ -72,7 +72,7 @@ public class PhaseViews {
                 progress.milestone(),
                 progress.count(),
                 next.filter(it -> it.state() == StepState.OPEN).isPresent()
-                        ? statusTexts.ofLoop(rows).orElse(null)
+                        ? statusTexts.ofLoop(progress).orElse(null)
                         : statusTexts.of(progress, rows),
                 next.map(this::button).or(() -> nextPhase(initiative, phase)).orElse(null),
                 rows,

@@ -149,6 +149,9 @@ class StepRows {
                     .map(PersonView::displayName)
                     .orElse("");
             notes.add(text("phase.step.draft", author, dates.day(draft.savedAt())));
+            if (draft.hasConflicts()) {
+                notes.add(text("phase.step.conflict"));
+            }
         }
         return String.join(" · ", notes);
     }

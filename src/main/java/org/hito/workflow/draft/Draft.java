@@ -166,6 +166,11 @@ public final class Draft {
         return !conflicts.isEmpty();
     }
 
+    /** The same for a stored {@link #mergeState()}. */
+    public static boolean hasConflicts(String mergeState) {
+        return !JSON.readValue(mergeState, MergeState.class).conflicts().isEmpty();
+    }
+
     /** Whether a page would show the same values and conflicts for both. */
     public boolean hasSameContentAs(Draft other) {
         return version().equals(other.version()) && conflictIds().equals(other.conflictIds());

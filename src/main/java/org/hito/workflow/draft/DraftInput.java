@@ -37,6 +37,11 @@ public record DraftInput(Draft sent, @Nullable PageState page, boolean automatic
         return page == null || page.base().equals(stored.version());
     }
 
+    /** Whether the page still has the answers that it was opened with, and nobody has typed on it. */
+    public boolean isUntouched() {
+        return page != null && page.revision() == 0 && sent.version().equals(page.base());
+    }
+
     /** An open page also saves to learn of other people's changes. That must not count as writing. */
     public boolean mustStore(Merged merged, @Nullable Draft stored) {
         if (!automatic || page == null) {

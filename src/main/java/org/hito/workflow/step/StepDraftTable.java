@@ -9,6 +9,7 @@ import java.util.UUID;
 import org.hito.initiative.Team;
 import org.hito.platform.AsOfTime;
 import org.hito.platform.Rows;
+import org.hito.workflow.draft.Draft;
 import org.hito.workflow.draft.StoredDraft;
 import org.hito.workflow.task.PlannedTask;
 import org.hito.workflow.task.TaskWithdrawn;
@@ -21,7 +22,18 @@ import org.springframework.stereotype.Component;
 public class StepDraftTable {
 
     /** A draft without its answers, and the model whose form it was written in. */
-    public record Summary(String partOf, String form, String processDefinition, UUID savedBy, Instant savedAt) {}
+    public record Summary(
+            String partOf,
+            String form,
+            String processDefinition,
+            UUID savedBy,
+            Instant savedAt,
+            @Nullable String mergeState) {
+
+        public boolean hasConflicts() {
+            return mergeState != null && Draft.hasConflicts(mergeState);
+        }
+    }
 
     private static final String REPLACING =
             """
@@ -48,8 +60,9 @@ public class StepDraftTable {
         }
         return jdbc.sql(
                         """
-                        SELECT part_of, form, process_definition, saved_by, saved_at FROM inbox_step_draft WHERE initiative = :initiative
-                        UNION ALL SELECT coalesce(t.part_of, t.process), t.form, t.process_definition, d.saved_by, d.saved_at
+                        SELECT part_of, form, process_definition, saved_by, saved_at, merge_state
+                        FROM inbox_step_draft WHERE initiative = :initiative
+                        UNION ALL SELECT coalesce(t.part_of, t.process), t.form, t.process_definition, d.saved_by, d.saved_at, d.merge_state
                         FROM inbox_task t JOIN inbox_draft d ON d.task = t.id
                         WHERE t.business_key = :key AND t.state = 'OPEN' AND t.routing IS NULL
                         ORDER BY saved_at DESC

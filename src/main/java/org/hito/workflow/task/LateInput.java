@@ -37,10 +37,10 @@ public class LateInput {
     @Transactional(readOnly = true)
     public View of(String id, MultiValueMap<String, String> typed) {
         TaskRow row = myTasks.load(id).row();
-        if (forms.secret(row)) {
+        PreparedForm form = forms.withoutData(row);
+        if (forms.secret(row) || TypedForm.of(form, typed).draftInput().isUntouched()) {
             return new View(List.of(), Map.of(), null);
         }
-        PreparedForm form = forms.withoutData(row);
         MultiValueMap<String, String> input = new LinkedMultiValueMap<>(typed);
         input.remove(HtmlFormDecoder.ACTION);
         String correction = row.state() == TaskRow.State.DONE

@@ -10,9 +10,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentUser;
+import org.hito.workflow.engine.Models;
+import org.hito.workflow.step.DeployedSteps;
 import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.teamwork.StepTodos;
 import org.hito.workflow.teamwork.Todo;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /** Finds the steps that lead the current user's pending work. A step that was given to somebody is due on its target date. */
@@ -28,12 +31,22 @@ class OpenStepFinder {
     private final StepTodos stepTodos;
     private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
+    private final DeployedSteps steps;
+    private final Models models;
 
-    OpenStepFinder(MyTasks tasks, StepTodos stepTodos, CurrentUser currentUser, CommunityCalendar calendar) {
+    OpenStepFinder(
+            MyTasks tasks,
+            StepTodos stepTodos,
+            CurrentUser currentUser,
+            CommunityCalendar calendar,
+            DeployedSteps steps,
+            Models models) {
         this.tasks = tasks;
         this.stepTodos = stepTodos;
         this.currentUser = currentUser;
         this.calendar = calendar;
+        this.steps = steps;
+        this.models = models;
     }
 
     /** What the user can complete comes first, then what they should draft, and then the open steps of colleagues. */
@@ -96,11 +109,23 @@ class OpenStepFinder {
         return new PendingItem(
                 "TODO",
                 todo.id().toString(),
-                todo.title(),
+                title(todo),
                 todo.initiativeName(),
                 todo.due(),
                 calendar.past(todo.due()),
                 false,
                 "/initiatives/" + todo.initiative() + "/steps/" + todo.step());
+    }
+
+    /** The to-do has the step's name in the language of whoever assigned it. */
+    private String title(Todo todo) {
+        return models.processes().stream()
+                .filter(it -> it.startsWith("phase-"))
+                .flatMap(it -> models.latestId(it).stream())
+                .flatMap(it -> steps.of(it).stream())
+                .filter(it -> it.form().equals(todo.step()))
+                .findFirst()
+                .map(it -> models.labelIn(it.definition(), it.element(), LocaleContextHolder.getLocale()))
+                .orElse(todo.title());
     }
 }

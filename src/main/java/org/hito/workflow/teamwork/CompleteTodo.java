@@ -51,7 +51,8 @@ public class CompleteTodo implements ButtonCommand<Todo, Todo> {
         Todo todo = table.setDone(before.id(), true);
         auditLog.record(TeamworkRecords.TODOS.entry(WorkflowAuditEvents.TASK_TODO_COMPLETED, todo));
         inAppNotifications.withdraw(todo.path());
-        colleagues.send("todo.completed", todo.initiative(), Set.of(todo.createdBy()), todo.title(), todo.path());
+        String event = todo.step() == null ? "todo.completed" : "todo.step-written";
+        colleagues.send(event, todo.initiative(), Set.of(todo.createdBy()), todo.title(), todo.path());
         writer.addNext(before);
         return todo;
     }

@@ -76,6 +76,7 @@ class AssignStepTest {
         assertThat(api.page(colleague, "/inbox")).contains(team.home() + "/steps/" + SECOND);
         assertThat(team.next(colleague)).isEqualTo(team.home() + "/steps/" + SECOND + "/draft");
         assertThat(team.next(director)).isEqualTo(openTask());
+        assertThat(api.page(colleague, "/inbox?lang=en")).contains("Assess the environment");
 
         assertThat(completeAndGoOn()).isEqualTo(team.home());
         assertThat(api.page(director, team.home())).contains("La fase espera «Valorar el entorno»");

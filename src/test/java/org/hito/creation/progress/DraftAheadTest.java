@@ -166,6 +166,7 @@ class DraftAheadTest {
         assertThat(team.states(STRATEGY))
                 .startsWith("describe-background DONE", "characterise-cluster OPEN", "identify-markets NOT_STARTED");
         assertThat(api.page(director, team.home())).contains("«Validar la actividad» devolvió la fase", "Por repetir");
+        assertThat(api.page(director, team.next(director))).contains("«Validar la actividad» devolvió la fase");
         team.draft("identify-markets", Map.of("studySummary", "Otro foco"));
         assertThat(team.data("identify-markets").path("markets")).isNotEmpty();
 
