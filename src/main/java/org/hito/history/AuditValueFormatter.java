@@ -27,7 +27,7 @@ public class AuditValueFormatter {
     private static final Pattern CONSTANT = Pattern.compile("[A-Z][A-Z0-9_]+");
     private static final Pattern TEXT_OF_CONSTANT = Pattern.compile("[A-Z]\\w*\\.[A-Z][A-Z0-9_]+");
     private static final Pattern SENTENCE = Pattern.compile("[a-z][\\w-]*(\\.[\\w-]+)+");
-    private static final Set<String> FORMS = Set.of("form", "definition");
+    private static final Set<String> FORMS = Set.of("form", "definition", "steps");
     private static final int OF_KEY = 2;
     private static final String PROBLEM = "problem";
 
@@ -109,7 +109,7 @@ public class AuditValueFormatter {
             return labels.of(kept).words();
         }
         if (FORMS.contains(key)) {
-            return forms.title(kept).orElseGet(() -> key.equals("form") ? forms.ownTitle(kept) : kept);
+            return forms.title(kept).orElseGet(() -> key.equals("definition") ? kept : forms.ownTitle(kept));
         }
         if (key.equals("process")) {
             return models.name(kept, LocaleContextHolder.getLocale());

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.creation.phase.Remarks;
+import org.hito.creation.phase.VoteDelayMessages;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.web.DateFormatter;
@@ -33,7 +34,8 @@ class StepRows {
             Map<String, StepDraftTable.Summary> drafts,
             Map<String, Todo> todos,
             Map<String, List<String>> remarks,
-            Map<UUID, PersonView> people) {}
+            Map<UUID, PersonView> people,
+            Map<String, String> delayNotes) {}
 
     private final TeamSteps teamSteps;
     private final StepDraftTable drafts;
@@ -43,6 +45,7 @@ class StepRows {
     private final People people;
     private final DateFormatter dates;
     private final MessageSource messages;
+    private final VoteDelayMessages voteDelays;
 
     StepRows(
             TeamSteps teamSteps,
@@ -52,7 +55,8 @@ class StepRows {
             AssignStep assignStep,
             People people,
             DateFormatter dates,
-            MessageSource messages) {
+            MessageSource messages,
+            VoteDelayMessages voteDelays) {
         this.teamSteps = teamSteps;
         this.drafts = drafts;
         this.todos = todos;
@@ -61,6 +65,7 @@ class StepRows {
         this.people = people;
         this.dates = dates;
         this.messages = messages;
+        this.voteDelays = voteDelays;
     }
 
     List<StepRow> of(PhaseProgress progress) {
@@ -90,7 +95,9 @@ class StepRows {
                 drafted,
                 assigned,
                 returned ? remarks.byStep(initiative, progress.phase()) : Map.of(),
-                people.all(named));
+                people.all(named),
+                voteDelays.notes(
+                        listed.stream().flatMap(it -> it.open().stream()).toList()));
         return steps.stream().map(it -> row(it, context)).toList();
     }
 
@@ -138,6 +145,10 @@ class StepRows {
             notes.add(text("phase.step." + step.kind()));
         }
 
+        step.open().stream()
+                .flatMap(it -> Stream.ofNullable(context.delayNotes.get(it.id())))
+                .findFirst()
+                .ifPresent(notes::add);
         // Other tasks are due with the milestone, whose date is in the heading.
         step.open().stream()
                 .filter(it -> it.workingDays() != null && !it.held())
