@@ -2,6 +2,7 @@ package org.hito.journey;
 
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -53,6 +54,8 @@ class FormatThirteenGapsIT {
     @Autowired
     JdbcTemplate jdbc;
 
+    private final Map<UUID, Map<String, String>> measures = new HashMap<>();
+
     @DynamicPropertySource
     static void open(DynamicPropertyRegistry settings) throws IOException, SQLException {
         ReleasedFolder.of(FormatThirteenIT.COMMIT).open(settings, FormatThirteenIT.WRITTEN);
@@ -79,7 +82,9 @@ class FormatThirteenGapsIT {
         PhaseClient client =
                 new PhaseClient(api, director, initiative, Phase.valueOf((String) row.get("phase")), file, clock);
 
-        String vote = new GapHistory(client, messages, seed).play();
+        String vote = new GapHistory(
+                        client, messages, seed, measures.computeIfAbsent(initiative, it -> new HashMap<>()))
+                .play();
 
         api.call(200, director, "POST /api/rounds/" + vote + "/recall", Map.of("grounds", "Faltan datos recientes"));
     }

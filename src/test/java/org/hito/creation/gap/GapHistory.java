@@ -33,11 +33,17 @@ public final class GapHistory {
     private final Random random;
     private final int round;
     private final Map<String, JsonNode> completed;
-    private final Map<String, String> measures = new HashMap<>();
+    private final Map<String, String> measures;
     private final List<String> log = new ArrayList<>();
     private @Nullable String summary;
 
     public GapHistory(PhaseClient client, MessageSource messages, int seed) {
+        this(client, messages, seed, new HashMap<>());
+    }
+
+    /** @param measures those that earlier rounds wrote, by gap. This round adds its own */
+    public GapHistory(PhaseClient client, MessageSource messages, int seed, Map<String, String> measures) {
+        this.measures = measures;
         this.client = client;
         this.messages = messages;
         this.random = new Random(new SplittableRandom(seed).nextLong());
