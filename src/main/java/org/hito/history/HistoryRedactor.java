@@ -253,6 +253,9 @@ class HistoryRedactor {
             }
             boolean draft = sight == Sight.BODY
                     && (entry.seq() > submitted || closed.cover(entry.at()) || isUnsubmittedFile(entry, data));
+            if (draft && entry.event().startsWith("initiative.check-")) {
+                return withheld(entry);
+            }
             return draft ? without(entry, data, drafted(entry.event())) : entry;
         }
 

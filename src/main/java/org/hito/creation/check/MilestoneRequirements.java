@@ -17,14 +17,19 @@ import org.hito.initiative.Phase;
 import org.hito.workflow.engine.TaskAssignments;
 import org.hito.workflow.migration.StepWaivers;
 import org.hito.workflow.task.TaskRow;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 
 /** Lists what a milestone needs, as its checks would find it now. It stores nothing, and the caller checks who may read it. */
 @Component
 public class MilestoneRequirements {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MilestoneRequirements.class);
 
     private final CheckPhase checkPhase;
     private final TaskAssignments assignments;
@@ -58,10 +63,19 @@ public class MilestoneRequirements {
             return List.of();
         }
         Map<String, JsonNode> answers = checkPhase.answers(initiative.id());
+        List<CheckResult> results;
+        try {
+            results = checkPhase.evaluate(initiative.id(), phase, processDefinition, answers);
+        } catch (DataAccessException database) {
+            throw database;
+        } catch (RuntimeException failure) {
+            // A chamber's table may fail on answers that are still missing. The overview must open all the same.
+            LOG.warn("The check of phase {} cannot be previewed with {}", phase, processDefinition, failure);
+            return List.of(
+                    new Requirement(text(RuleMessage.of("phase.check.unavailable")), State.UNANSWERED, null, null));
+        }
         List<CheckResult.Point> points =
-                checkPhase.evaluate(initiative.id(), phase, processDefinition, answers).stream()
-                        .flatMap(it -> it.points().stream())
-                        .toList();
+                results.stream().flatMap(it -> it.points().stream()).toList();
         Set<CheckSubject> awaited = points.stream()
                 .flatMap(it -> Stream.ofNullable(it.subject()))
                 .filter(it -> !answers.containsKey(it.form)

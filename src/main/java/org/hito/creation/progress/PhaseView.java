@@ -41,6 +41,11 @@ public record PhaseView(
      */
     public record Check(String text, Requirement.State state, @Nullable String step, @Nullable Link link) {
 
+        /** Whether the page says where to close it, or that it must be justified. */
+        public boolean hasAdvice() {
+            return state == Requirement.State.MISSING || (state == Requirement.State.UNANSWERED && link != null);
+        }
+
         public String icon() {
             return switch (state) {
                 case MET -> "circle-check";

@@ -91,6 +91,19 @@ class GapsTest {
     }
 
     @Test
+    void theCouncilReadsAGapInTheHistoryOnlyOnceItIsSubmitted() {
+        rate("HIGH", "LOW");
+        String history = "/api/initiatives/" + stage.initiative() + "/history?limit=200";
+        UUID chair = creation.chair(stage);
+        assertThat(client.api().get(chair, history).toString()).doesNotContain("reason.environment", "hay faltantes");
+
+        justify("Ir a ferias");
+        submit();
+
+        assertThat(client.api().get(chair, history).toString()).contains("reason.environment", "hay faltantes");
+    }
+
+    @Test
     void aGapKeepsItsMeasureAfterAReturn() {
         rate("LOW", "LOW");
         justify("Visitar empresas", "Ir a ferias");
