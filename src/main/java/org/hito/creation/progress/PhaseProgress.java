@@ -1,6 +1,7 @@
 package org.hito.creation.progress;
 
 import java.util.List;
+import java.util.Optional;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Milestone;
 import org.hito.initiative.Phase;
@@ -18,6 +19,13 @@ record PhaseProgress(Initiative initiative, Phase phase, String definition, List
 
     boolean has(String form) {
         return steps.stream().anyMatch(it -> it.form().equals(form));
+    }
+
+    /** The step whose answer has sent the phase back, while the steps up to it are being repeated. */
+    Optional<PhaseStep> sentBackBy() {
+        return steps.stream()
+                .filter(it -> it.isRepeated() && it.state() != StepState.OPEN)
+                .reduce((earlier, later) -> later);
     }
 
     Milestone milestone() {

@@ -6,7 +6,9 @@ import java.util.stream.Collectors;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
 import org.hito.workflow.engine.Models;
+import org.hito.workflow.task.FormEntries;
 import org.hito.workflow.task.NextStepFinder;
+import org.hito.workflow.task.PlannedTask;
 import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskRow;
 import org.springframework.beans.factory.ObjectProvider;
@@ -22,16 +24,19 @@ class PhaseStatusTexts {
     private final ObjectProvider<NextStepFinder.AssigneeNames> assigneeNames;
     private final MessageSource messages;
     private final Models models;
+    private final FormEntries entries;
 
     PhaseStatusTexts(
             TaskOperations tasks,
             ObjectProvider<NextStepFinder.AssigneeNames> assigneeNames,
             MessageSource messages,
-            Models models) {
+            Models models,
+            FormEntries entries) {
         this.tasks = tasks;
         this.assigneeNames = assigneeNames;
         this.messages = messages;
         this.models = models;
+        this.entries = entries;
     }
 
     String of(PhaseProgress progress, List<StepRow> rows) {
@@ -62,12 +67,17 @@ class PhaseStatusTexts {
 
     /** Names the step whose answer has sent the phase back. */
     Optional<String> ofLoop(PhaseProgress progress) {
-        return progress.steps().stream()
-                .filter(it -> it.isRepeated() && it.state() != StepState.OPEN)
-                .reduce((earlier, later) -> later)
-                .map(PhaseStep::planned)
-                .map(it -> models.labelIn(it.definition(), it.element(), LocaleContextHolder.getLocale()))
-                .map(it -> text("phase.status.loop", it));
+        return progress.sentBackBy().map(PhaseStep::planned).map(this::sentBack);
+    }
+
+    private String sentBack(PlannedTask step) {
+        String title = models.labelIn(step.definition(), step.element(), LocaleContextHolder.getLocale());
+        return text("phase.status.loop", title)
+                + entries.newest(step.initiative(), step.form())
+                        .map(it -> it.data().path("whatToChange").asString(""))
+                        .filter(it -> !it.isBlank())
+                        .map(it -> " " + text("phase.status.review", it))
+                        .orElse("");
     }
 
     private String waitsFor(StepRow row) {

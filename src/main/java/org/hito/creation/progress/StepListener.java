@@ -2,6 +2,7 @@ package org.hito.creation.progress;
 
 import java.util.HashSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.council.item.ItemKind;
@@ -10,10 +11,12 @@ import org.hito.council.rule.Outcome;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
+import org.hito.workflow.engine.ShippedModels;
 import org.hito.workflow.step.DeployedSteps;
 import org.hito.workflow.step.StepDraftTable;
 import org.hito.workflow.task.PlannedTask;
 import org.hito.workflow.task.PlannedTasks;
+import org.hito.workflow.task.TaskCompleted;
 import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.TaskSubmitted;
 import org.hito.workflow.task.TaskWithdrawn;
@@ -64,6 +67,22 @@ class StepListener {
             phase.next().ifPresent(it -> assigned.removeIf(reader.of(initiatives.get(initiative), it)::has));
         }
         return assigned;
+    }
+
+    /** Steps that a loop repeats return to their owners. Of Hito's own steps, only the validation leads back. */
+    @EventListener
+    void on(TaskCompleted event) {
+        TaskRow task = event.task();
+        PhaseModels.phase(task.partOf())
+                .filter(it -> task.form().equals("validate-activity") || !ShippedModels.hasForm(task.form()))
+                .map(it -> reader.of(initiatives.get(task.facts().initiativeId()), it))
+                .filter(it -> it.sentBackBy().map(PhaseStep::form).equals(Optional.of(task.form())))
+                .ifPresent(it -> todos.reopen(
+                        it.initiative().id(),
+                        it.steps().stream()
+                                .filter(PhaseStep::isRepeated)
+                                .map(PhaseStep::form)
+                                .toList()));
     }
 
     /** The team's draft outlives its task. That of a review does not. */

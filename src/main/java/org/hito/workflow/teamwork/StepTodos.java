@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.audit.AuditLog;
+import org.hito.identity.PersonView;
 import org.hito.platform.CurrentUser;
 import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.task.InAppNotifications;
@@ -101,6 +102,19 @@ public class StepTodos implements StepOwners {
             table.completeForSteps(initiative, steps)
                     .forEach(it -> record(WorkflowAuditEvents.TASK_TODO_COMPLETED, it));
         }
+    }
+
+    /** Gives these steps back to those who had them, if they are still in the team. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void reopen(UUID initiative, Collection<String> steps) {
+        List<UUID> members =
+                colleagues.of(initiative).stream().map(PersonView::id).toList();
+        in(initiative).forEach((step, todo) -> {
+            if (todo.done() && steps.contains(step) && members.contains(todo.assignee())) {
+                record(WorkflowAuditEvents.TASK_TODO_REOPENED, table.setDone(todo.id(), false));
+                colleagues.send("todo.assigned", initiative, Set.of(todo.assignee()), todo.title(), todo.path());
+            }
+        });
     }
 
     private void record(String event, Todo todo) {

@@ -170,6 +170,7 @@ class AssignStepTest {
         assign(SECOND, director);
 
         assertThat(api.page(director, openTask())).containsOnlyOnce("class=\"holder\"");
+        assertThat(api.page(director, team.next(director))).contains("value=\"finish\"");
         assertThat(api.page(director, "/")).containsSubsequence("/steps/" + SECOND, openTask());
 
         api.call(200, director, "POST /api" + openTask() + "/claim", null);

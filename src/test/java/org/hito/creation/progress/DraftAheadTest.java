@@ -160,13 +160,21 @@ class DraftAheadTest {
     @Test
     void aRefusedValidationReopensItsLoopAndTheLaunchLeadsPhaseFour() {
         approvePhase();
+        team.assign(
+                204,
+                director,
+                "identify-markets",
+                colleague,
+                creation.initiative(stage).milestone(STRATEGY).planned());
         creation.workUntil(stage, "validate-activity");
         creation.work(stage, data -> data.put("activityValidated", "NO").put("whatToChange", "El foco"));
 
         assertThat(team.states(STRATEGY))
                 .startsWith("describe-background DONE", "characterise-cluster OPEN", "identify-markets NOT_STARTED");
         assertThat(api.page(director, team.home())).contains("«Validar la actividad» devolvió la fase", "Por repetir");
-        assertThat(api.page(director, team.next(director))).contains("«Validar la actividad» devolvió la fase");
+        assertThat(api.page(director, team.next(director)))
+                .contains("«Validar la actividad» devolvió la fase", "Por revisar: «El foco»");
+        assertThat(team.next(colleague)).endsWith("/identify-markets/draft");
         team.draft("identify-markets", Map.of("studySummary", "Otro foco"));
         assertThat(team.data("identify-markets").path("markets")).isNotEmpty();
 
