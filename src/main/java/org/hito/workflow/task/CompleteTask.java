@@ -63,7 +63,7 @@ public class CompleteTask {
         LoadedTask task = inTurn(myTasks.load(taskId));
         TaskRow row = task.row();
         mustBeOpenFor(person, row);
-        TaskForms.PreparedForm preparedForm = forms.prepareForValidation(task);
+        TaskForms.PreparedForm preparedForm = forms.prepareForApi(task);
         FormSubmission.Accepted accepted = forms.accept(row, preparedForm, FormSubmission.required(data));
         String kept = forms.secret(row) ? "{}" : accepted.data().toString();
         Map<String, Object> facts = forms.runHandler(row, preparedForm, accepted.data());

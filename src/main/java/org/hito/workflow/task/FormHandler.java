@@ -9,6 +9,7 @@ import org.hito.form.FieldError;
 import org.hito.form.FormSchema;
 import org.hito.platform.Permission;
 import org.springframework.core.ResolvableType;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Prefills and validates a task's form, and applies its submission. If a form has no handler, its answers are only
@@ -31,6 +32,21 @@ public interface FormHandler<F> {
 
     default FormPrefill prefill(TaskFacts task) {
         return FormPrefill.NONE;
+    }
+
+    /** What a page starts with, where that differs from the initial values that the released API promises. */
+    default FormPrefill pagePrefill(TaskFacts task) {
+        return prefill(task);
+    }
+
+    /** The form as a page shows it. {@link #completed} supplies the answers that it no longer requires. */
+    default FormSchema pageForm(FormSchema form) {
+        return form;
+    }
+
+    /** Returns the submitted answers, of any shape, with those that may be left open. Validation follows. */
+    default ObjectNode completed(TaskFacts task, ObjectNode sent) {
+        return sent;
     }
 
     /** Adapts the form to this task, for example the labels or number of its options. */

@@ -3,6 +3,7 @@ package org.hito.workflow.task;
 import org.hito.audit.AuditLog;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.StateConflict;
+import org.hito.platform.web.RequestPaths;
 import org.hito.workflow.WorkflowAuditEvents;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -29,7 +30,7 @@ public class HandleTask {
     public TaskForms.PreparedForm form(String id) {
         LoadedTask task = myTasks.load(id);
         mustBeOpen(task.row());
-        return forms.prepareForDisplay(task);
+        return forms.prepareForApi(task);
     }
 
     /** A completed task and its form with the current answers. The caller checks who may reopen it. */
@@ -37,7 +38,8 @@ public class HandleTask {
 
     public Finished finished(String id) {
         LoadedTask task = table.find(id).orElseThrow();
-        return new Finished(task.row(), forms.prepareForDisplay(task));
+        return new Finished(
+                task.row(), RequestPaths.isPageRequest() ? forms.prepareForPage(task) : forms.prepareForApi(task));
     }
 
     @Transactional

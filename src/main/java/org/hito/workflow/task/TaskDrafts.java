@@ -72,7 +72,7 @@ public class TaskDrafts {
     @Transactional(readOnly = true)
     public Opened open(String id) {
         LoadedTask task = requireOpen(id);
-        PreparedForm form = forms.prepareForDisplay(task);
+        PreparedForm form = forms.prepareForPage(task);
         Draft draft = stored(task, form).orElseGet(form::asDraft);
         return new Opened(form, draft, forms.secret(task.row()));
     }
@@ -83,7 +83,7 @@ public class TaskDrafts {
         LoadedTask task = myTasks.load(id);
         HandleTask.mustBeOpen(task.row());
         tags.send(state(id, task.draftText()));
-        return forms.prepareForDisplay(task);
+        return forms.prepareForApi(task);
     }
 
     /** Replaces the whole draft, for the REST API. Types are checked, completeness is not. */
@@ -98,7 +98,7 @@ public class TaskDrafts {
         if (forms.secret(task.row())) {
             throw new StateConflict("problem.secret-draft");
         }
-        PreparedForm form = forms.prepareForDisplay(task);
+        PreparedForm form = forms.prepareForApi(task);
         tags.replace(Target.NONE.with("id", id), () -> state(id, task.draftText()), () -> {
             String accepted = submission
                     .acceptDraft(form.schema(), FormSubmission.required(data), form.initial())

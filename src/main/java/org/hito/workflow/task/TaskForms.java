@@ -156,6 +156,11 @@ public class TaskForms {
         }
     }
 
+    private enum Client {
+        PAGE,
+        API
+    }
+
     private static final Known NOTHING = new Known(JsonNodeFactory.instance.objectNode(), Map.of(), Map.of());
 
     private final DeployedForms forms;
@@ -210,26 +215,23 @@ public class TaskForms {
         return Optional.ofNullable(handlers.get(form));
     }
 
-    /** The form of a task, its options and initial data filled in. */
-    PreparedForm prepareForDisplay(LoadedTask task) {
-        return prepareForDisplay(task, this::title);
+    /** The form of a task as a page shows it, with its options and initial data. */
+    PreparedForm prepareForPage(LoadedTask task) {
+        return prepareOrReport(task, Client.PAGE);
+    }
+
+    /** The same with the initial data that the released API promises. */
+    PreparedForm prepareForApi(LoadedTask task) {
+        return prepareOrReport(task, Client.API);
     }
 
     /** The form of a task that the engine has not created, so that a failure is no incident. */
     PreparedForm prepareAhead(LoadedTask task) {
-        return prepare(task, this::title);
+        return prepare(task, Client.PAGE);
     }
 
     private String title(String form) {
         return localised(forms.latest(form)).title();
-    }
-
-    /**
-     * Prepares the form for validating a submission. It skips looking up the titles of earlier forms, which are only
-     * displayed.
-     */
-    PreparedForm prepareForValidation(LoadedTask task) {
-        return prepareForDisplay(task, it -> it);
     }
 
     /** The form of a task without options and initial data, which a handler may no longer know once the task has ended. */
@@ -238,15 +240,17 @@ public class TaskForms {
         return again(form, FormPrefill.NONE, json.createObjectNode(), new StartFormSubject(null, null));
     }
 
-    private PreparedForm prepareForDisplay(LoadedTask task, UnaryOperator<String> title) {
-        return unavailable.prepare(task.row(), () -> prepare(task, title));
+    private PreparedForm prepareOrReport(LoadedTask task, Client client) {
+        return unavailable.prepare(task.row(), () -> prepare(task, client));
     }
 
-    private PreparedForm prepare(LoadedTask task, UnaryOperator<String> title) {
+    private PreparedForm prepare(LoadedTask task, Client client) {
+        boolean page = client == Client.PAGE;
         TaskRow row = task.row();
         DeployedForm form = forms.of(row.processDefinition(), row.form());
         Optional<FormHandler<?>> handler = handler(row.form());
-        FormPrefill prefill = handler.map(it -> it.prefill(row.facts())).orElse(FormPrefill.NONE);
+        FormPrefill prefill = handler.map(it -> page ? it.pagePrefill(row.facts()) : it.prefill(row.facts()))
+                .orElse(FormPrefill.NONE);
         ObjectNode initial = handler.map(FormHandler::beginsWithLastEntry).orElse(true)
                 ? entered(task, form.schema())
                 : json.createObjectNode();
@@ -255,13 +259,17 @@ public class TaskForms {
             repeatedAnswers.prefill(initial, form, row);
             readOnlyAnswers.fill(initial, form.schema(), row.businessKey());
         }
-        Known known = known(task, form.schema(), title);
+        // Only a page shows the titles of earlier forms.
+        Known known = known(task, form.schema(), page ? this::title : it -> it);
         known.data().properties().stream()
                 .filter(it -> !initial.has(it.getKey()))
                 .forEach(it -> initial.set(it.getKey(), it.getValue()));
         PreparedForm preparedForm =
                 handed(form, prefill, initial, task.draft(), new StartFormSubject(null, null), known);
-        return handler.map(it -> preparedForm.offering(it.offered(row.facts(), preparedForm.schema())))
+        return handler.map(it -> {
+                    FormSchema offered = it.offered(row.facts(), preparedForm.schema());
+                    return preparedForm.offering(page ? it.pageForm(offered) : offered);
+                })
                 .orElse(preparedForm);
     }
 
@@ -275,9 +283,11 @@ public class TaskForms {
 
     /** Validates and returns the complete answers. Throws with all errors. */
     public FormSubmission.Accepted accept(TaskRow row, PreparedForm preparedForm, ObjectNode data) {
+        ObjectNode sent =
+                handler(row.form()).map(it -> it.completed(row.facts(), data)).orElse(data);
         return submission.accept(
                 preparedForm.schema(),
-                repeatedAnswers.complete(data, preparedForm, row),
+                repeatedAnswers.complete(sent, preparedForm, row),
                 preparedForm.initial(),
                 row.initiative(),
                 answers -> handler(row.form())
