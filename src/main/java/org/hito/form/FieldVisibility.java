@@ -35,6 +35,10 @@ final class FieldVisibility {
             }
             return false;
         }
+        if (value != null && field.isUnknownChoice(value)) {
+            // A pasted choice awaits its user's answer, and must not take the rest of its row away.
+            validatedAnswers.leaveUndecided(field);
+        }
         JsonNode seen =
                 ValueCheck.of(field, value, FormDataValidator.Mode.DRAFT).seen();
         if (seen != null) {

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.form.typed.TypedText;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -75,6 +76,15 @@ public record FormField(
 
     /** Property of a field that the page shows only while a date beside it is in one of these years, separated by spaces. */
     static final String SHOWN_IN_YEARS = "shownInYears";
+
+    /** The property of a number that is the position of its row. */
+    static final String POSITION = "position";
+
+    /** The property of a list's name column whose values must differ. */
+    static final String UNIQUE = "unique";
+
+    /** The property of a text that names a row of another list. Its value is the path of that list's name column. */
+    static final String ONE_OF = "oneOf";
 
     /** Means that the currency is supplied with the initial data. */
     static final String GIVEN = "given";
@@ -182,6 +192,41 @@ public record FormField(
     /** Whether it is a list to which users add rows, and from which they remove them. */
     public boolean hasOwnRows() {
         return !readonly && rowRule().addRemove();
+    }
+
+    /** Whether it is a text that names an organisation. */
+    public boolean holdsOrganisation() {
+        return "organisation".equals(properties.get(TypedText.PROPERTY));
+    }
+
+    /** Whether it is a list of organisations that may become participants. */
+    public boolean listsParticipants() {
+        return hasOwnRows() && "true".equals(properties.get("grid"));
+    }
+
+    /** Whether it is a number that says where its row is in the list. */
+    public boolean isPosition() {
+        return type == FieldType.NUMBER && properties.containsKey(POSITION);
+    }
+
+    /** Whether it is a list in which two rows cannot have the same name. */
+    public boolean hasUniqueNames() {
+        return RowNames.field(this)
+                .filter(it -> it.properties.containsKey(UNIQUE))
+                .isPresent();
+    }
+
+    /** Whether it is a text that names a row of another list in this form. */
+    public boolean isReference() {
+        return type == FieldType.TEXTFIELD && properties.containsKey(ONE_OF);
+    }
+
+    /** Whether it is a choice of one option, and this answer is none of them. */
+    public boolean isUnknownChoice(JsonNode answer) {
+        return (type == FieldType.SELECT || type == FieldType.RADIO)
+                && answer.isString()
+                && !answer.stringValue().isEmpty()
+                && option(answer.stringValue()).isEmpty();
     }
 
     /** Whether its answer is any number of choices or files. */

@@ -10,7 +10,7 @@ import java.util.Set;
 final class OptionalFields {
 
     /** The property of an optional field that most users fill in, so it stays in view. */
-    private static final String PROMINENT = "prominent";
+    static final String PROMINENT = "prominent";
 
     private static final Set<FieldType> FOLDABLE =
             Set.of(FieldType.TEXTFIELD, FieldType.TEXTAREA, FieldType.NUMBER, FieldType.DATE, FieldType.SELECT);

@@ -1,5 +1,8 @@
 package org.hito.form;
 
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -14,6 +17,13 @@ final class ValidatedAnswers {
 
     /** What form-js has in the visible fields while they are unanswered, where that is not null. */
     private final ObjectNode empty = JsonNodeFactory.instance.objectNode();
+
+    private final Set<String> undecided = new HashSet<>();
+
+    /** Shows the fields that depend on this one, whatever its answer. */
+    void leaveUndecided(FormField field) {
+        undecided.add(field.key());
+    }
 
     ObjectNode valid() {
         return valid;
@@ -30,7 +40,10 @@ final class ValidatedAnswers {
 
     /** Must be called for every field that is not inside a hidden group, in order. */
     boolean hide(FormField field) {
-        boolean hidden = field.hide().map(it -> it.hides(seen, empty)).orElse(false);
+        boolean hidden = field.hide()
+                .filter(it -> Collections.disjoint(it.reads(), undecided))
+                .map(it -> it.hides(seen, empty))
+                .orElse(false);
         if (!hidden && field.type().isText()) {
             empty.put(field.key(), "");
         } else if (!hidden && (field.type().isMultipleChoice() || field.type() == FieldType.LIST)) {
