@@ -1,6 +1,8 @@
 package org.hito.creation.milestone;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.hito.creation.dossier.Dossiers;
 import org.hito.initiative.Initiative;
@@ -13,11 +15,18 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Generates a first draft of the summary for the council, which the director edits before submitting a milestone. */
+/** Supplies the first draft of the summary for the council, which the director edits before submitting a milestone. */
 @Component
 public class SubmissionSummaryDraft {
 
     private static final String FORM = "submit-milestone";
+
+    /** The answer in which the team has summed up a phase. Later phases have none. */
+    private static final Map<Phase, Source> OWN_WORDS = Map.of(
+            Phase.MOBILISATION, new Source("formulate-hypothesis", "hypothesis"),
+            Phase.STRATEGY, new Source("define-vision", "vision"));
+
+    private record Source(String form, String key) {}
 
     private final Initiatives initiatives;
     private final Dossiers dossiers;
@@ -38,7 +47,24 @@ public class SubmissionSummaryDraft {
         this.json = json;
     }
 
-    /** Returns no data if the director has submitted the phase before, so that their text remains. */
+    /** What a page starts with: the request, and the team's own words if there are any. Empty after a first submission. */
+    public ObjectNode forPage(UUID id, Phase phase) {
+        ObjectNode data = json.createObjectNode();
+        if (dossiers.newest(id, phase, FORM).isPresent()) {
+            return data;
+        }
+        Optional.ofNullable(OWN_WORDS.get(phase))
+                .flatMap(source -> dossiers.newest(id, phase, source.form())
+                        .map(it -> it.data().path(source.key()).asString("")))
+                .filter(it -> !it.isBlank())
+                .ifPresent(it -> data.put("summary", it));
+        return data.put("request", request(phase));
+    }
+
+    /**
+     * The generated initial values of the released API. Returns no data if the director has submitted the phase before, so
+     * that their text remains.
+     */
     public ObjectNode of(UUID id, Phase phase) {
         ObjectNode data = json.createObjectNode();
         if (dossiers.newest(id, phase, FORM).isPresent()) {
@@ -50,10 +76,14 @@ public class SubmissionSummaryDraft {
                 .toList();
         String milestone = text("creation.milestone." + phase);
         data.put("summary", text("creation.summary", initiative.name(), milestone, steps.size()));
-        data.put("request", text("creation.summary.request", phase.number(), milestone));
+        data.put("request", request(phase));
         ArrayNode points = data.putArray("keyPoints");
         steps.forEach(step -> points.addObject().put("point", text("creation.summary.point", step)));
         return data;
+    }
+
+    private String request(Phase phase) {
+        return text("creation.summary.request", phase.number(), text("creation.milestone." + phase));
     }
 
     private String text(String key, Object... args) {
