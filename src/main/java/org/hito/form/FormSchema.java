@@ -193,6 +193,23 @@ public final class FormSchema {
         return new FormSchema(module, copy);
     }
 
+    /** Returns a copy with other Markdown in the text block that has this id. */
+    public FormSchema withText(String id, String markdown) {
+        ObjectNode copy = json();
+        component(copy, id).put("text", markdown);
+        return new FormSchema(module, copy);
+    }
+
+    /** The same form with a field that stays in view, but need not be answered. The help must say when. */
+    public FormSchema allowingEmpty(String path) {
+        if (field(path).filter(FormField::required).isEmpty()) {
+            return this;
+        }
+        ObjectNode copy = json();
+        component(copy, path).withObjectProperty("validate").remove("required");
+        return new FormSchema(module, copy).conditionallyRequiring(path);
+    }
+
     /** The same form with a field that is required for some answers only. The help must say for which. */
     public FormSchema conditionallyRequiring(String path) {
         if (field(path).isEmpty()) {

@@ -18,7 +18,8 @@ public final class FormValues {
 
     public static List<FormValue> of(
             FormSchema schema, ObjectNode data, FormDocuments documents, MessageSource messages, Locale locale) {
-        return new FormValues(new FormValueFormatter(messages, locale, documents)).level(schema.fields(), data);
+        return new FormValues(new FormValueFormatter(messages, locale, documents))
+                .level(schema.fields(), new OpenSeats(messages, locale).shown(schema, data));
     }
 
     /** Formats one answer by its field's path, inside or outside a row. Empty if the form has no such field. */
@@ -30,8 +31,9 @@ public final class FormValues {
             MessageSource messages,
             Locale locale) {
         FormValues values = new FormValues(new FormValueFormatter(messages, locale, documents));
+        JsonNode shown = new OpenSeats(messages, locale).shown(schema, path, answer);
         return schema.field(path)
-                .map(it -> isEmpty(answer) ? FormValue.ofText(it, FormValue.Kind.LINE, "") : values.value(it, answer));
+                .map(it -> isEmpty(shown) ? FormValue.ofText(it, FormValue.Kind.LINE, "") : values.value(it, shown));
     }
 
     private List<FormValue> level(List<FormField> fields, JsonNode data) {

@@ -16,6 +16,7 @@ import org.hito.form.FormDocument;
 import org.hito.form.FormSchema;
 import org.hito.form.FormValue;
 import org.hito.form.FormValues;
+import org.hito.form.OpenSeats;
 import org.hito.history.AuditEntryFormatter.Line;
 import org.hito.initiative.document.ReadDocument;
 import org.hito.workflow.WorkflowAuditEvents;
@@ -73,16 +74,27 @@ class CorrectionFormatter {
         FormSchema schema = schema(data);
         List<Line> lines = new ArrayList<>();
         changes.forEach((path, change) -> {
-            if (change instanceof Map<?, ?> sides) {
+            if (change instanceof Map) {
                 String key = String.valueOf(path);
                 lines.add(new Line(
                         key,
                         label(schema, key),
-                        format(schema, key, sides.get("before")),
-                        format(schema, key, sides.get("after"))));
+                        side(schema, changes, key, "before"),
+                        side(schema, changes, key, "after")));
             }
         });
         return lines;
+    }
+
+    /** Formats the old or the new value of a change. */
+    private String side(FormSchema schema, Map<?, ?> changes, String path, String side) {
+        boolean unanswered = new OpenSeats(messages, locale())
+                .isPositionOfNobody(schema, path, it -> Objects.toString(value(changes, it, side), ""));
+        return unanswered ? "" : format(schema, path, value(changes, path, side));
+    }
+
+    private static @Nullable Object value(Map<?, ?> changes, String path, String side) {
+        return changes.get(path) instanceof Map<?, ?> sides ? sides.get(side) : null;
     }
 
     /** Formats form answers that an entry repeats from another entry; empty if there are none. */

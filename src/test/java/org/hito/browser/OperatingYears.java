@@ -34,6 +34,7 @@ final class OperatingYears {
         director.open(path + "/founding").press("main a.btn-primary[href^='/tasks/']");
         director.page.locator("select[name='seats[0].firm']").selectOption(first("seats[0].firm", director));
         director.page.locator("select[name='seats[0].holder']").selectOption(new SelectOption().setLabel(name));
+        director.page.locator("select[name='seats[0].post']").selectOption("MANAGER");
         Answers.submit(director, COMPLETE);
     }
 

@@ -8,8 +8,10 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.hito.form.FieldError;
+import org.hito.form.SeatPlaceholders;
 import org.hito.initiative.FirmsOfCluster;
 import org.hito.initiative.KnownFirms;
+import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
 /**
@@ -19,14 +21,12 @@ import org.springframework.stereotype.Component;
 @Component
 public class AdvisorySeats {
 
-    static final int COUNT = 9;
-
     private final FirmsOfCluster firms;
-    private final FirmsToInvite toInvite;
+    private final SeatPlaceholders placeholders;
 
-    AdvisorySeats(FirmsOfCluster firms, FirmsToInvite toInvite) {
+    AdvisorySeats(FirmsOfCluster firms, MessageSource messages) {
         this.firms = firms;
-        this.toInvite = toInvite;
+        this.placeholders = new SeatPlaceholders(messages);
     }
 
     /**
@@ -34,12 +34,12 @@ public class AdvisorySeats {
      * values are passed as empty.
      */
     public List<FieldError> errors(UUID initiative, List<String> firms, List<String> holders) {
-        return errors(this.firms.known(initiative), toInvite::names, firms, holders);
+        return errors(this.firms.known(initiative), placeholders::isFirm, firms, holders);
     }
 
     /** Whether the name is valid as a seat's firm. */
     boolean fits(KnownFirms known, String firm) {
-        return known.named(firm).isPresent() || toInvite.names(firm);
+        return known.named(firm).isPresent() || placeholders.isFirm(firm);
     }
 
     static List<FieldError> errors(

@@ -3,6 +3,7 @@ package org.hito.creation.step;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -10,12 +11,15 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.hito.creation.dossier.Dossiers;
 import org.hito.creation.phase.TeamOptions;
+import org.hito.form.SeatPlaceholders;
 import org.hito.identity.PersonView;
 import org.hito.initiative.FirmsOfCluster;
 import org.hito.initiative.KnownFirms;
 import org.hito.initiative.Phase;
 import org.hito.initiative.TeamRole;
 import org.hito.workflow.task.FormPrefill;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -23,16 +27,19 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Prefills the form that designs how an initiative is organised: it proposes participating firms for the advisory council,
- * and the current team. When the step is redone, seats of firms that left the cluster are reassigned.
+ * Prefills the form that designs how an initiative is organised: the current team, and the advisory seats. A page
+ * starts with the team's own seats only. The released API also proposes firms, and reassigns the seats of firms that left the
+ * cluster.
  */
 @Component
 public class OrganisationFormPrefill {
 
+    static final String FORM = "design-organisation";
+
     private static final int LONGEST_NAME = 160;
 
     private final FirmsOfCluster firms;
-    private final FirmsToInvite toInvite;
+    private final SeatPlaceholders placeholders;
     private final AdvisorySeats seats;
     private final Dossiers dossiers;
     private final TeamOptions team;
@@ -40,27 +47,36 @@ public class OrganisationFormPrefill {
 
     OrganisationFormPrefill(
             FirmsOfCluster firms,
-            FirmsToInvite toInvite,
+            MessageSource messages,
             AdvisorySeats seats,
             Dossiers dossiers,
             TeamOptions team,
             JsonMapper json) {
         this.firms = firms;
-        this.toInvite = toInvite;
+        this.placeholders = new SeatPlaceholders(messages);
         this.seats = seats;
         this.dossiers = dossiers;
         this.team = team;
         this.json = json;
     }
 
+    /** The initial values of the released API, which are valid as they are. */
     public FormPrefill of(UUID initiative) {
+        return of(initiative, before -> proposedSeats(initiative, before));
+    }
+
+    /** Proposes no firm and no person for a seat. */
+    public FormPrefill forPage(UUID initiative) {
+        return of(initiative, new SeatAnswers(placeholders, LocaleContextHolder.getLocale())::forPage);
+    }
+
+    private FormPrefill of(UUID initiative, Function<JsonNode, ArrayNode> seatsFromEarlier) {
         ObjectNode data = json.createObjectNode();
-        Optional<ObjectNode> before = dossiers.newest(initiative, Phase.STRUCTURING, "design-organisation")
-                .map(it -> it.data());
-        seats(
-                initiative,
-                before.<JsonNode>map(it -> it.path("advisorySeats")).orElseGet(json::createArrayNode),
-                data.putArray("advisorySeats"));
+        Optional<ObjectNode> before =
+                dossiers.newest(initiative, Phase.STRUCTURING, FORM).map(it -> it.data());
+        data.set(
+                SeatAnswers.LIST,
+                seatsFromEarlier.apply(before.orElseGet(json::createObjectNode).path(SeatAnswers.LIST)));
         if (before.isEmpty()) {
             put(data, "directorName", initiative, TeamRole.DIRECTOR, PersonView::displayName);
             put(data, "professional", initiative, TeamRole.PROFESSIONAL, PersonView::username);
@@ -70,7 +86,9 @@ public class OrganisationFormPrefill {
     }
 
     /** Fills nine seats: earlier ones that are still valid, then firms from the register, then placeholders. */
-    private void seats(UUID initiative, JsonNode before, ArrayNode now) {
+    private ArrayNode proposedSeats(UUID initiative, JsonNode before) {
+        Locale locale = LocaleContextHolder.getLocale();
+        ArrayNode now = json.createArrayNode();
         KnownFirms known = firms.known(initiative);
         Set<String> taken = new HashSet<>();
         before.forEach(seat -> taken.add(known.key(seat.path("firm").asString())));
@@ -79,21 +97,22 @@ public class OrganisationFormPrefill {
                 .filter(name -> name.length() > 1 && name.length() <= LONGEST_NAME)
                 .filter(name -> taken.add(known.key(name)))
                 .forEach(free::add);
-        IntStream.rangeClosed(1, AdvisorySeats.COUNT)
-                .mapToObj(toInvite::firm)
+        IntStream.rangeClosed(1, SeatPlaceholders.SEATS)
+                .mapToObj(number -> placeholders.firm(number, locale))
                 .filter(name -> taken.add(known.key(name)))
                 .forEach(free::add);
-        for (int i = 0; i < AdvisorySeats.COUNT; i++) {
+        for (int i = 0; i < SeatPlaceholders.SEATS; i++) {
             JsonNode seat = before.path(i);
             if (seats.fits(known, seat.path("firm").asString(""))) {
                 now.add(seat.deepCopy());
             } else {
                 now.addObject()
                         .put("firm", free.remove())
-                        .put("holder", toInvite.holder(i + 1))
-                        .put("position", "PRESIDENT");
+                        .put("holder", placeholders.holder(i + 1, locale))
+                        .put("position", SeatAnswers.PLACEHOLDER_POSITION);
             }
         }
+        return now;
     }
 
     private void put(ObjectNode data, String key, UUID initiative, TeamRole role, Function<PersonView, String> value) {

@@ -14,6 +14,8 @@ import java.util.stream.Collectors;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.FirmPost;
 import org.hito.council.body.Seat;
+import org.hito.form.OpenSeats;
+import org.hito.form.SeatPlaceholders;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.initiative.FirmsOfCluster;
@@ -22,6 +24,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.KnownFirms;
 import org.hito.initiative.Team;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
 /**
@@ -60,14 +63,14 @@ public class AdvisersDraft {
             Design design,
             Team team,
             People people,
-            SeatPlaceholders seatPlaceholders) {
+            MessageSource messages) {
         this.initiatives = initiatives;
         this.bodies = bodies;
         this.firms = firms;
         this.design = design;
         this.team = team;
         this.people = people;
-        this.seatPlaceholders = seatPlaceholders;
+        this.seatPlaceholders = new SeatPlaceholders(messages);
     }
 
     public Draft of(UUID id) {
@@ -87,7 +90,6 @@ public class AdvisersDraft {
         return of(id).places().stream()
                 .filter(it -> it.firm() != null
                         && !it.holder().isEmpty()
-                        && !seatPlaceholders.isPlaceholder(it.holder())
                         && !known.contains(FirmsOfCluster.plain(it.holder())))
                 .map(Place::holder)
                 .distinct()
@@ -107,8 +109,8 @@ public class AdvisersDraft {
                 // Firms that were merged since phase III get one seat, and nobody is proposed without a firm.
                 boolean seated = firm != null && firmsLeft.remove(firm);
                 places.add(new Place(
-                        seat.firm() + " · " + seat.holder(),
-                        seat.holder(),
+                        seat.firm() + OpenSeats.SEPARATOR + seat.holder(),
+                        seatPlaceholders.isHolder(seat.holder()) ? "" : seat.holder(),
                         seated ? firm : null,
                         seated ? byName.remove(FirmsOfCluster.plain(seat.holder())) : null,
                         post(seat.post())));

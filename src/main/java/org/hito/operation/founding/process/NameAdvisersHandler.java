@@ -6,8 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiConsumer;
+import org.hito.council.body.FirmPost;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
+import org.hito.form.FormSchema;
+import org.hito.form.OpenSeats;
 import org.hito.operation.founding.AdvisersDraft;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormHandler;
@@ -17,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -28,7 +33,9 @@ import tools.jackson.databind.node.ObjectNode;
 @Component
 class NameAdvisersHandler implements FormHandler<NameAdvisersForm> {
 
-    static final String LATER = "LATER";
+    static final String LATER = OpenSeats.LATER;
+
+    private static final String POST = "seats.post";
 
     private final AdvisersDraft draft;
     private final MessageSource messages;
@@ -48,14 +55,52 @@ class NameAdvisersHandler implements FormHandler<NameAdvisersForm> {
 
     @Override
     public FormPrefill prefill(TaskFacts task) {
+        return prefill(task, (place, row) -> row.put("designed", place.designed())
+                .put("post", place.post().name()));
+    }
+
+    /** Shows open seats as open, and proposes no post where the design names nobody. */
+    @Override
+    public FormPrefill pagePrefill(TaskFacts task) {
+        OpenSeats openSeats = new OpenSeats(messages, LocaleContextHolder.getLocale());
+        return prefill(task, (place, row) -> {
+            row.put("designed", openSeats.described(place.designed()));
+            if (!place.holder().isEmpty()) {
+                row.put("post", place.post().name());
+            }
+        });
+    }
+
+    @Override
+    public FormSchema pageForm(FormSchema form) {
+        return form.field(POST).isEmpty()
+                ? form
+                : form.allowingEmpty(POST)
+                        .withHelp(
+                                POST, messages.getMessage("founding.post.help", null, LocaleContextHolder.getLocale()));
+    }
+
+    /** The form requires a post even of a seat whose person is left for later. */
+    @Override
+    public ObjectNode completed(TaskFacts task, ObjectNode sent) {
+        ObjectNode completed = sent.deepCopy();
+        for (JsonNode row : completed.path("seats")) {
+            if (row instanceof ObjectNode seat
+                    && LATER.equals(seat.path("holder").stringValue(null))
+                    && !seat.hasNonNull("post")) {
+                seat.put("post", FirmPost.PRESIDENT.name());
+            }
+        }
+        return completed;
+    }
+
+    private FormPrefill prefill(TaskFacts task, BiConsumer<AdvisersDraft.Place, ObjectNode> addDesign) {
         AdvisersDraft.Draft found = draft.of(task.initiativeId());
         ObjectNode data = json.createObjectNode();
         ArrayNode rows = data.putArray("seats");
-        found.places().forEach(it -> rows.addObject()
-                .put("designed", it.designed())
-                .put("firm", orLater(it.firm()))
-                .put("holder", orLater(it.person()))
-                .put("post", it.post().name()));
+        found.places()
+                .forEach(it -> addDesign.accept(
+                        it, rows.addObject().put("firm", orLater(it.firm())).put("holder", orLater(it.person()))));
         return new FormPrefill(
                 data, Map.of("firms", options(found.firms(), "firm"), "people", options(found.people(), "holder")));
     }

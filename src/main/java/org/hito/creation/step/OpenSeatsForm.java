@@ -1,0 +1,62 @@
+package org.hito.creation.step;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.creation.dossier.Dossiers;
+import org.hito.form.FormSchema;
+import org.hito.form.SeatPlaceholders;
+import org.hito.initiative.Phase;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Lets the team leave advisory seats open, in any version of the form that designs an initiative's organisation. */
+@Component
+public class OpenSeatsForm {
+
+    private static final String NOTE = "Field_AdvisoryNote";
+
+    private final Dossiers dossiers;
+    private final MessageSource messages;
+    private final SeatPlaceholders placeholders;
+
+    OpenSeatsForm(Dossiers dossiers, MessageSource messages) {
+        this.dossiers = dossiers;
+        this.messages = messages;
+        this.placeholders = new SeatPlaceholders(messages);
+    }
+
+    /** The form without required answers in its seats. A note that asks the user to type placeholders is replaced. */
+    public FormSchema forPage(FormSchema form) {
+        if (form.field(SeatAnswers.LIST).isEmpty()) {
+            return form;
+        }
+        FormSchema page = form.withHelp(SeatAnswers.LIST, text("open-seat.help"));
+        for (String key : List.of(SeatAnswers.FIRM, SeatAnswers.HOLDER, SeatAnswers.POSITION)) {
+            page = page.allowingEmpty(SeatAnswers.LIST + "." + key);
+        }
+        return form.field(NOTE).filter(it -> placeholders.isQuotedIn(it.text())).isPresent()
+                ? page.withText(NOTE, text("seats-note"))
+                : page;
+    }
+
+    /** Returns the submitted answers with placeholders in the seats that were left open. */
+    public ObjectNode completed(UUID initiative, ObjectNode sent) {
+        if (!(sent.get(SeatAnswers.LIST) instanceof ArrayNode seats) || seats.size() > SeatPlaceholders.SEATS) {
+            return sent;
+        }
+        JsonNode stored = dossiers.newest(initiative, Phase.STRUCTURING, OrganisationFormPrefill.FORM)
+                .map(it -> it.data().path(SeatAnswers.LIST))
+                .orElse(MissingNode.getInstance());
+        SeatAnswers answers = new SeatAnswers(placeholders, LocaleContextHolder.getLocale());
+        return sent.deepCopy().set(SeatAnswers.LIST, answers.forStorage(seats, stored));
+    }
+
+    private String text(String key) {
+        return messages.getMessage("creation.organisation." + key, null, LocaleContextHolder.getLocale());
+    }
+}

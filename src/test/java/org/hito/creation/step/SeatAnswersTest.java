@@ -1,0 +1,70 @@
+package org.hito.creation.step;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Locale;
+import org.hito.form.SeatPlaceholders;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.support.ResourceBundleMessageSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+
+/** Checks how open seats are converted between a page and storage. */
+class SeatAnswersTest {
+
+    private static final ArrayNode STORED = seats(
+            """
+            [{"firm":"Hilos","holder":"Ana Mesa","position":"MANAGER"},
+             {"firm":"Telas","holder":"Persona por designar 2","position":"PRESIDENT"},
+             {"firm":"Firm to invite 1","holder":"PERSON TO NAME 3","position":"DIRECTOR"},
+             {"firm":"Empresa por invitar 2","holder":"Luis Gil","position":"PRESIDENT"}]""");
+
+    private final SeatAnswers answers = new SeatAnswers(placeholders(), Locale.forLanguageTag("es"));
+
+    @Test
+    void aPageGetsNineSeatsWithoutThePlaceholdersOfEitherLanguage() {
+        assertThat((Object) answers.forPage(STORED))
+                .isEqualTo(
+                        seats(
+                                """
+                                [{"firm":"Hilos","holder":"Ana Mesa","position":"MANAGER"},{"firm":"Telas"},{},
+                                 {"holder":"Luis Gil","position":"PRESIDENT"},{},{},{},{},{}]"""));
+    }
+
+    @Test
+    void seatsThatStayOpenAreStoredAsTheyWere() {
+        ArrayNode stored = answers.forStorage(answers.forPage(STORED), STORED);
+
+        assertThat(stored.valueStream().limit(4)).containsExactlyElementsOf(STORED);
+        assertThat((Object) answers.forStorage(answers.forPage(stored), stored)).isEqualTo(stored);
+    }
+
+    @Test
+    void aPlaceholderIsNeverUsedTwice() {
+        ArrayNode sent = seats("[{},{\"firm\":\"empresa por invitar 1\",\"holder\":\" \"},{\"firm\":null}]");
+
+        assertThat(answers.forStorage(sent, seats("[]")).findValuesAsString("firm"))
+                .containsExactly("Empresa por invitar 2", "empresa por invitar 1", "Empresa por invitar 3");
+    }
+
+    @Test
+    void aNamedPersonGetsNoPositionAndWrongTypesAreLeftToValidation() {
+        ArrayNode sent = seats("[{\"firm\":\"Hilos\",\"holder\":\"Ana Mesa\"},7,{\"firm\":[],\"holder\":{}}]");
+
+        assertThat((Object) answers.forStorage(sent, STORED)).isEqualTo(sent);
+    }
+
+    private static ArrayNode seats(String json) {
+        JsonNode seats = JsonMapper.shared().readTree(json);
+        return (ArrayNode) seats;
+    }
+
+    private static SeatPlaceholders placeholders() {
+        ResourceBundleMessageSource texts = new ResourceBundleMessageSource();
+        texts.setBasename("i18n/creation");
+        texts.setDefaultEncoding("UTF-8");
+        texts.setFallbackToSystemLocale(false);
+        return new SeatPlaceholders(texts);
+    }
+}
