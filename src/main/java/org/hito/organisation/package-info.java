@@ -23,6 +23,7 @@
             "spreadsheet :: value",
             "workflow :: correction",
             "workflow :: engine",
+            "workflow :: paste",
             "workflow :: task",
             "workflow :: teamwork"
         })

@@ -11,11 +11,16 @@
             "document",
             "form",
             "form :: activity",
+            "form :: typed",
             "identity",
             "initiative",
             "initiative :: document",
             "platform",
-            "spreadsheet :: upload"
+            "spreadsheet :: file",
+            "spreadsheet :: mapping",
+            "spreadsheet :: table",
+            "spreadsheet :: upload",
+            "spreadsheet :: value"
         })
 @Tables(owned = {"act_*", "engine_*", "inbox_*"})
 @ApiTag(ApiSubject.TASKS)

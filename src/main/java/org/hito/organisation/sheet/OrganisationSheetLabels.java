@@ -69,21 +69,21 @@ class OrganisationSheetLabels {
         return hints.find(heading) == hint;
     }
 
-    /**
-     * The field key of each column. In a contact export, "Name" beside a surname is the person's, and the organisation has a column
-     * of its own.
-     */
+    /** The field key of each column. */
     List<@Nullable String> recognise(ImportTarget target, Sheet sheet) {
         List<@Nullable String> keys = new ArrayList<>(target.recognise(sheet));
         List<String> header = sheet.header();
-        boolean contacts = header.stream().anyMatch(it -> is(it, Hint.SURNAME))
-                && header.stream().anyMatch(it -> columns.find(it) == Column.NAME && !is(it, Hint.ANY_NAME));
-        if (contacts) {
-            IntStream.range(0, header.size())
-                    .filter(it -> is(header.get(it), Hint.ANY_NAME))
-                    .forEach(it -> keys.set(it, null));
-        }
+        IntStream.range(0, header.size())
+                .filter(it -> namesPerson(header.get(it), header))
+                .forEach(it -> keys.set(it, null));
         return keys;
+    }
+
+    /** In a contact export, "Name" beside a surname is the person's, and the organisation has a column of its own. */
+    boolean namesPerson(String heading, List<String> header) {
+        return is(heading, Hint.ANY_NAME)
+                && header.stream().anyMatch(it -> is(it, Hint.SURNAME))
+                && header.stream().anyMatch(it -> columns.find(it) == Column.NAME && !is(it, Hint.ANY_NAME));
     }
 
     /** The name of the constant that is meant. An unknown word is returned as it is, and the form then rejects it. */

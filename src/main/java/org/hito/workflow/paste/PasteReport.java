@@ -1,0 +1,70 @@
+package org.hito.workflow.paste;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.hito.form.FormField;
+import org.hito.spreadsheet.mapping.ProblemGroup;
+import org.hito.spreadsheet.mapping.Remark;
+import org.hito.spreadsheet.table.IgnoredPart;
+import org.hito.spreadsheet.table.Sheet;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+
+/** Collects what a paste left out or assumed. Equal remarks about one column become one message. */
+final class PasteReport {
+
+    private static final int LONGEST_QUOTE = 80;
+
+    private final MessageSource texts;
+    private final List<String> general = new ArrayList<>();
+    private final List<ProblemGroup.Occurrence> inRows = new ArrayList<>();
+
+    PasteReport(MessageSource texts) {
+        this.texts = texts;
+    }
+
+    void add(String key, Object... arguments) {
+        general.add(text(key, arguments));
+    }
+
+    void addLeftOut(List<IgnoredPart> parts) {
+        Remark.ofLeftOut(parts).forEach(it -> general.add(it.text().in(texts)));
+    }
+
+    void addRow(String key, Sheet.Line line, String words) {
+        inRows.add(new ProblemGroup.Occurrence(line.number(), "", key, quote(words)));
+    }
+
+    void addCell(String key, Sheet.Line line, FormField field, String cell) {
+        inRows.add(new ProblemGroup.Occurrence(line.number(), field.label(), key, quote(cell)));
+    }
+
+    /** Reports that a cell was taken to mean something that it does not say exactly. */
+    void addAssumed(Sheet.Line line, FormField field, String cell, String meaning) {
+        inRows.add(new ProblemGroup.Occurrence(
+                line.number(), field.label(), "paste.assumed", text("paste.read-as", quote(cell), quote(meaning))));
+    }
+
+    List<String> messages(int added, int completed) {
+        List<String> messages = new ArrayList<>();
+        messages.add(text("paste.summary", added, completed));
+        messages.addAll(general);
+        ProblemGroup.of(inRows.stream()).forEach(it -> messages.add(describe(it)));
+        return List.copyOf(messages);
+    }
+
+    String quote(String words) {
+        int[] start = words.codePoints().limit(LONGEST_QUOTE).toArray();
+        String shown = new String(start, 0, start.length);
+        return text("paste.quote", shown.replace('\n', ' ') + (shown.equals(words) ? "" : "…"));
+    }
+
+    private String describe(ProblemGroup group) {
+        return text("paste.rows", group.rows().size(), group.rowRanges()) + " "
+                + text(group.message(), String.join(", ", group.examples()), group.place());
+    }
+
+    private String text(String key, Object... arguments) {
+        return texts.getMessage(key, arguments, LocaleContextHolder.getLocale());
+    }
+}

@@ -1,0 +1,105 @@
+package org.hito.workflow.paste;
+
+import java.math.BigDecimal;
+import java.util.Optional;
+import org.hito.form.FormField;
+import org.hito.form.typed.DecimalSign;
+import org.hito.form.typed.TypedNumberParser;
+import org.hito.spreadsheet.table.Cell;
+import org.hito.spreadsheet.table.NamedCurrency;
+import org.hito.spreadsheet.table.Sheet;
+import org.hito.spreadsheet.value.ColumnFormat;
+import org.hito.spreadsheet.value.NumberColumn;
+import org.hito.spreadsheet.value.Reading;
+import org.hito.spreadsheet.value.StatedScale;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Reads one pasted column of numbers or amounts, with the currencies that its cells or its heading name. */
+final class PastedNumbers {
+
+    private final FormField field;
+    private final @Nullable FormField currencyField;
+    private final int column;
+    private final NumberColumn numbers;
+    private final PasteReport report;
+
+    PastedNumbers(FormField list, FormField field, Sheet sheet, int column, PasteReport report) {
+        this.field = field;
+        this.currencyField = currencyField(list, field).orElse(null);
+        this.column = column;
+        this.report = report;
+        String heading = sheet.header().get(column);
+        numbers = NumberColumn.of(sheet.column(column), null).stated(0, isMoney() ? NamedCurrency.in(heading) : null);
+        ColumnFormat<DecimalSign> decimal = numbers.decimal();
+        // An amount or a count cannot have three decimals, so its separator is not in doubt.
+        if (decimal.assumed() && !isMoney() && field.validation().decimalDigits() > 0) {
+            report.add("paste.thousands", decimal.example(), field.label());
+        }
+        if (StatedScale.in(heading).isPresent() && !StatedScale.in(heading).equals(StatedScale.in(field.label()))) {
+            report.add("paste.scale", heading);
+        }
+    }
+
+    /** The field of the same row that selects the currency of an amount. */
+    static Optional<FormField> currencyField(FormField list, FormField amount) {
+        return FormField.flatten(list.children()).stream()
+                .filter(it -> it.key().equals(amount.properties().get("currency")))
+                .findFirst();
+    }
+
+    /** Replaces the text of this column in a row by its number. The row's choices must have been read. */
+    void convert(Sheet.Line line, ObjectNode row) {
+        if (!row.has(field.key())) {
+            return;
+        }
+        Cell cell = line.typed(column);
+        NamedCurrency named = isMoney() ? numbers.currency(cell) : null;
+        if (named != null && !takeCurrency(named, row)) {
+            // With its currency, the text cannot pass for an amount in the field's currency.
+            String text = NamedCurrency.in(cell.text().replaceAll("\\d", " ")) == null
+                    ? cell.text() + " " + named
+                    : cell.text();
+            row.put(field.key(), text);
+            report.addCell("paste.other-currency", line, field, text);
+            return;
+        }
+        String unit = named != null
+                ? named.name()
+                : isMoney() ? "$" : field.properties().getOrDefault("unit", "");
+        Reading<BigDecimal> reading = numbers.read(cell, unit);
+        BigDecimal value = reading.value();
+        if (value == null) {
+            return;
+        }
+        Optional<BigDecimal> exact = reading.rounded() ? unrounded(cell) : Optional.of(value);
+        if (exact.isEmpty() || reading.marked()) {
+            report.addAssumed(line, field, cell.text(), value.toPlainString());
+        }
+        BigDecimal number = TypedNumberParser.plain(exact.orElse(value));
+        if (number.scale() == 0 && number.precision() < 10) {
+            row.put(field.key(), number.intValueExact());
+        } else {
+            row.put(field.key(), number);
+        }
+    }
+
+    /** The importer keeps two decimals, and a field may take more. */
+    private Optional<BigDecimal> unrounded(Cell cell) {
+        return Optional.ofNullable(cell.number())
+                .or(() -> TypedNumberParser.read(cell.text(), numbers.decimal().value()))
+                .filter(it -> !isMoney() && it.scale() <= field.validation().decimalDigits());
+    }
+
+    /** Whether the amount can be in this currency. If the row has not chosen one, this does. */
+    private boolean takeCurrency(NamedCurrency named, ObjectNode row) {
+        if (currencyField != null && !row.has(currencyField.key())) {
+            row.put(currencyField.key(), named.name());
+        }
+        return NamedCurrency.in(field.currencyIn(row)) == named;
+    }
+
+    private boolean isMoney() {
+        return field.properties().containsKey("currency");
+    }
+}

@@ -1,0 +1,135 @@
+package org.hito.workflow.paste;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.hito.form.FieldType;
+import org.hito.form.FormField;
+import org.hito.form.ListLayout;
+import org.hito.form.RowRule;
+import org.hito.platform.BadInput;
+import org.hito.spreadsheet.file.SheetReader;
+import org.hito.spreadsheet.table.Sheet;
+import org.hito.spreadsheet.table.Workbook;
+import org.hito.spreadsheet.upload.UploadedFile;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Takes pasted cells or a spreadsheet into the rows of a list. The rows are those that a page holds, including blank rows and
+ * read-only values. They are validated later with the form, like typed rows.
+ */
+@Component
+public class PastedRows {
+
+    /**
+     * The cell into which the user pasted.
+     *
+     * @param row counts from 0, and may equal the number of rows
+     */
+    public record Anchor(int row, String key) {}
+
+    /** @param messages the numbers of added and completed rows, and then everything that was not taken or was assumed */
+    public record Result(ArrayNode rows, List<String> messages) {}
+
+    /** Skipped rows aside, a longer table cannot fit, so its cells are not read. */
+    private static final int MAX_LINES = 10 * RowRule.MAX_ROWS;
+
+    private final SheetReader reader;
+    private final ListVocabulary organisations;
+    private final MessageSource texts;
+
+    /** @param organisations applies to the lists of participants */
+    public PastedRows(SheetReader reader, ListVocabulary organisations, MessageSource texts) {
+        this.reader = reader;
+        this.organisations = organisations;
+        this.texts = texts;
+    }
+
+    /**
+     * Does not modify the given rows.
+     *
+     * @param ticked the keys of the checkboxes to tick in new rows that do not bring their value
+     * @throws BadInput if nothing can be taken
+     */
+    public Result paste(FormField list, ArrayNode rows, String text, @Nullable Anchor anchor, Set<String> ticked) {
+        boolean oneColumn = FormField.flatten(list.children()).size() == 1;
+        return take(new ListRows(list, rows), reader.paste(ClipboardText.normalise(text, oneColumn)), anchor, ticked);
+    }
+
+    /** Like {@link #paste} without an anchor. */
+    public Result importFile(FormField list, ArrayNode rows, UploadedFile file, Set<String> ticked) {
+        return take(new ListRows(list, rows), file.open(reader), null, ticked);
+    }
+
+    private Result take(ListRows rows, Workbook workbook, @Nullable Anchor anchor, Set<String> ticked) {
+        FormField list = rows.list();
+        ListVocabulary vocabulary = list.listsParticipants() ? organisations : ListVocabulary.NONE;
+        PasteReport report = new PasteReport(texts);
+        HeadingMatcher headings = new HeadingMatcher(list, vocabulary);
+        Choices choices = new Choices(vocabulary);
+        List<FormField> order = columnOrder(list, anchor);
+        Sheet sheet = new PastedTable(headings, choices, order).find(workbook, report);
+        if (sheet.lines().isEmpty()) {
+            throw new BadInput("problem.paste-empty");
+        }
+        if (sheet.lines().size() > MAX_LINES) {
+            throw new BadInput(
+                    "problem.paste-rows", RowRule.MAX_ROWS, sheet.lines().size());
+        }
+        Map<FormField, Integer> columns = new PastedColumns(rows, sheet, report).assign(headings, order);
+        PastedValues values = new PastedValues(list, sheet, columns, choices, report);
+        RowMerger merger = new RowMerger(rows, columns, defaults(rows, vocabulary, ticked), report);
+        boolean byName = columns.keySet().stream().anyMatch(rows::isName);
+        int firstRow = anchor == null
+                ? 0
+                : Math.max(0, Math.min(anchor.row(), rows.before().size()));
+        for (Sheet.Line line : sheet.lines()) {
+            ObjectNode pasted = values.read(line);
+            if (pasted.valueStream().allMatch(ListRows::isAbsent)) {
+                report.addRow("paste.no-data", line, line.words());
+            } else if (byName) {
+                merger.mergeByName(line, pasted);
+            } else {
+                merger.mergeAt(firstRow + offset(sheet, line), line, pasted);
+            }
+        }
+        return merger.result(byName);
+    }
+
+    private static List<FormField> columnOrder(FormField list, @Nullable Anchor anchor) {
+        List<FormField> inputs = ListLayout.of(list, true).inputs();
+        int first = anchor == null
+                ? 0
+                : inputs.stream().map(FormField::key).toList().indexOf(anchor.key());
+        return inputs.subList(Math.max(0, first), inputs.size());
+    }
+
+    /** An empty line stands for a row that gets no value, as in a spreadsheet. Headings and subtotals stand for none. */
+    private static int offset(Sheet sheet, Sheet.Line line) {
+        int top =
+                sheet.headingRows().stream().mapToInt(Sheet.Line::number).max().orElse(0);
+        long skipped = sheet.skipped().stream()
+                .filter(it -> it.number() > top && it.number() < line.number())
+                .count();
+        return line.number() - top - 1 - (int) skipped;
+    }
+
+    private static ObjectNode defaults(ListRows rows, ListVocabulary vocabulary, Set<String> ticked) {
+        ObjectNode defaults = rows.before().objectNode();
+        for (FormField field : rows.fields().stream().filter(rows::isWritable).toList()) {
+            field.preselected().ifPresent(it -> defaults.set(field.key(), it));
+            String usual = vocabulary.defaults().get(field.key());
+            if (field.options().stream().anyMatch(it -> it.value().equals(usual))) {
+                defaults.put(field.key(), usual);
+            }
+            if (field.type() == FieldType.CHECKBOX && ticked.contains(field.key())) {
+                defaults.put(field.key(), true);
+            }
+        }
+        return defaults;
+    }
+}
