@@ -70,7 +70,7 @@ final class PastedTable {
                 .filter(it -> it >= order.size()
                         || choices.exact(order.get(it), row.get(it)).isEmpty())
                 .mapToObj(row::get)
-                .filter(it -> !it.isEmpty() && (NUMBERING.matcher(it).matches() || headings.isKnown(it)))
+                .filter(it -> filled.indexOf(it) == 0 && NUMBERING.matcher(it).matches() || headings.isKnown(it))
                 .distinct()
                 .toList();
         boolean hasValues =
