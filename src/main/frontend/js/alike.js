@@ -8,7 +8,7 @@ offer();
 document.addEventListener("click", (event) => {
   const button = event.target.closest?.(LIKE);
   if (button) {
-    answerAlike(button.closest(".hf-row"), button);
+    answerAlike(button.closest(".hf-list-set").querySelector(".hf-row"), button);
   }
 });
 

@@ -24,7 +24,7 @@ for (const type of ["input", "change", "hito:rows", "pageshow"]) {
 
 /** Hides the total while an amount is written in a way that only the server reads, such as "5 millones". */
 function showTotal(total) {
-  const values = [...total.parentElement.querySelectorAll("input[data-summand]")]
+  const values = [...total.closest(".hf-list-set").querySelectorAll("input[data-summand]")]
     .filter((field) => field.dataset.summand === total.dataset.sum && field.value.trim())
     .map((field) => plain(field.value.replace("$", "")));
   total.hidden = values.length === 0 || values.includes(null);

@@ -56,7 +56,7 @@ export function missing(asked) {
 
 /** A row that can go again and in which nothing is said asks for nothing. */
 function unused(row) {
-  return row?.querySelector(".hf-remove") && ![...row.querySelectorAll("input:not([type=hidden]), select, textarea")].some(filled);
+  return row?.querySelector(".hf-remove") && ![...row.querySelectorAll("input:not([type=hidden], .hf-position), select, textarea")].some(filled);
 }
 
 function filled(field) {

@@ -16,7 +16,7 @@ let field = null;
 let waiting;
 
 document.addEventListener("input", (event) => {
-  if (event.target.matches?.("input[data-holds]") && PLACES[event.target.dataset.holds]) {
+  if (event.target.matches?.("input[data-holds]:not([list])") && PLACES[event.target.dataset.holds]) {
     begin(event.target);
     clearTimeout(waiting);
     waiting = setTimeout(offer, PAUSE, event.target, event.target.value.trim());

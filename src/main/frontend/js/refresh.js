@@ -25,20 +25,19 @@ document.addEventListener("submit", async (event) => {
   const form = event.target;
   const button = event.submitter;
   const fields = form.querySelector("#form-fields");
-  if (event.defaultPrevented || plain.delete(form) || !fields || button?.name !== "_action" || !/^(add|remove|detach|import):/.test(button.value)) {
+  if (event.defaultPrevented || plain.delete(form) || !fields || button?.name !== "_action" || !/^(add|remove|detach|import|carry|settle|reread|undo):/.test(button.value)) {
     return;
   }
   event.preventDefault();
   running++; // a pending refresh refers to the old row numbers
+  if (form.ariaBusy) {
+    return;
+  }
   const act = button.value;
   const data = new FormData(form, button);
-  const answer = await fetch(form.action, {
-    method: "POST",
-    body: form.enctype === "multipart/form-data" ? data : new URLSearchParams(data),
-    headers: csrf(),
-  });
-  const fresh = parsed(await answer.text()).querySelector("#form-fields");
-  if (answer.redirected || !answer.ok || !fresh) {
+  form.ariaBusy = "true";
+  const fresh = await fieldsAfter(form, data).finally(() => (form.ariaBusy = null));
+  if (!fresh) {
     // once more by the plain way, so that the reader sees what the server has to say
     plain.add(form);
     form.requestSubmit(button);
@@ -49,7 +48,7 @@ document.addEventListener("submit", async (event) => {
     fresh.querySelector(`#${opened.id}`)?.setAttribute("open", "");
   }
   const since = typedSince(form, data, act);
-  const hand = act.startsWith("import:") ? undefined : inHand(fields, act);
+  const hand = /^(import|carry|settle|reread|undo):/.test(act) ? undefined : inHand(fields, act);
   fields.replaceWith(document.importNode(fresh, true));
   for (const [name, values] of since) {
     fill(form, name, values);
@@ -58,9 +57,23 @@ document.addEventListener("submit", async (event) => {
   if (!hand?.(form)) {
     settle(form, act, rows);
   }
-  put.delete(form); // rows have new numbers
   form.dispatchEvent(new Event("hito:rows", { bubbles: true }));
 });
+
+// Rows have new numbers, so a pending refresh and the hidden parts no longer fit.
+document.addEventListener("hito:rows", (event) => {
+  running++;
+  put.delete(event.target);
+});
+
+async function fieldsAfter(form, data) {
+  const answer = await fetch(form.action, {
+    method: "POST",
+    body: form.enctype === "multipart/form-data" ? data : new URLSearchParams(data),
+    headers: csrf(),
+  });
+  return answer.redirected || !answer.ok ? null : parsed(await answer.text()).querySelector("#form-fields");
+}
 
 /** What was typed while the answer was on its way, by the names that its fields have now: rows behind one that went move up. */
 function typedSince(form, sent, act) {
@@ -122,9 +135,9 @@ function fill(form, name, values) {
 function settle(form, act, rows) {
   const added = [...form.querySelectorAll(".hf-row")].find((row) => !rows.has(row.id));
   const place = act.startsWith("add:") && added
-    ? added.querySelector("input:not([type=hidden]), select, textarea")
-    : form.querySelector(`[name="_shown"][value="${CSS.escape(act.split(":")[1].replace(/\[\d+\]$/, ""))}"]`)?.closest("fieldset, .hf-field");
-  place?.focus({ preventScroll: !/^(add|import):/.test(act) });
+    ? added.querySelector(".hf-cell :is(input:not([type=hidden]), select, textarea)")
+    : form.querySelector(".hf-report") ?? form.querySelector(`[name="_shown"][value="${CSS.escape(act.split(":")[1].replace(/\[\d+\]$/, ""))}"]`)?.closest("fieldset, .hf-field");
+  place?.focus({ preventScroll: !/^(add|import|carry):/.test(act) });
 }
 
 /** A field decides if it, or a list of names somewhere in the form, says so; a row's field is named without its row. */

@@ -65,6 +65,9 @@ public record FormField(
     /** The property of a field that is prefilled from another form. It names that form and field. */
     public static final String FROM = "from";
 
+    /** The property of a file or text field that offers the answers of another field. It is written like {@link #FROM}. */
+    public static final String OFFERS = "offers";
+
     /**
      * The property of a choice that lists, separated by spaces, the values that a rule forbids here although they are
      * offered elsewhere.
@@ -85,6 +88,9 @@ public record FormField(
 
     /** The property of a text that names a row of another list. Its value is the path of that list's name column. */
     static final String ONE_OF = "oneOf";
+
+    /** The property of a text that refers to other rows of its list by their numbers. */
+    static final String ROW_NUMBERS = "rowNumbers";
 
     /** Means that the currency is supplied with the initial data. */
     static final String GIVEN = "given";
@@ -141,6 +147,31 @@ public record FormField(
         return fields.stream()
                 .flatMap(it -> it.hasKey() ? Stream.of(it) : flatten(it.children()).stream())
                 .toList();
+    }
+
+    /** Its answer among those of the whole form. It must not be inside a list. */
+    public JsonNode valueIn(JsonNode answers) {
+        return answers.at("/" + path.replace('.', '/'));
+    }
+
+    /** The same field as a drop-down list of these options. */
+    FormField asSelect(List<FormOption> offered) {
+        return new FormField(
+                FieldType.SELECT,
+                key,
+                path,
+                label,
+                help,
+                text,
+                offered,
+                validation,
+                hide,
+                readonly,
+                defaultValue,
+                rows,
+                files,
+                children,
+                properties);
     }
 
     /** Whether it has a value of its own in the data. */
@@ -209,6 +240,11 @@ public record FormField(
         return type == FieldType.NUMBER && properties.containsKey(POSITION);
     }
 
+    /** Whether it is a text with the numbers of other rows in its list. */
+    public boolean holdsRowNumbers() {
+        return type == FieldType.TEXTFIELD && properties.containsKey(ROW_NUMBERS);
+    }
+
     /** Whether it is a list in which two rows cannot have the same name. */
     public boolean hasUniqueNames() {
         return RowNames.field(this)
@@ -242,6 +278,11 @@ public record FormField(
 
     FileRule fileRule() {
         return files == null ? new FileRule("", false) : files;
+    }
+
+    /** The label of an option; empty if the value is none. */
+    public String labelOf(String value) {
+        return option(value).map(FormOption::label).orElse("");
     }
 
     Optional<FormOption> option(String value) {

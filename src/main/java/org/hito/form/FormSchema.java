@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -44,6 +45,7 @@ public final class FormSchema {
     public static FormSchema read(String file, String json) {
         ObjectNode form = FormSchemaValidator.verified(file, json);
         SchemaEdits.addDefaults(form);
+        ReleasedForms.addRowProperties(form);
         String[] folders = file.replace('\\', '/').split("/");
         return new FormSchema(folders.length > 1 ? folders[folders.length - 2] : "", form);
     }
@@ -68,6 +70,22 @@ public final class FormSchema {
 
     public List<FormField> fields() {
         return fields;
+    }
+
+    /** Its fields and lists, also those inside groups and lists, in order. */
+    public Stream<FormField> allFields() {
+        return all(fields).filter(FormField::hasKey);
+    }
+
+    private static Stream<FormField> all(List<FormField> fields) {
+        return fields.stream().flatMap(it -> Stream.concat(Stream.of(it), all(it.children())));
+    }
+
+    /** The lists that users can edit. */
+    public List<FormField> lists() {
+        return allFields()
+                .filter(it -> it.type() == FieldType.LIST && !it.readonly())
+                .toList();
     }
 
     /** Whether it is filled in step by step. */

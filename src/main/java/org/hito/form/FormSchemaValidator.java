@@ -10,6 +10,7 @@ import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Validates a form schema and collects everything outside the supported subset: the form's attributes, names and nesting. */
@@ -19,8 +20,7 @@ final class FormSchemaValidator {
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
-    private static final String NAME = "[A-Za-z][A-Za-z0-9_]{0,60}";
-    private static final String ELSEWHERE = "[a-z][a-z0-9-]{0,60}(\\." + NAME + ")+";
+
     private static final int DEEPEST = 6;
     /** Property that makes a group a step. */
     static final String STEP = "step";
@@ -29,6 +29,8 @@ final class FormSchemaValidator {
     private final List<SchemaProblem> problems = new ArrayList<>();
     /** Describes the group or list that contains the current component. */
     private String around = "";
+
+    private JsonNode whole = MissingNode.getInstance();
 
     private FormSchemaValidator(String file) {
         this.file = file;
@@ -53,6 +55,7 @@ final class FormSchemaValidator {
     }
 
     private void form(ObjectNode form) {
+        whole = form;
         for (String attribute : form.propertyNames()) {
             if (!ComponentAttributes.formAllows(attribute)) {
                 refuse("", SchemaErrorMessage.of("attribute", attribute));
@@ -139,7 +142,7 @@ final class FormSchemaValidator {
         boolean keyless = SchemaEdits.key(component).isEmpty();
         if (keyless && type != FieldType.GROUP && type != FieldType.TEXT && type != FieldType.SEPARATOR) {
             refuse(path, SchemaErrorMessage.of("key", type == FieldType.LIST ? "path" : "key"));
-        } else if (!name.matches(NAME)) {
+        } else if (!name.matches(ListRules.NAME)) {
             refuse(path, SchemaErrorMessage.of("name"));
         }
         ComponentRules rules = new ComponentRules(type, component, reason -> refuse(path, reason));
@@ -154,10 +157,7 @@ final class FormSchemaValidator {
                                 .equals(component.path("properties").path(STEP).asString("")))) {
             refuse(path, SchemaErrorMessage.of("step-property"));
         }
-        String from = component.path("properties").path(FormField.FROM).asString("");
-        if (!from.isEmpty() && !from.matches(level.inList() ? NAME + "|" + ELSEWHERE : ELSEWHERE)) {
-            refuse(path, SchemaErrorMessage.of("from"));
-        }
+        ListRules.check(whole, component, level.inList(), reason -> refuse(path, reason));
         if (component.path("properties").has(FormField.FOLDED)) {
             folded(type, component, path);
         }

@@ -24,7 +24,7 @@ record FormValueFormatter(MessageSource messages, Locale locale, FormDocuments d
     }
 
     String number(JsonNode number) {
-        return format(number, true, 0);
+        return format(number, true, 0, locale);
     }
 
     /** Formats money with two decimals or none. */
@@ -32,15 +32,19 @@ record FormValueFormatter(MessageSource messages, Locale locale, FormDocuments d
         boolean cents = number.decimalValueOpt()
                 .filter(it -> it.stripTrailingZeros().scale() > 0)
                 .isPresent();
-        return format(number, true, cents ? CENTS : 0);
+        return format(number, true, cents ? CENTS : 0, locale);
     }
 
     /** Formats a number for an input field: no grouping, and the locale's decimal separator. */
     String editable(JsonNode number) {
-        return format(number, false, 0);
+        return editable(number, locale);
     }
 
-    private String format(JsonNode node, boolean grouped, int decimals) {
+    static String editable(JsonNode number, Locale locale) {
+        return format(number, false, 0, locale);
+    }
+
+    private static String format(JsonNode node, boolean grouped, int decimals, Locale locale) {
         BigDecimal number = node.decimalValueOpt().orElse(null);
         if (number == null || number.precision() > LONGEST || Math.abs((long) number.scale()) > LONGEST) {
             return node.toString();

@@ -15,7 +15,8 @@ import tools.jackson.databind.node.ObjectNode;
  * links to them.
  *
  * @param known answers that were given in another form, by path of the field
- * @param grids the lists that are shown as grids, by key
+ * @param lists by path; empty on a page that takes no pasted rows
+ * @param suggestions the texts that a field offers, by its path
  */
 public record FormView(
         String id,
@@ -23,7 +24,8 @@ public record FormView(
         List<ViewNode> nodes,
         List<ErrorLine> summary,
         Map<String, PrefilledAnswer> known,
-        Map<String, GridView> grids) {
+        Map<String, FormListView> lists,
+        Map<String, List<String>> suggestions) {
     /** A form with more visible inputs than this is too long for one page. */
     private static final int LONG = 18;
 
@@ -45,16 +47,23 @@ public record FormView(
 
     /** Returns a copy that shows where prefilled answers come from. */
     public FormView withPrefillSources(Map<String, PrefilledAnswer> prefilled) {
-        return new FormView(id, title, nodes, summary, prefilled, grids);
+        return new FormView(id, title, nodes, summary, prefilled, lists, suggestions);
     }
 
-    public FormView withGrids(Map<String, GridView> views) {
-        return new FormView(id, title, nodes, summary, known, views);
+    public FormView withLists(Map<String, FormListView> views, Map<String, List<String>> texts) {
+        return new FormView(id, title, nodes, summary, known, views, texts);
     }
 
-    /** Null for an ordinary list. */
-    public @Nullable GridView grid(ViewNode list) {
-        return grids.get(list.name());
+    /** Null if the list takes no pasted rows. */
+    public @Nullable FormListView list(ViewNode list) {
+        return lists.get(list.name());
+    }
+
+    /** The id of the element with the texts that a field offers, or null. */
+    public @Nullable String suggestionsOf(ViewNode node) {
+        return suggestions.containsKey(node.field().path())
+                ? "offers-" + node.field().path()
+                : null;
     }
 
     /** Returns the title of the form from which a field was prefilled; empty if there is none or the user changed the value. */
@@ -82,13 +91,14 @@ public record FormView(
         return !summary.isEmpty();
     }
 
-    /** Whether any field's visibility depends on other answers. */
+    /** Whether the visibility or the options of any field depend on other answers. */
     public boolean conditional() {
         return nodes.stream().anyMatch(FormView::conditional);
     }
 
     private static boolean conditional(ViewNode node) {
         return node.conditional()
+                || node.oneOf() != null
                 || node.children().stream().anyMatch(FormView::conditional)
                 || node.rows().stream().anyMatch(row -> row.children().stream().anyMatch(FormView::conditional));
     }
@@ -150,8 +160,10 @@ public record FormView(
             MessageSource messages,
             Locale locale) {
         ErrorIndex index = new ErrorIndex(errors, messages, locale);
-        FormViewBuilder builder = new FormViewBuilder(new FormValueFormatter(messages, locale, documents), index);
-        List<ViewNode> nodes = builder.nodes(schema, data);
-        return new FormView(schema.id(), schema.title(), nodes, index.lines(nodes, schema), Map.of(), Map.of());
+        FormViewBuilder builder =
+                new FormViewBuilder(schema, data, new FormValueFormatter(messages, locale, documents), index);
+        List<ViewNode> nodes = builder.nodes();
+        return new FormView(
+                schema.id(), schema.title(), nodes, index.lines(nodes, schema), Map.of(), Map.of(), Map.of());
     }
 }

@@ -1,8 +1,10 @@
 package org.hito.form;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -13,13 +15,38 @@ final class FormViewBuilder {
     private final FormValueFormatter reader;
     private final ErrorIndex errors;
 
-    FormViewBuilder(FormValueFormatter reader, ErrorIndex errors) {
+    private final FormSchema schema;
+    private final ObjectNode answers;
+
+    /** The options of each field that names a row, by its path. */
+    private final Map<String, List<FormOption>> references = new HashMap<>();
+
+    /** The paths of the radio groups that are shown as drop-down lists. */
+    private final Set<String> compact = new HashSet<>();
+
+    FormViewBuilder(FormSchema schema, ObjectNode data, FormValueFormatter reader, ErrorIndex errors) {
+        this.schema = schema;
+        this.answers = data.deepCopy();
         this.reader = reader;
         this.errors = errors;
     }
 
-    List<ViewNode> nodes(FormSchema schema, ObjectNode data) {
-        return object(schema.fields(), data, "");
+    List<ViewNode> nodes() {
+        for (FormField list : schema.lists()) {
+            if (list.hasOwnRows()) {
+                RowIds.rows(list.valueIn(answers))
+                        .forEach(it -> it.putIfAbsent(RowIds.KEY, answers.stringNode(RowIds.random())));
+            }
+            if (!ListLayout.hasRadioButtons(list)) {
+                FormField.flatten(list.children()).stream()
+                        .filter(it -> it.type() == FieldType.RADIO)
+                        .forEach(it -> compact.add(it.path()));
+            }
+        }
+        schema.allFields()
+                .filter(it -> it.isReference() && !it.readonly())
+                .forEach(it -> references.put(it.path(), RowReferences.options(it, schema.fields(), answers)));
+        return object(schema.fields(), answers, "");
     }
 
     private record Level(
@@ -76,10 +103,20 @@ final class FormViewBuilder {
         return nodes;
     }
 
-    private ViewNode node(FormField field, Level level, boolean hidden) {
-        String name = level.at() + last(field);
+    private ViewNode node(FormField declared, Level level, boolean hidden) {
+        String name = level.at() + last(declared);
         String id = id(name);
-        JsonNode value = value(field, level.data());
+        FormField field = declared;
+        JsonNode value = value(declared, level.data());
+        List<FormOption> rows = references.get(declared.path());
+        if (rows != null) {
+            field = declared.asSelect(rows);
+            value = RowReferences.named(value.stringValue(""), rows)
+                    .<JsonNode>map(it -> answers.stringNode(it.value()))
+                    .orElse(value);
+        } else if (compact.contains(declared.path())) {
+            field = declared.asSelect(declared.options());
+        }
         return new ViewNode(
                 field,
                 id,
@@ -142,6 +179,7 @@ final class FormViewBuilder {
         boolean untouched = !value.isArray();
         int blank = list.required() ? 1 : 0;
         int count = untouched ? list.rowRule().defaultRows() : Math.max(value.size(), blank);
+        ListLayout layout = ListLayout.of(list, RowPositions.countRows(list, value));
         List<ViewNode.ViewRow> rows = new ArrayList<>();
         for (int i = 0; i < Math.min(count, RowRule.MAX_ROWS + 1); i++) {
             String row = name + "[" + i + "]";
@@ -152,6 +190,7 @@ final class FormViewBuilder {
                     rowId.isEmpty() && list.hasOwnRows() ? RowIds.random() : rowId,
                     row,
                     errors.at(row),
+                    layout,
                     object(list.children(), value.path(i), row + ".")));
         }
         return rows;

@@ -3,6 +3,7 @@ package org.hito.form;
 import java.util.List;
 import org.hito.platform.TooLarge;
 import org.springframework.util.MultiValueMap;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -45,7 +46,7 @@ public final class HtmlFormDecoder {
         return data;
     }
 
-    /** Whether the pressed button only changes the page: it adds or removes a row, detaches a document or refreshes. */
+    /** Whether the pressed button only changes the page: it adds, removes or moves a row, detaches a document or refreshes. */
     public static boolean isEdit(MultiValueMap<String, String> params) {
         return RowAction.of(params.getFirst(ACTION)).isPresent();
     }
@@ -65,6 +66,15 @@ public final class HtmlFormDecoder {
         FieldVisibility.dropHidden(schema.fields(), data, initial);
         RowAction.of(params.getFirst(ACTION)).ifPresent(action -> action.apply(schema, data));
         return data;
+    }
+
+    /** The rows of a list as the page holds them, with blank rows, read-only values and {@link RowIds}. */
+    public static ArrayNode rows(
+            FormSchema schema, FormField list, MultiValueMap<String, String> params, ObjectNode initial) {
+        checkSize(params);
+        ObjectNode data =
+                ReadOnlyOverlay.of(schema.fields(), new ParameterReader(params, true).read(schema.fields()), initial);
+        return list.valueIn(data) instanceof ArrayNode rows ? rows : data.arrayNode();
     }
 
     /** Keeps the rows of a list that has only blank rows. No error refers to them, and the form stays as it was. */

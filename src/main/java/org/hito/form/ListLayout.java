@@ -1,25 +1,45 @@
 package org.hito.form;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Distributes the fields of a list's row over the lines of a table. Required fields are always on a line. Optional ones fill
  * the room that is left, and the others are folded away below the row.
  *
  * @param lines never empty
+ * @param isWide whether it needs the whole width of the page
  */
-public record ListLayout(List<List<FormField>> lines, List<FormField> folded) {
+public record ListLayout(List<List<Column>> lines, List<FormField> folded, boolean isWide) {
 
-    /** The width of a line, in the units of {@link #width}. */
+    /** The width of a line. The style sheet has a class for each width that a column can have. */
     private static final int LINE = 26;
+
+    /** How far required fields may crowd one line, and two, before they take another. */
+    private static final List<Integer> CROWDED = List.of(28, 33);
+
+    /** What a page has room for beside its side panel, in rows with and without buttons. */
+    private static final int NARROW = 16;
+
+    private static final int NARROW_FIXED = 20;
 
     /** A longer text has a line of its own. */
     private static final int SHORT_TEXT = 1000;
+
+    /** A number up to this, such as a year or a percentage, needs little room. */
+    private static final BigDecimal SMALL_NUMBER = BigDecimal.valueOf(9999);
+
+    /** @param width the share of a line that it takes at least */
+    public record Column(FormField field, int width) {}
 
     /** @param numbered whether the rows are numbered by their position, so that a field for it is left out */
     public static ListLayout of(FormField list, boolean numbered) {
@@ -27,31 +47,53 @@ public record ListLayout(List<List<FormField>> lines, List<FormField> folded) {
         List<FormField> folded = new ArrayList<>();
         collect(list.children(), fields, folded);
         fields.removeIf(it -> numbered && it.isPosition());
+        // Several choices take a whole line. They go last, so that they do not split the line of the others.
+        List<Column> all = fields.stream()
+                .map(it -> new Column(it, width(it, list)))
+                .sorted(Comparator.comparing(it -> it.field.type().isMultipleChoice()))
+                .toList();
 
+        List<Column> shown = list.hasOwnRows() ? choose(all) : all;
+        shown.forEach(it -> fields.remove(it.field));
+        fields.addAll(folded);
+        List<List<Column>> lines = shown.isEmpty() ? List.of(List.of()) : spread(shown);
+        int narrow = list.hasOwnRows() ? NARROW : NARROW_FIXED;
+        boolean wide = lines.stream()
+                .anyMatch(line ->
+                        line.size() > 1 && line.stream().mapToInt(Column::width).sum() > narrow);
+        return new ListLayout(lines, List.copyOf(fields), wide);
+    }
+
+    /** The essential columns, and the first optional ones for as long as they need no further line. */
+    private static List<Column> choose(List<Column> all) {
         Set<String> deciding = new HashSet<>();
-        fields.forEach(it -> it.hide().ifPresent(condition -> deciding.addAll(condition.reads())));
-        List<FormField> shown = new ArrayList<>(fields);
-        shown.removeIf(it -> !isEssential(it) && !deciding.contains(it.key()));
-        int lines = Math.max(1, wrap(shown).size());
-        for (FormField field : fields) {
-            List<FormField> wider = fields.stream()
-                    .filter(it -> it == field || shown.contains(it))
+        all.forEach(it -> it.field.hide().ifPresent(condition -> deciding.addAll(condition.reads())));
+        List<Column> shown = new ArrayList<>(all);
+        shown.removeIf(it -> !isEssential(it.field) && !deciding.contains(it.field.key()));
+        int lines = Math.max(1, spread(shown).size());
+        for (Column column : all) {
+            List<Column> more = all.stream()
+                    .filter(it -> it == column || shown.contains(it))
                     .toList();
-            if (!shown.contains(field)
-                    && (shown.isEmpty() || isShort(field) && wrap(wider).size() <= lines)) {
+            if (shown.isEmpty() || wrap(more, LINE).size() <= lines) {
                 shown.clear();
-                shown.addAll(wider);
+                shown.addAll(more);
+            } else if (column.width < LINE && !shown.contains(column)) {
+                break;
             }
         }
-        fields.removeAll(shown);
-        fields.addAll(folded);
-        return new ListLayout(shown.isEmpty() ? List.of(List.of()) : wrap(shown), List.copyOf(fields));
+        return shown;
+    }
+
+    /** The fields on the lines, in order. */
+    public List<FormField> columns() {
+        return lines.stream().flatMap(List::stream).map(Column::field).toList();
     }
 
     /** The fields that take a value, as the page shows them from left to right and then below the row. */
     public List<FormField> inputs() {
-        return FormField.flatten(Stream.concat(lines.stream().flatMap(List::stream), folded.stream())
-                        .toList())
+        return FormField.flatten(
+                        Stream.concat(columns().stream(), folded.stream()).toList())
                 .stream()
                 .filter(it -> !it.type().isContainer() && !it.readonly() && it.type() != FieldType.FILES)
                 .toList();
@@ -77,58 +119,77 @@ public record ListLayout(List<List<FormField>> lines, List<FormField> folded) {
                 || field.readonly()
                 || field.money()
                 || field.type() == FieldType.TEXT
+                || field.type() == FieldType.CHECKBOX
+                || field.hide().isPresent()
                 || field.defaultValue().isPresent()
                 || field.properties().containsKey(FormField.CONDITIONALLY_REQUIRED)
                 || field.properties().containsKey(OptionalFields.PROMINENT)
                 || field.children().stream().anyMatch(ListLayout::isEssential);
     }
 
-    private static boolean isShort(FormField field) {
-        return width(field) < LINE;
-    }
-
-    /** Keeps the order of the fields. Short fields that need several lines are spread evenly. */
-    private static List<List<FormField>> wrap(List<FormField> fields) {
-        List<List<FormField>> lines = wrap(fields, LINE);
-        for (int room = LINE - 1;
-                room > 0 && lines.size() > 1 && wrap(fields, room).size() == lines.size();
-                room--) {
-            lines = wrap(fields, room);
+    /** Makes the lines as even as their number allows. */
+    private static List<List<Column>> spread(List<Column> columns) {
+        int room = IntStream.range(0, CROWDED.size())
+                .filter(it -> wrap(columns, CROWDED.get(it)).size() == it + 1)
+                .map(CROWDED::get)
+                .findFirst()
+                .orElse(LINE);
+        int count = wrap(columns, room).size();
+        while (room > 1 && count > 1 && wrap(columns, room - 1).size() == count) {
+            room--;
         }
-        return lines;
+        return wrap(columns, room);
     }
 
-    private static List<List<FormField>> wrap(List<FormField> fields, int room) {
-        List<List<FormField>> lines = new ArrayList<>();
+    private static List<List<Column>> wrap(List<Column> columns, int room) {
+        List<List<Column>> lines = new ArrayList<>();
         int used = room;
-        for (FormField field : fields) {
-            if (used + width(field) > room) {
+        for (Column column : columns) {
+            if (used + column.width > room || column.width == LINE) {
                 lines.add(new ArrayList<>());
                 used = 0;
             }
-            lines.get(lines.size() - 1).add(field);
-            used += width(field);
+            lines.get(lines.size() - 1).add(column);
+            used += column.width == LINE ? room : column.width;
         }
         return lines;
     }
 
-    /** The share of a line that a field takes at least. The style sheet has a class for each. */
-    static int width(FormField field) {
+    private static int width(FormField field, FormField list) {
         int length = Objects.requireNonNullElse(field.validation().maxLength(), 0);
         return switch (field.type()) {
-            case CHECKBOX -> 2;
-            case NUMBER -> field.money() ? 4 : 2;
-            case DATE -> 3;
-            case SELECT, RADIO -> widthOfOptions(field.options());
-            case TEXTFIELD -> length <= 80 ? 3 : length <= 160 ? 5 : 6;
+            case CHECKBOX -> 3;
+            case NUMBER -> field.money() ? 4 : isSmall(field.validation().max()) ? 2 : 3;
+            case DATE -> 4;
+            case SELECT -> widthOfOptions(field.options());
+            case RADIO -> hasRadioButtons(list) && !field.readonly() ? 10 : widthOfOptions(field.options());
+            case TEXTFIELD ->
+                widthOfText(length, RowNames.field(list).equals(Optional.of(field)) && !field.isReference());
             case TEXTAREA -> length <= SHORT_TEXT ? 7 : LINE;
             default -> LINE;
         };
     }
 
+    private static boolean isSmall(@Nullable BigDecimal max) {
+        return max != null && max.compareTo(SMALL_NUMBER) <= 0;
+    }
+
+    /** The name gets more room, because people find a row by it. */
+    private static int widthOfText(int length, boolean isName) {
+        if (isName) {
+            return length <= 200 ? 7 : 10;
+        }
+        return length <= 80 ? 3 : length <= 200 ? 5 : 7;
+    }
+
+    /** In a list of given rows, the choice is the question, and takes one click. Elsewhere a drop-down list saves room. */
+    static boolean hasRadioButtons(FormField list) {
+        return !list.rowRule().addRemove();
+    }
+
     /** Option values decide, so that the columns are the same in every language. */
     private static int widthOfOptions(List<FormOption> options) {
         int longest = options.stream().mapToInt(it -> it.value().length()).max().orElse(LINE);
-        return longest <= 9 ? 3 : 4;
+        return longest <= 6 ? 3 : longest <= 12 ? 4 : 5;
     }
 }

@@ -2,20 +2,26 @@ package org.hito.form;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.form.activity.ActivityClasses;
 import org.springframework.util.MultiValueMap;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Walks a form schema and reads each field's HTTP parameters into JSON. */
 final class ParameterReader {
+    /** Prefix of the parameter with the number that a row should have. The name of the row follows it. */
+    static final String POSITION = "_position.";
+
     private static final Pattern ROW = Pattern.compile("\\[(\\d{1,5})]");
 
     private final MultiValueMap<String, String> params;
@@ -43,6 +49,7 @@ final class ParameterReader {
     ObjectNode read(List<FormField> fields) {
         ObjectNode data = JsonNodeFactory.instance.objectNode();
         level(fields, data, "");
+        RowReferences.resolve(fields, data);
         for (String name : params.keySet()) {
             if (!taken.contains(name) && !name.startsWith("_")) {
                 data.put(name, String.join(",", values(name)));
@@ -67,7 +74,10 @@ final class ParameterReader {
             } else {
                 taken.add(name);
                 ParameterValue.of(
-                                field, values(name), params.containsKey(name) || shown.contains(name), unit(field, at))
+                                field,
+                                UnknownChoice.settled(field, values(name), params),
+                                params.containsKey(name) || shown.contains(name),
+                                unit(field, at))
                         .ifPresent(value -> data.set(field.key(), value));
             }
         }
@@ -92,6 +102,8 @@ final class ParameterReader {
         }
         boolean fixed = !list.rowRule().addRemove();
         ArrayNode array = data.putArray(list.key());
+        Map<JsonNode, Integer> moved = new IdentityHashMap<>();
+        Map<Integer, JsonNode> numbered = new HashMap<>();
         int next = 0;
         for (int index : indexes) {
             while (fixed && next < index && array.size() <= RowRule.MAX_ROWS) {
@@ -107,11 +119,30 @@ final class ParameterReader {
                     .filter(id -> !fixed && RowIds.isValid(id))
                     .findFirst()
                     .ifPresent(id -> row.put(RowIds.KEY, id));
+            numbered.put(index + 1, row);
             if (fixed || keepEmptyRows || !EmptyRow.is(list.children(), row)) {
                 array.add(row);
+                position(name + "[" + index + "]")
+                        .filter(it -> !fixed && it != index)
+                        .ifPresent(it -> moved.put(row, it));
             }
             next = index + 1;
         }
+        array.removeIf(moved::containsKey);
+        moved.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue())
+                .forEach(it -> array.insert(it.getValue(), it.getKey()));
+        RowNumbers.follow(list, numbered, array);
+    }
+
+    /** The index that the user has typed for a row. A button that names a row by its number overrules it. */
+    private Optional<Integer> position(String row) {
+        boolean rowPressed = values(HtmlFormDecoder.ACTION).stream().anyMatch(it -> it.contains("["));
+        return values(POSITION + row).stream()
+                .map(String::strip)
+                .filter(it -> !rowPressed && it.matches("\\d{1,4}"))
+                .map(it -> Math.max(0, Integer.parseInt(it) - 1))
+                .findFirst();
     }
 
     private String unit(FormField field, String at) {

@@ -1,5 +1,7 @@
 package org.hito.form;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -8,10 +10,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A pressed form button that edits the form without submitting it: add or remove a row, detach a document, or refresh. */
+/** A pressed form button that edits the form without submitting it: add, remove or move a row, detach a document, or refresh. */
 record RowAction(String verb, String path, String argument) {
-    private static final Pattern ADD = Pattern.compile("add:([\\w.\\[\\]]{1,300})");
-    private static final Pattern REMOVE = Pattern.compile("remove:([\\w.\\[\\]]{1,300})\\[(\\d{1,3})]");
+    private static final Pattern ON_FIELD = Pattern.compile("(?:add|settle):([\\w.\\[\\]]{1,300})");
+    private static final Pattern ON_ROW = Pattern.compile("(?:remove|up|down):([\\w.\\[\\]]{1,300})\\[(\\d{1,3})]");
     private static final Pattern DETACH = Pattern.compile("detach:([\\w.\\[\\]]{1,300}):(.{1,100})");
 
     static Optional<RowAction> of(@Nullable String button) {
@@ -21,7 +23,7 @@ record RowAction(String verb, String path, String argument) {
         if (button.equals("refresh")) {
             return Optional.of(new RowAction("refresh", "", ""));
         }
-        for (Pattern pattern : new Pattern[] {ADD, REMOVE, DETACH}) {
+        for (Pattern pattern : new Pattern[] {ON_FIELD, ON_ROW, DETACH}) {
             Matcher matcher = pattern.matcher(button);
             if (matcher.matches()) {
                 String argument = matcher.groupCount() > 1 ? matcher.group(2) : "";
@@ -43,9 +45,9 @@ record RowAction(String verb, String path, String argument) {
                     add(data);
                 }
             }
-            case "remove" -> {
+            case "remove", "up", "down" -> {
                 if (rows && at(data, path) instanceof ArrayNode list && Integer.parseInt(argument) < list.size()) {
-                    list.remove(Integer.parseInt(argument));
+                    moveOrRemove(field, list);
                 }
             }
             case "detach" -> {
@@ -55,6 +57,17 @@ record RowAction(String verb, String path, String argument) {
             }
             default -> {}
         }
+    }
+
+    private void moveOrRemove(FormField field, ArrayNode list) {
+        Map<Integer, JsonNode> numbered = new HashMap<>();
+        list.forEach(it -> numbered.put(numbered.size() + 1, it));
+        int index = Integer.parseInt(argument);
+        JsonNode row = list.remove(index);
+        if (!verb.equals("remove")) {
+            list.insert(verb.equals("up") ? index - 1 : index + 1, row);
+        }
+        RowNumbers.follow(field, numbered, list);
     }
 
     private void add(ObjectNode data) {

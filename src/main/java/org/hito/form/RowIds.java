@@ -1,14 +1,20 @@
 package org.hito.form;
 
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.hito.platform.Sha256;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The ids by which a page and its draft recognise a row after it has changed or moved. While a form is edited, a row holds its
- * id under {@link #KEY}. Answers are validated and stored without ids.
+ * id under {@link #KEY}. Answers are validated without ids, and {@link ListIds} stores them. A row that is carried
+ * into a later form keeps its id.
  */
 public final class RowIds {
 
@@ -35,8 +41,40 @@ public final class RowIds {
         return plain;
     }
 
-    /** Shortens a hexadecimal hash to an id. */
-    public static String fromHash(String hash) {
+    /** The rows in a list's answer, which may have any shape. */
+    public static List<ObjectNode> rows(JsonNode list) {
+        return list.isArray()
+                ? list.valueStream()
+                        .filter(JsonNode::isObject)
+                        .map(ObjectNode.class::cast)
+                        .toList()
+                : List.of();
+    }
+
+    /** Gives each row that has no id of its own one that follows from its content. */
+    public static void identify(List<ObjectNode> rows, Function<ObjectNode, String> content) {
+        Set<String> taken = new HashSet<>();
+        List<ObjectNode> unidentified = new ArrayList<>();
+        for (ObjectNode row : rows) {
+            if (of(row).isEmpty() || !taken.add(of(row))) {
+                unidentified.add(row);
+            }
+        }
+        for (ObjectNode row : unidentified) {
+            String id = from(content.apply(row));
+            while (!taken.add(id)) {
+                id = from(id);
+            }
+            row.put(KEY, id);
+        }
+    }
+
+    /** The id of a row that stands for this text. */
+    public static String from(String text) {
+        return fromHash(Sha256.hex(text));
+    }
+
+    private static String fromHash(String hash) {
         return hash.substring(0, LENGTH);
     }
 

@@ -1,10 +1,19 @@
 package org.hito.form;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.hito.platform.NameNormaliser;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Recognises the rows of a list by their names, as a person would. */
 public final class RowNames {
@@ -20,6 +29,61 @@ public final class RowNames {
         return Stream.of(FieldType.TEXTFIELD, FieldType.TEXTAREA)
                 .flatMap(type -> fields.stream().filter(it -> it.type() == type))
                 .findFirst();
+    }
+
+    /**
+     * Finds, for each of some rows, the same row among others: the one with its id, or else the first with its name that is left.
+     * Both lists have their names under the key of this field.
+     *
+     * @return the index among the others by the index of the row. A row that matches nothing is absent
+     */
+    public static Map<Integer, Integer> match(
+            @Nullable FormField name, List<? extends JsonNode> rows, List<? extends JsonNode> others) {
+        Map<Integer, Integer> matches = new HashMap<>();
+        matchBy(RowIds::of, rows, others, matches);
+        if (name != null) {
+            matchBy(it -> normalised(name, it.path(name.key())), rows, others, matches);
+        }
+        return matches;
+    }
+
+    /** Returns a copy of the answers in which each row without an id has that of the earlier row with its content or name. */
+    public static ObjectNode withIdsOf(ObjectNode earlier, FormSchema schema, ObjectNode answers) {
+        ObjectNode copy = answers.deepCopy();
+        for (FormField list : schema.lists()) {
+            List<ObjectNode> rows = RowIds.rows(list.valueIn(copy));
+            List<ObjectNode> others = RowIds.rows(list.valueIn(earlier));
+            Map<Integer, Integer> matches = new HashMap<>();
+            matchBy(RowIds::of, rows, others, matches);
+            matchBy(it -> RowIds.removedFrom((ObjectNode) it).toString(), rows, others, matches);
+            field(list).ifPresent(name -> matchBy(it -> normalised(name, it.path(name.key())), rows, others, matches));
+            matches.forEach(
+                    (row, other) -> Optional.ofNullable(others.get(other).get(RowIds.KEY))
+                            .ifPresent(id -> rows.get(row).putIfAbsent(RowIds.KEY, id)));
+        }
+        return copy;
+    }
+
+    private static void matchBy(
+            Function<JsonNode, String> key,
+            List<? extends JsonNode> rows,
+            List<? extends JsonNode> others,
+            Map<Integer, Integer> matches) {
+        Set<Integer> taken = new HashSet<>(matches.values());
+        Map<String, Deque<Integer>> free = new HashMap<>();
+        for (int i = 0; i < others.size(); i++) {
+            if (!taken.contains(i)) {
+                free.computeIfAbsent(key.apply(others.get(i)), it -> new ArrayDeque<>())
+                        .add(i);
+            }
+        }
+        free.remove("");
+        for (int i = 0; i < rows.size(); i++) {
+            Deque<Integer> same = matches.containsKey(i) ? null : free.get(key.apply(rows.get(i)));
+            if (same != null && !same.isEmpty()) {
+                matches.put(i, same.remove());
+            }
+        }
     }
 
     /** The text by which names are compared. It ignores case, accents, punctuation and an organisation's legal form. */

@@ -31,6 +31,7 @@ public final class ShownAnswers {
 
     private static void adjustRows(FormField list, JsonNode value, ObjectNode level) {
         RowRule rule = list.rowRule();
+        RowPositions.dropHidden(list, value);
         if (rule.addRemove() && value instanceof ArrayNode rows) {
             rows.removeIf(it -> !(it instanceof ObjectNode row) || EmptyRow.is(list.children(), row));
         } else if (!rule.addRemove() && !value.isArray() && rule.defaultRows() > 0) {

@@ -47,20 +47,90 @@ public record ViewNode(
      * @param id the id of its HTML element
      * @param rowId see {@link RowIds}
      */
-    public record ViewRow(int index, String id, String rowId, String name, String error, List<ViewNode> children) {
+    public record ViewRow(
+            int index, String id, String rowId, String name, String error, ListLayout layout, List<ViewNode> children) {
         /** The name of the parameter that carries {@link #rowId}. */
         public String rowIdName() {
             return RowIds.PARAMETER + name;
         }
 
-        /** In a grid, the fields that have a column. */
-        public List<ViewNode> cells() {
-            return children.stream().filter(it -> !it.folded()).toList();
+        /** The name of the parameter with the number that the row should have. */
+        public String positionName() {
+            return ParameterReader.POSITION + name;
+        }
+
+        /** The row's node of a field. */
+        public ViewNode node(FormField field) {
+            return children.stream()
+                    .flatMap(ViewNode::withDescendants)
+                    .filter(it -> it.field.path().equals(field.path()))
+                    .findFirst()
+                    .orElseThrow();
+        }
+
+        /** The fields below the row. A folded group needs no second fold. */
+        public List<ViewNode> folded() {
+            return layout.folded().stream()
+                    .map(this::node)
+                    .flatMap(it -> it.folded() && !it.conditional() ? it.children.stream() : Stream.of(it))
+                    .toList();
+        }
+
+        /** Whether a field below the row has an answer. */
+        public boolean hasFoldedAnswers() {
+            return folded().stream().anyMatch(ViewNode::filled);
+        }
+
+        public boolean hasFoldedErrors() {
+            return folded().stream().anyMatch(ViewNode::anyFailed);
         }
 
         public int number() {
             return index + 1;
         }
+    }
+
+    /** This node, and those of the fields in it if it is a group. */
+    Stream<ViewNode> withDescendants() {
+        return Stream.concat(Stream.of(this), children.stream().flatMap(ViewNode::withDescendants));
+    }
+
+    public boolean isInRow() {
+        return name.contains("[");
+    }
+
+    /** How the rows of a list are laid out. */
+    public ListLayout layout() {
+        return rows.isEmpty() ? ListLayout.of(field, true) : rows.get(0).layout();
+    }
+
+    /** The fields of a list that a pasted column can stand for. A read-only name finds its row. */
+    public List<FormField> pastable() {
+        return Stream.concat(RowNames.field(field).filter(FormField::readonly).stream(), layout().inputs().stream())
+                .toList();
+    }
+
+    /** Whether a list has a row with an answer. */
+    public boolean hasAnswers() {
+        return filled();
+    }
+
+    /** Whether it is a drop-down list whose answer is none of its options. */
+    public boolean hasUnknownChoice() {
+        return field.type() == FieldType.SELECT
+                && !field.readonly()
+                && !value.isEmpty()
+                && options.stream().noneMatch(ViewOption::chosen);
+    }
+
+    /** What a list has to ask about its rows. */
+    public List<UnknownChoice> unknownChoices() {
+        return UnknownChoice.in(id, rows);
+    }
+
+    /** The path of the column whose rows it names, or null. */
+    public @Nullable String oneOf() {
+        return field.properties().get(FormField.ONE_OF);
     }
 
     /** Returns the name of the template fragment that renders it. */

@@ -27,6 +27,7 @@ import org.hito.audit.record.RecordLookup;
 import org.hito.audit.record.RecordType;
 import org.hito.form.FormField;
 import org.hito.form.FormSchema;
+import org.hito.form.ListIds;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.initiative.RecordAccess;
@@ -144,7 +145,8 @@ class RowChanges {
                 it -> Optional.ofNullable(lookup.titles(List.of(it)).get(it)));
         stored.retain(
                 FormField.flatten(schema.fields()).stream().map(FormField::key).toList());
-        return new TaskForms.PreparedForm(blank.form(), schema, stored, stored.deepCopy(), blank.topic(), Map.of());
+        return new TaskForms.PreparedForm(
+                blank.form(), schema, stored, stored.deepCopy(), blank.topic(), Map.of(), ListIds.NONE);
     }
 
     /** Returns the row, regardless of the current user. */

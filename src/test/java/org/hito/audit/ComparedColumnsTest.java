@@ -163,7 +163,7 @@ public class ComparedColumnsTest {
             encounter_guest | answered_at who wish came marked_at unannounced | who attended an event
             enrolment | decision_table proposed | which form, task or rules a record came from
             inbox_entry | task process element form deployment form_version business_key grounds part_of | which form, task or rules a record came from
-            inbox_entry | per_member | which form, task or rules a record came from
+            inbox_entry | per_member row_ids | which form, task or rules a record came from
             inbox_waiver | business_key | which form, task or rules a record came from
             inbox_task | * | assignees and planned dates of tasks
             initiative | demo version search_text | positions, versions, search texts and times of recording

@@ -23,12 +23,12 @@ final class Answers {
                 const wrong = field.getAttribute('aria-invalid') === 'true';
                 if (field.type === 'checkbox') { field.checked = true; continue; }
                 if (field.value && !wrong) continue;
-                if (field.tagName === 'SELECT') field.value = [...field.options].find(it => it.value).value;
+                if (field.tagName === 'SELECT') field.value = [...field.options].find(it => it.value)?.value ?? '';
                 else if (field.type === 'date') field.value = today;
                 else if (field.inputMode) field.value = field.value === '10' ? '2024' : '10';
                 else field.value = wrong && field.value ? '1082' : 'Respuesta de quien conoce la región';
               }
-              for (const group of document.querySelectorAll('#form-fields fieldset.hf-choices')) {
+              for (const group of document.querySelectorAll('#form-fields fieldset.hf-choices:not(.hf-offers *)')) {
                 if (!group.querySelector('input:checked')) group.querySelector('input[type=radio],input[type=checkbox]')?.click();
               }
             }

@@ -46,6 +46,21 @@ final class FormTab {
         return this;
     }
 
+    /** Fills in the required fields that are empty, apart from files and the rows of optional lists that are blank. */
+    FormTab answer() {
+        new PlainForm(form).answer().parameters().forEach((name, values) -> {
+            String row = name.substring(0, name.indexOf(']') + 1);
+            boolean used = fields.keySet().stream()
+                    .anyMatch(it -> it.startsWith(row)
+                            && !value(it).isEmpty()
+                            && !value(it).equals("COP"));
+            if (used && !name.startsWith("_") && value(name).isEmpty()) {
+                fields.put(name, values);
+            }
+        });
+        return this;
+    }
+
     String value(String name) {
         return Optional.ofNullable(fields.getFirst(name)).orElse("");
     }
@@ -92,6 +107,11 @@ final class FormTab {
                 .filter(it -> value.equals(it.getAttributeValue("value")))
                 .map(it -> it.getAttributeValue("name"))
                 .toList();
+    }
+
+    /** The value of the option or checkbox of a field whose label contains this text. */
+    String option(String name, String label) {
+        return new PlainForm(form).pick(name, label).parameters().getFirst(name);
     }
 
     /** The text of the element with this id; empty if the page has none. */

@@ -136,21 +136,13 @@ class LongFormInBrowserIT {
             Answers.submit(director.open(task(initiative)), SEND);
             director.open(task(initiative));
 
-            director.page
-                    .locator("[name='actors[0].name']")
-                    .evaluate(
-                            """
-                    (field, text) => {
-                      const clipboardData = new DataTransfer();
-                      clipboardData.setData("text/plain", text);
-                      field.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
-                    }
-                    """,
-                            IntStream.range(0, 40)
-                                    .mapToObj(it -> "Zincados " + it + "\tEmpresa\tBello\tInfraestructura\tSí")
-                                    .collect(Collectors.joining("\n")));
+            director.paste(
+                    "actors[0].name",
+                    IntStream.range(0, 40)
+                            .mapToObj(it -> "Zincados " + it + "\tEmpresa\tBello\tInfraestructura\tSí")
+                            .collect(Collectors.joining("\n")));
             director.page.waitForSelector("#f-actors-totals:has-text('Elegible: 40')");
-            assertThat(director.page.locator(".hf-grid").boundingBox().height).isLessThan(2400);
+            assertThat(director.page.locator(".hf-rows").boundingBox().height).isLessThan(2400);
 
             director.page.fill("[name='actors[3].municipality']", "Cali");
             director.key("Tab");

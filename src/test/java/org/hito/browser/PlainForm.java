@@ -69,7 +69,7 @@ final class PlainForm {
                                 .map(it -> it.getAttributeValue("value"))
                                 .filter(it -> !it.isEmpty())
                                 .findFirst()
-                                .orElseThrow();
+                                .orElse("");
                     case "date" -> TestClock.today().toString();
                     case "file" -> Answers.PDF.name;
                     default ->
@@ -170,7 +170,8 @@ final class PlainForm {
         fields.stream()
                 .filter(it -> it.type.equals("radio")
                         || it.type.equals("checkbox") && !it.of("value").equals("true"))
-                .filter(it -> chosen.add(it.name()))
+                .filter(it ->
+                        !it.name().startsWith("_carry.") && !it.name().startsWith("_tick.") && chosen.add(it.name()))
                 .forEach(it -> it.on = true);
         return this;
     }

@@ -114,7 +114,7 @@ class RandomWritersTest {
         }
 
         void act() {
-            switch (random.nextInt(14)) {
+            switch (random.nextInt(16)) {
                 case 0, 1, 2, 3, 4 -> write(any(fields()));
                 case 5, 6 -> addRow();
                 case 7 -> removeRow();
@@ -123,6 +123,8 @@ class RandomWritersTest {
                 case 10 -> delayed.add(tab.fields());
                 case 11 -> saveByButton();
                 case 12 -> complete();
+                case 13 -> moveRow();
+                case 14 -> pasteRow();
                 default -> deliverDelayed();
             }
             if (!completed && random.nextBoolean()) {
@@ -145,10 +147,14 @@ class RandomWritersTest {
         }
 
         private void write(String field) {
+            tab.type(field, tab.value(field) + " " + word());
+        }
+
+        private String word() {
             String word = "w" + ++words + "x";
             typed.add(word);
             unconfirmed.add(word);
-            tab.type(field, tab.value(field) + " " + word);
+            return word;
         }
 
         private void rewrite(String field) {
@@ -170,6 +176,19 @@ class RandomWritersTest {
                 tab.type(row + ".product", "");
                 assertThat(tab.press("remove:" + row)).isEqualTo(200);
             }
+        }
+
+        private void moveRow() {
+            if (!rows().isEmpty()) {
+                String row = any(rows());
+                tab.type("_position." + row, String.valueOf(1 + random.nextInt(rows().size())));
+                assertThat(tab.press("refresh")).isEqualTo(200);
+            }
+        }
+
+        private void pasteRow() {
+            assertThat(tab.type("_pasted.products", word() + "\t" + word()).press("import:products"))
+                    .isEqualTo(200);
         }
 
         private void deliverDelayed() {

@@ -207,6 +207,27 @@ class Visitor implements AutoCloseable {
         return this;
     }
 
+    /** Pastes text into a field, and waits for the result. */
+    Visitor paste(String field, String text) {
+        return paste(field, text, "");
+    }
+
+    /** The same, as a program that also offers HTML. */
+    Visitor paste(String field, String text, String html) {
+        String script =
+                """
+                (field, [text, html]) => {
+                  const clipboardData = new DataTransfer();
+                  clipboardData.setData("text/plain", text);
+                  clipboardData.setData("text/html", html);
+                  field.focus();
+                  field.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
+                }
+                """;
+        traffic.perform(() -> page.locator("[name='" + field + "']").evaluate(script, List.of(text, html)));
+        return this;
+    }
+
     /** Opens the optional fields that the page has folded away by itself. */
     void expandOptionalFields() {
         page.evaluate("document.querySelectorAll('details[id$=-extras-folded]').forEach(it => it.open = true)");

@@ -227,6 +227,8 @@ class FieldsTemplateTest {
                 .containsExactly(
                         "refresh",
                         "detach:actors[0].letter:d1",
+                        "up:actors[0]",
+                        "down:actors[0]",
                         "remove:actors[0]",
                         "add:actors",
                         "detach:evidence:d2",

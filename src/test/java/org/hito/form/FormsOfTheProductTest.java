@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,27 +52,43 @@ class FormsOfTheProductTest {
     @ParameterizedTest
     @MethodSource("forms")
     void aPrefilledFieldHasTheTypeAndOptionsOfItsSourceField(Path file) {
-        takenOver(FormSchema.read(file.toString(), content(file)).fields(), "").forEach((field, from) -> {
-            int dot = from.indexOf('.');
-            Path other = file.resolveSibling(from.substring(0, dot) + ".form");
-            assertThat(FormSchema.read(other.toString(), content(other)).field(from.substring(dot + 1)))
-                    .as(field.path() + " from " + from)
-                    .hasValueSatisfying(it -> assertThat(field.type())
-                            .isIn(it.type(), it.type() == FieldType.DATE ? FieldType.NUMBER : it.type())
-                            .satisfies(type -> assertThat(field.options()).isEqualTo(it.options())));
-        });
+        takenOver(FormSchema.read(file.toString(), content(file)).fields(), List.of())
+                .forEach((field, sources) -> assertThat(sources.stream().flatMap(it -> source(file, it).stream()))
+                        .as(field.path() + " from " + sources)
+                        .isNotEmpty()
+                        .allMatch(it -> takes(field, it)));
     }
 
-    /** @param list the list that the rows come from, or empty */
-    private static Map<FormField, String> takenOver(List<FormField> fields, String list) {
-        Map<FormField, String> taken = new HashMap<>();
+    private static boolean takes(FormField field, FormField source) {
+        return (field.type() == source.type() && source.options().containsAll(field.options()))
+                || (field.type() == FieldType.NUMBER && source.type() == FieldType.DATE)
+                || (field.type().isText() && source.type().isText());
+    }
+
+    /** The participants have the keys of the list of actors, and the pledges those of the resources. */
+    private static Optional<FormField> source(Path file, String from) {
+        String path = from.replaceFirst("^participants\\.(organisations|firms)", "identify-actors.actors")
+                .replaceFirst("^pledges", "secure-resources");
+        int dot = path.indexOf('.');
+        Path other = file.resolveSibling(path.substring(0, dot) + ".form");
+        return FormSchema.read(other.toString(), content(other)).field(path.substring(dot + 1));
+    }
+
+    /** @param lists those that the rows come from */
+    private static Map<FormField, List<String>> takenOver(List<FormField> fields, List<String> lists) {
+        Map<FormField, List<String>> taken = new HashMap<>();
         for (FormField field : fields) {
-            String from = field.properties().getOrDefault(FormField.FROM, "");
-            String source = from.isEmpty() || from.contains(".") ? from : list + "." + from;
-            if (!source.isEmpty()) {
-                taken.put(field, source);
+            List<String> sources = Stream.of(FormField.FROM, FormField.OFFERS)
+                    .flatMap(it -> Stream.ofNullable(field.properties().get(it)))
+                    .flatMap(it -> Stream.of(it.split(", ")))
+                    .flatMap(from -> from.contains(".")
+                            ? Stream.of(from)
+                            : lists.stream().map(it -> it + "." + from))
+                    .toList();
+            if (!sources.isEmpty()) {
+                taken.put(field, sources);
             }
-            taken.putAll(takenOver(field.children(), source));
+            taken.putAll(takenOver(field.children(), field.hasKey() ? sources : lists));
         }
         return taken;
     }

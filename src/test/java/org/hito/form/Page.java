@@ -14,6 +14,11 @@ import tools.jackson.databind.node.ObjectNode;
 final class Page {
     private static final SpringTemplateEngine ENGINE = engine();
 
+    /** Stands for the built assets. */
+    public interface Icons {
+        String icon(String name);
+    }
+
     private Page() {}
 
     static String fields(FormSchema schema, String data, List<FieldError> errors) {
@@ -36,7 +41,9 @@ final class Page {
     }
 
     private static String render(String template, Map<String, Object> model) {
-        return ENGINE.process(template, new Context(TestForms.SPANISH, model));
+        Context context = new Context(TestForms.SPANISH, model);
+        context.setVariable("assets", (Icons) name -> "#" + name);
+        return ENGINE.process(template, context);
     }
 
     private static SpringTemplateEngine engine() {

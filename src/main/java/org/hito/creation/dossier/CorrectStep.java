@@ -107,8 +107,8 @@ class CorrectStep {
 
     List<String> warnings(Initiative initiative, String form, ObjectNode sent) {
         FormEntry before = found(initiative, form).entry();
-        AnswersCorrected correction =
-                new AnswersCorrected(before, forms.correctionForm(before, false).schema(), sent, "");
+        TaskForms.PreparedForm shown = forms.correctionForm(before, false);
+        AnswersCorrected correction = new AnswersCorrected(before, shown.schema(), sent, "", shown.sentIds());
         return correctionWarnings.stream()
                 .flatMap(it -> it.of(correction).stream())
                 .toList();

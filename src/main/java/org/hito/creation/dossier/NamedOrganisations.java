@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.hito.form.FormField;
 import org.hito.form.FormSchema;
+import org.hito.form.RowIds;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -22,7 +23,7 @@ public final class NamedOrganisations {
         this.called = called;
     }
 
-    /** Returns their names by field path. */
+    /** Returns their names by field path, in which a row has its id or else its index. */
     public static Map<String, String> in(FormSchema schema, ObjectNode data) {
         NamedOrganisations names = new NamedOrganisations(it -> it);
         names.visit(schema.fields(), data, "");
@@ -42,7 +43,8 @@ public final class NamedOrganisations {
             String place = above + "." + field.key();
             if (value.isArray()) {
                 for (int i = 0; i < value.size(); i++) {
-                    visit(field.children(), value.get(i), place + i);
+                    String id = RowIds.of(value.get(i));
+                    visit(field.children(), value.get(i), place + (id.isEmpty() ? String.valueOf(i) : id));
                 }
             } else if (!field.children().isEmpty()) {
                 visit(field.children(), value, place);

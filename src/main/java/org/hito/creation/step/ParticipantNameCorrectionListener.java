@@ -71,9 +71,8 @@ class ParticipantNameCorrectionListener implements CorrectionWarnings {
     }
 
     private List<OrganisationNameCorrector.Name> namedWrongly(UUID initiative, AnswersCorrected event) {
-        Map<String, String> before =
-                NamedOrganisations.in(event.schema(), event.before().data());
-        Map<String, String> after = NamedOrganisations.in(event.schema(), event.after());
+        Map<String, String> before = NamedOrganisations.in(event.schema(), event.identifiedBefore());
+        Map<String, String> after = NamedOrganisations.in(event.schema(), event.identifiedAfter());
         Set<String> kept = plain(after.values());
         if (kept.containsAll(plain(before.values())) && after.values().containsAll(before.values())) {
             return List.of();

@@ -12,6 +12,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.form.ListIds;
 import org.hito.platform.BadInput;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.StateConflict;
@@ -124,14 +125,16 @@ public class CorrectForm {
                     preparedForm.schema().field(deciding.get(0)).orElseThrow().label());
         }
         forms.mustBeCorrectable(task.row(), preparedForm, before.data(), after);
-        events.publishEvent(new AnswersCorrected(before, preparedForm.schema(), after, grounds));
-        Map<String, Object> facts = forms.runHandler(task.row(), preparedForm, after);
+        events.publishEvent(
+                new AnswersCorrected(before, preparedForm.schema(), after, grounds, preparedForm.sentIds()));
+        ListIds rowIds = preparedForm.idsOf(after);
+        Map<String, Object> facts = forms.runHandler(task.row(), preparedForm, after, rowIds);
         if (!facts.isEmpty()) {
             throw new IllegalStateException("A gateway has read what " + before.form() + " answered");
         }
         UUID person = currentUser.person();
         Instant now = later(before.at());
-        entries.correct(before, preparedForm.form(), after, grounds, person, now);
+        entries.correct(before, preparedForm.form(), after, rowIds, grounds, person, now);
         auditLog.record(
                 AuditEntry.of(AuditStream.initiativeOrSystem(before.initiative()), WorkflowAuditEvents.TASK_CORRECTED)
                         .with("task", before.task())

@@ -2,7 +2,6 @@ package org.hito.workflow.draft;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,10 +11,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.command.FormVersion;
 import org.hito.form.FormSchema;
+import org.hito.form.ListIds;
 import org.hito.form.RowIds;
+import org.hito.form.RowNames;
 import org.hito.form.RowRule;
 import org.hito.form.ShownAnswers;
-import org.hito.platform.Sha256;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
@@ -74,14 +74,7 @@ public final class Draft {
             return new Draft(schema, initial, whole.answers, authors, List.of(), false);
         }
         MergeState state = JSON.readValue(mergeState, MergeState.class);
-        ObjectNode answers = data.deepCopy();
-        for (Cell list : Cell.lists(schema, answers)) {
-            List<ObjectNode> rows = list.rows();
-            List<String> ids = state.rows().getOrDefault(list.path(), List.of());
-            for (int i = 0; ids.size() == rows.size() && i < rows.size(); i++) {
-                rows.get(i).put(RowIds.KEY, ids.get(i));
-            }
-        }
+        ObjectNode answers = new ListIds(state.rows()).applyTo(data);
         return new Draft(schema, initial, answers, state.authors(), state.conflicts(), true);
     }
 
@@ -94,20 +87,7 @@ public final class Draft {
 
     /** A row without an id gets one from its content, so that two pages that open the same answers agree on it. */
     private static void identifyRows(Cell list) {
-        Set<String> taken = new HashSet<>();
-        List<ObjectNode> unidentified = new ArrayList<>();
-        for (ObjectNode row : list.rows()) {
-            if (RowIds.of(row).isEmpty() || !taken.add(RowIds.of(row))) {
-                unidentified.add(row);
-            }
-        }
-        for (ObjectNode row : unidentified) {
-            String id = RowIds.fromHash(Sha256.hex(version(list.cells(row, "")).toString()));
-            while (!taken.add(id)) {
-                id = RowIds.fromHash(Sha256.hex(id));
-            }
-            row.put(RowIds.KEY, id);
-        }
+        RowIds.identify(list.rows(), row -> version(list.cells(row, "")).toString());
     }
 
     /** The answers for a page, with the ids of their rows. */
@@ -122,8 +102,10 @@ public final class Draft {
 
     /** Returns a copy in which a person has replaced these top-level answers. Conflicts stay open. */
     public Draft with(ObjectNode changes, UUID person) {
-        Draft written = read(schema, initial, withChanges(answers, changes), null, person);
+        ObjectNode changed = RowNames.withIdsOf(answers, schema, withChanges(answers, changes));
+        Draft written = read(schema, initial, changed, null, person);
         Map<String, Author> all = new HashMap<>(authors);
+        all.keySet().removeIf(it -> changes.has(Cell.topLevelKey(it)));
         written.authors.forEach((path, author) -> {
             if (changes.has(Cell.topLevelKey(path))) {
                 all.put(path, author);
@@ -153,13 +135,14 @@ public final class Draft {
 
     /** The text to store beside {@link #data()}. */
     public String mergeState() {
-        Map<String, List<String>> rows = new HashMap<>();
-        for (Cell list : Cell.lists(schema, answers)) {
-            if (list.field().hasOwnRows()) {
-                rows.put(list.path(), list.rows().stream().map(RowIds::of).toList());
-            }
-        }
-        return JSON.writeValueAsString(new MergeState(rows, authors, conflicts));
+        return JSON.writeValueAsString(new MergeState(ListIds.of(answers).byList(), authors, conflicts));
+    }
+
+    /** The ids of the rows in a stored {@link #mergeState()}. */
+    public static ListIds rowIds(@Nullable String mergeState) {
+        return mergeState == null
+                ? ListIds.NONE
+                : new ListIds(JSON.readValue(mergeState, MergeState.class).rows());
     }
 
     public boolean hasConflicts() {
@@ -196,9 +179,12 @@ public final class Draft {
     /** The values that {@link #version()} hashes, by name. */
     public List<Map.Entry<String, Object>> versionEntries() {
         // Two people's rows together can exceed what a page shows.
-        return entries(Cell.values(schema, shown()).values().stream()
+        ObjectNode shown = shown();
+        List<Map.Entry<String, Object>> entries = entries(Cell.values(schema, shown).values().stream()
                 .filter(it -> it.row() <= RowRule.MAX_ROWS + 1)
                 .toList());
+        Cell.lists(schema, shown).forEach(it -> entries.addAll(RowOrder.entries(it)));
+        return entries;
     }
 
     private static FormVersion version(List<Cell> cells) {

@@ -13,6 +13,7 @@ import org.hito.command.FormVersion;
 import org.hito.form.FieldType;
 import org.hito.form.FormSchema;
 import org.hito.form.RowIds;
+import org.hito.form.RowReferences;
 import org.hito.workflow.draft.Conflict.Choice;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -75,13 +76,16 @@ public final class DraftMerge {
             }
         });
         List.copyOf(conflicts).forEach(it -> settle(it, cells.get(it.path())));
+        RowReferences.followRenames(schema, merged, mine, theirs);
         ObjectNode shown = schema.withoutHidden(merged, sent.initial());
         Map<String, Cell> remaining = Cell.values(schema, shown);
         cells.values().forEach(it -> keepIfHidden(it, remaining.get(it.path())));
         List<Cell> lists = Cell.lists(schema, shown);
         authors.keySet()
                 .removeIf(path -> !cells.containsKey(path)
-                        && lists.stream().noneMatch(it -> it.path().equals(path)));
+                        && lists.stream()
+                                .noneMatch(it -> it.path().equals(path)
+                                        || RowOrder.path(it).equals(path)));
         Draft draft = new Draft(schema, sent.initial(), shown, authors, conflicts, true);
         return new Merged(draft, sent, changes(draft, lists, remaining, own), !chosen.isEmpty());
     }
@@ -109,7 +113,18 @@ public final class DraftMerge {
         if (!stored.hasStoredIds()) {
             rows.matchByText();
         }
-        return rows.rows(it -> isChangedByOthers(it) || hasOpenConflict(it));
+        List<ObjectNode> merged = rows.rows(it -> isChangedByOthers(it) || hasOpenConflict(it));
+        if (RowOrder.isSame(rows.mine(), rows.theirs()) || !hasNewerOrder(rows.mine())) {
+            return merged;
+        }
+        authors.put(RowOrder.path(rows.mine()), me);
+        return rows.inOrderOfPage(merged);
+    }
+
+    /** If two people move rows at once, the later order counts. */
+    private boolean hasNewerOrder(Cell own) {
+        Author last = stored.author(RowOrder.path(own));
+        return last.isOnPageOf(me) ? last.isKnownTo(me) : RowOrder.isChanged(own, page.base());
     }
 
     /** A list of fixed length has no rows on a page that hides it. */
@@ -248,6 +263,9 @@ public final class DraftMerge {
                 List<ObjectNode> removed = RowMerge.missingFrom(list, ownLists.get(i));
                 if (!removed.isEmpty()) {
                     changes.add(change(Change.Kind.ROWS_REMOVED, list, removed, stored.author(list.path())));
+                }
+                if (!RowOrder.isSame(list, ownLists.get(i))) {
+                    changes.add(change(Change.Kind.ROWS_MOVED, list, list.rows(), stored.author(RowOrder.path(list))));
                 }
             }
         }

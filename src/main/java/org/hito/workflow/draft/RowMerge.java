@@ -1,12 +1,15 @@
 package org.hito.workflow.draft;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.hito.command.FormVersion;
 import org.hito.form.FieldType;
 import org.hito.form.RowIds;
@@ -58,6 +61,18 @@ record RowMerge(Cell mine, Cell theirs, FormVersion base) {
 
     private static Set<String> ids(List<ObjectNode> rows) {
         return rows.stream().map(RowIds::of).collect(Collectors.toSet());
+    }
+
+    /** Puts the merged rows that the page has in its order. The others keep their places. */
+    List<ObjectNode> inOrderOfPage(List<ObjectNode> merged) {
+        Map<String, ObjectNode> byId = merged.stream().collect(Collectors.toMap(RowIds::of, it -> it));
+        Set<String> own = ids(mine.rows());
+        Iterator<ObjectNode> ordered = mine.rows().stream()
+                .flatMap(it -> Stream.ofNullable(byId.get(RowIds.of(it))))
+                .iterator();
+        return merged.stream()
+                .map(it -> own.contains(RowIds.of(it)) ? ordered.next() : it)
+                .toList();
     }
 
     /**

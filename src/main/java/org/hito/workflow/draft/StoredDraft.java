@@ -4,6 +4,8 @@ import java.time.Instant;
 import java.util.UUID;
 import org.hito.form.FormDataValidator;
 import org.hito.form.FormSchema;
+import org.hito.form.ListIds;
+import org.hito.form.RowNames;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -22,7 +24,15 @@ public record StoredDraft(
         return changesOnly ? Draft.withChanges(initial, FormDataValidator.carriedOver(schema, stored)) : stored;
     }
 
-    public Draft read(FormSchema schema, ObjectNode initial, JsonMapper json) {
-        return Draft.read(schema, initial, answers(schema, initial, json), mergeState, savedBy);
+    /** @param ids those of the initial rows */
+    public Draft read(FormSchema schema, ObjectNode initial, ListIds ids, JsonMapper json) {
+        ObjectNode identified = ids.applyTo(initial);
+        ObjectNode answers = answers(schema, identified, json);
+        return Draft.read(
+                schema,
+                initial,
+                mergeState == null ? RowNames.withIdsOf(identified, schema, answers) : answers,
+                mergeState,
+                savedBy);
     }
 }

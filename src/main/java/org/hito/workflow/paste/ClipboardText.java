@@ -5,7 +5,11 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.hito.platform.BadInput;
+import org.hito.spreadsheet.table.Cell;
+import org.hito.spreadsheet.table.Sheet;
 
 /**
  * Rewrites text from the clipboard as strictly quoted, tab-separated values. Unlike a CSV file, such text may have stray quotes,
@@ -111,5 +115,29 @@ final class ClipboardText {
 
     private Matcher ahead(Pattern pattern) {
         return pattern.matcher(text).region(position, text.length());
+    }
+
+    /** The headings and rows of a sheet, as a spreadsheet would copy them. */
+    static String of(Sheet sheet) {
+        Stream<Stream<String>> headings = Stream.of(sheet.header().stream()).filter(it -> sheet.headingRow() > 0);
+        Stream<Stream<String>> rows = sheet.lines().stream()
+                .map(line -> IntStream.range(0, sheet.header().size()).mapToObj(it -> written(line, it)));
+        return Stream.concat(headings, rows)
+                .map(cells -> cells.map(ClipboardText::quoted).collect(Collectors.joining("\t")))
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static String quoted(String cell) {
+        return cell.contains("\n") || cell.contains("\t") ? '"' + cell.replace("\"", "\"\"") + '"' : cell;
+    }
+
+    /** Three decimals would read as thousands, so they get a fourth. */
+    private static String written(Sheet.Line line, int column) {
+        Cell cell = line.typed(column);
+        if (cell.type() == Cell.Type.TEXT) {
+            return line.multiline(column);
+        }
+        String text = cell.text().matches("-?\\d+\\.\\d{3}") ? cell.text() + "0" : cell.text();
+        return cell.currency() == null ? text : cell.currency() + " " + text;
     }
 }

@@ -25,7 +25,9 @@ final class HeadingMatcher {
         /** The key, or the label with words that add nothing: "Fecha de inicio" for "Inicio". */
         NEAR,
         /** The label's first word and perhaps others: "Eje" for "Eje estratégico". */
-        SHORTENED
+        SHORTENED,
+        /** Another usual word: "Valor" for "Monto". */
+        RELATED
     }
 
     record Match(FormField field, Closeness closeness) {}
@@ -44,11 +46,18 @@ final class HeadingMatcher {
     private final Set<String> rowWords;
     private final ListVocabulary vocabulary;
 
+    /** A column "Compromiso" does not hold the organisation by which a commitment is named. */
+    private final boolean rowNamesItsField;
+
     HeadingMatcher(FormField list, ListVocabulary vocabulary) {
         this.fields = FormField.flatten(list.children());
         this.name = RowNames.field(list).orElse(null);
         this.rowWords = words(list.properties().getOrDefault("row", ""));
         this.vocabulary = vocabulary;
+        this.rowNamesItsField = name == null
+                || !name.holdsOrganisation()
+                || RelatedHeadings.isOrganisation(
+                        NameNormaliser.of(list.properties().getOrDefault("row", "")));
     }
 
     /** Empty if no field fits, or if several fit equally well. */
@@ -68,7 +77,8 @@ final class HeadingMatcher {
                                 Closeness.NEAR,
                                 it -> !words.isEmpty() && words(it.label()).equals(words)),
                         matches(Closeness.NEAR, it -> isNear(it, words)),
-                        matches(Closeness.SHORTENED, it -> isShortened(it, words)))
+                        matches(Closeness.SHORTENED, it -> isShortened(it, words)),
+                        matches(Closeness.RELATED, it -> RelatedHeadings.fit(it, plain)))
                 .filter(it -> !it.isEmpty())
                 .findFirst()
                 .filter(it -> it.size() == 1)
@@ -79,7 +89,7 @@ final class HeadingMatcher {
     boolean isKnown(String heading) {
         return vocabulary.field(heading, List.of()) != null
                 || match(heading, List.of())
-                        .filter(it -> it.closeness() != Closeness.SHORTENED)
+                        .filter(it -> it.closeness().compareTo(Closeness.SHORTENED) < 0)
                         .isPresent();
     }
 
@@ -90,7 +100,9 @@ final class HeadingMatcher {
     private boolean isNear(FormField field, Set<String> heading) {
         Set<String> telling = telling(field, heading);
         return telling.isEmpty()
-                ? !heading.isEmpty() && field.equals(name)
+                ? !heading.isEmpty()
+                        && field.equals(name)
+                        && (rowNamesItsField || Collections.disjoint(heading, rowWords))
                 : telling.equals(telling(field, words(field.label())));
     }
 

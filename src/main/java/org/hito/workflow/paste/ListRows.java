@@ -35,7 +35,15 @@ record ListRows(FormField list, ArrayNode before) {
     boolean hasName(String text) {
         String wanted = name().map(it -> RowNames.normalised(it, before.stringNode(text)))
                 .orElse("");
-        return !wanted.isEmpty() && before.valueStream().map(this::nameOf).anyMatch(wanted::equals);
+        return !wanted.isEmpty() && before.valueStream().anyMatch(it -> isCalled(it, wanted));
+    }
+
+    /** @param name normalised */
+    boolean isCalled(JsonNode row, String name) {
+        return nameOf(row).equals(name)
+                || name().stream().anyMatch(field -> row.path(PastedRows.OTHER_NAMES)
+                        .valueStream()
+                        .anyMatch(it -> RowNames.normalised(field, it).equals(name)));
     }
 
     /** Whether two rows with one name must be the same row. */
@@ -45,6 +53,12 @@ record ListRows(FormField list, ArrayNode before) {
                 || name().filter(it -> it.readonly()
                                 || (list.properties().containsKey(FormField.FROM) && !it.holdsOrganisation()))
                         .isPresent();
+    }
+
+    /** Whether rows with only these columns lack something required, so that they are meant for the rows of their names. */
+    boolean onlyCompletes(Set<FormField> columns) {
+        return name().filter(it -> !it.holdsOrganisation() && !it.isReference()).isPresent()
+                && fields().stream().anyMatch(it -> it.required() && it.hide().isEmpty() && !columns.contains(it));
     }
 
     boolean hasPosition() {

@@ -2,6 +2,7 @@ package org.hito.workflow.paste;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,9 +28,13 @@ final class PastedColumns {
         this.report = report;
     }
 
-    /** @param order the fields of the columns if there are no headings */
-    Map<FormField, Integer> assign(HeadingMatcher headings, List<FormField> order) {
-        Map<FormField, Integer> columns = sheet.headingRow() == 0 ? byOrder(order) : byHeading(headings);
+    /**
+     * @param order the fields of the columns if there are no headings
+     * @param chosen the key that the user has chosen for each column, or none
+     */
+    Map<FormField, Integer> assign(HeadingMatcher headings, List<FormField> order, List<String> chosen) {
+        Map<FormField, Integer> columns =
+                !chosen.isEmpty() ? byChoice(chosen) : sheet.headingRow() == 0 ? byOrder(order) : byHeading(headings);
         List<Integer> numbering = columns.entrySet().stream()
                 .filter(it -> it.getKey().isPosition())
                 .map(Map.Entry::getValue)
@@ -41,22 +46,43 @@ final class PastedColumns {
                 .filter(it -> !((it == 0 || numbering.contains(it)) && countsRows(it)))
                 .boxed()
                 .toList();
-        if (columns.isEmpty()) {
-            throw new BadInput("problem.paste-no-columns");
-        }
+
         if (!unused.isEmpty()) {
             report.add("import.warning.UNUSED_COLUMN", names(unused));
         }
         return columns;
     }
 
+    /** Every column that has data, for the user to check. */
+    List<PastedRows.Column> describe(Map<FormField, Integer> assigned) {
+        Map<Integer, String> keys = new HashMap<>();
+        assigned.forEach((field, column) -> keys.put(column, field.key()));
+        return IntStream.range(0, sheet.header().size())
+                .mapToObj(it -> new PastedRows.Column(hasData(it) ? names(List.of(it)) : "", keys.getOrDefault(it, "")))
+                .toList();
+    }
+
+    private Map<FormField, Integer> byChoice(List<String> keys) {
+        Map<FormField, Integer> columns = new LinkedHashMap<>();
+        rows.fields().stream()
+                .filter(it -> keys.contains(it.key()))
+                .forEach(it -> columns.put(it, keys.indexOf(it.key())));
+        return columns;
+    }
+
+    /** Whether most of its cells are names that the list has. */
+    private boolean holdsNames(int column) {
+        return sheet.column(column).stream()
+                                .filter(it -> rows.hasName(it.text()))
+                                .count()
+                        * 2
+                > sheet.lines().size();
+    }
+
     private Map<FormField, Integer> byOrder(List<FormField> order) {
         List<FormField> fields = new ArrayList<>(order);
         int first = startsWithNumbering(order) ? 1 : 0;
-        long named = sheet.column(first).stream()
-                .filter(it -> rows.hasName(it.text()))
-                .count();
-        if (named * 2 > sheet.lines().size()) {
+        if (holdsNames(first)) {
             rows.name().filter(FormField::readonly).ifPresent(it -> fields.add(0, it));
         }
         Map<FormField, Integer> columns = new LinkedHashMap<>();
@@ -103,6 +129,11 @@ final class PastedColumns {
                 throw new BadInput("problem.paste-names", field.label(), names(found));
             }
         });
+        rows.name().filter(it -> !columns.containsKey(it)).ifPresent(name -> IntStream.range(
+                        0, sheet.header().size())
+                .filter(it -> !columns.containsValue(it) && holdsNames(it))
+                .findFirst()
+                .ifPresent(it -> columns.put(name, it)));
         return columns;
     }
 

@@ -33,10 +33,37 @@ public class PastedRows {
     public record Anchor(int row, String key) {}
 
     /** @param messages the numbers of added and completed rows, and then everything that was not taken or was assumed */
-    public record Result(ArrayNode rows, List<String> messages) {}
+    public record Result(ArrayNode rows, List<String> messages, @Nullable Source source) {}
+
+    /** What was read, and how, so that the user can have it read in another way. */
+    public record Source(String text, boolean headed, List<Column> columns) {}
+
+    /**
+     * @param name empty if it has no data
+     * @param key of its field; empty if it was not used
+     */
+    public record Column(String name, String key) {}
+
+    /**
+     * How the user wants a paste to be read.
+     *
+     * @param keys of the field for each column; none to let Hito choose
+     * @param headed whether the first row has headings; null to let Hito decide
+     * @param replaces whether pasted values replace those that the list has
+     */
+    public record Reading(List<String> keys, @Nullable Boolean headed, boolean replaces) {
+
+        public static final Reading AUTOMATIC = new Reading(List.of(), null, false);
+    }
+
+    /** The key under which a row may list other names by which a paste finds it. */
+    public static final String OTHER_NAMES = "_names";
 
     /** Skipped rows aside, a longer table cannot fit, so its cells are not read. */
     private static final int MAX_LINES = 10 * RowRule.MAX_ROWS;
+
+    /** The columns of a wider table are not offered for checking. */
+    private static final int MAX_COLUMNS = 60;
 
     private final SheetReader reader;
     private final ListVocabulary organisations;
@@ -55,24 +82,33 @@ public class PastedRows {
      * @param ticked the keys of the checkboxes to tick in new rows that do not bring their value
      * @throws BadInput if nothing can be taken
      */
-    public Result paste(FormField list, ArrayNode rows, String text, @Nullable Anchor anchor, Set<String> ticked) {
+    public Result paste(
+            FormField list, ArrayNode rows, String text, @Nullable Anchor anchor, Set<String> ticked, Reading reading) {
         boolean oneColumn = FormField.flatten(list.children()).size() == 1;
-        return take(new ListRows(list, rows), reader.paste(ClipboardText.normalise(text, oneColumn)), anchor, ticked);
+        Workbook workbook = reader.paste(ClipboardText.normalise(text, oneColumn));
+        return take(new ListRows(list, rows), workbook, text, anchor, ticked, reading);
     }
 
     /** Like {@link #paste} without an anchor. */
     public Result importFile(FormField list, ArrayNode rows, UploadedFile file, Set<String> ticked) {
-        return take(new ListRows(list, rows), file.open(reader), null, ticked);
+        return take(new ListRows(list, rows), file.open(reader), null, null, ticked, Reading.AUTOMATIC);
     }
 
-    private Result take(ListRows rows, Workbook workbook, @Nullable Anchor anchor, Set<String> ticked) {
+    /** @param text null for a file */
+    private Result take(
+            ListRows rows,
+            Workbook workbook,
+            @Nullable String text,
+            @Nullable Anchor anchor,
+            Set<String> ticked,
+            Reading reading) {
         FormField list = rows.list();
         ListVocabulary vocabulary = list.listsParticipants() ? organisations : ListVocabulary.NONE;
         PasteReport report = new PasteReport(texts);
         HeadingMatcher headings = new HeadingMatcher(list, vocabulary);
         Choices choices = new Choices(vocabulary);
         List<FormField> order = columnOrder(list, anchor);
-        Sheet sheet = new PastedTable(headings, choices, order).find(workbook, report);
+        Sheet sheet = new PastedTable(headings, choices, order).find(workbook, reading.headed(), report);
         if (sheet.lines().isEmpty()) {
             throw new BadInput("problem.paste-empty");
         }
@@ -80,9 +116,18 @@ public class PastedRows {
             throw new BadInput(
                     "problem.paste-rows", RowRule.MAX_ROWS, sheet.lines().size());
         }
-        Map<FormField, Integer> columns = new PastedColumns(rows, sheet, report).assign(headings, order);
+        PastedColumns found = new PastedColumns(rows, sheet, report);
+        Map<FormField, Integer> columns = found.assign(headings, order, reading.keys());
+        Source source = sheet.header().size() > MAX_COLUMNS
+                ? null
+                : new Source(
+                        text == null ? ClipboardText.of(sheet) : text, sheet.headingRow() > 0, found.describe(columns));
+        if (columns.isEmpty()) {
+            report.add("paste.no-columns");
+            return new Result(rows.before(), report.messages(0, 0), source);
+        }
         PastedValues values = new PastedValues(list, sheet, columns, choices, report);
-        RowMerger merger = new RowMerger(rows, columns, defaults(rows, vocabulary, ticked), report);
+        RowMerger merger = new RowMerger(rows, columns, defaults(rows, vocabulary, ticked), reading.replaces(), report);
         boolean byName = columns.keySet().stream().anyMatch(rows::isName);
         int firstRow = anchor == null
                 ? 0
@@ -92,12 +137,17 @@ public class PastedRows {
             if (pasted.valueStream().allMatch(ListRows::isAbsent)) {
                 report.addRow("paste.no-data", line, line.words());
             } else if (byName) {
-                merger.mergeByName(line, pasted);
+                merger.mergeByName(firstRow + offset(sheet, line), line, pasted);
             } else {
                 merger.mergeAt(firstRow + offset(sheet, line), line, pasted);
             }
         }
-        return merger.result(byName);
+        if (!byName
+                && sheet.headingRow() > 0
+                && rows.before().valueStream().anyMatch(it -> !rows.nameOf(it).isEmpty())) {
+            report.add("paste.by-position");
+        }
+        return merger.result(byName, source);
     }
 
     private static List<FormField> columnOrder(FormField list, @Nullable Anchor anchor) {

@@ -13,6 +13,7 @@ import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.table.Workbook;
 import org.hito.spreadsheet.value.DateColumn;
 import org.hito.spreadsheet.value.NumberColumn;
+import org.jspecify.annotations.Nullable;
 
 /** Separates the headings of a paste from its data. A paste often has no headings, so a doubtful row counts as data. */
 final class PastedTable {
@@ -33,13 +34,19 @@ final class PastedTable {
         this.order = order;
     }
 
-    Sheet find(Workbook workbook, PasteReport report) {
+    /** @param headed whether the user says that there are headings; null if she has not said */
+    Sheet find(Workbook workbook, @Nullable Boolean headed, PasteReport report) {
         Sheet plain = workbook.sheet(this::knownHeadings, null, 0);
         List<Sheet.Line> rows = workbook.grids().stream()
                 .filter(it -> it.name().equals(plain.name()))
                 .flatMap(it -> it.rows().stream())
                 .toList();
         Sheet sheet = headingRow(rows)
+                .or(() -> rows.stream()
+                        .limit(1)
+                        .filter(it -> Boolean.TRUE.equals(headed) || looksLikeHeadings(it, rows))
+                        .findFirst())
+                .filter(it -> !Boolean.FALSE.equals(headed))
                 .map(it -> withHeadings(workbook.sheet(this::knownHeadings, null, it.number()), rows, report))
                 .orElseGet(() -> rows.size() > SHORT ? plain : withAllRows(plain, rows));
         report.addLeftOut(sheet.left());
@@ -63,6 +70,30 @@ final class PastedTable {
         return Optional.ofNullable(best);
     }
 
+    /** A first row without values, with two signs: a word that could be a heading, or a text above numbers or dates. */
+    private boolean looksLikeHeadings(Sheet.Line first, List<Sheet.Line> rows) {
+        List<String> cells = first.cells();
+        if (rows.size() < 2 || cells.stream().anyMatch(PastedTable::isValue)) {
+            return false;
+        }
+        int signs = 0;
+        for (int column = 0; column < cells.size(); column++) {
+            String cell = cells.get(column);
+            boolean isOption = column < order.size()
+                    && choices.exact(order.get(column), cell).isPresent();
+            if (!cell.isEmpty() && !isOption) {
+                signs += headings.match(cell, cells).isPresent() ? 1 : 0;
+                signs += isValue(rows.get(1).cell(column)) ? 1 : 0;
+            }
+        }
+        return signs > 1;
+    }
+
+    private static boolean isValue(String text) {
+        Cell cell = Cell.of(text);
+        return !cell.blank() && (NumberColumn.isNumber(cell) || DateColumn.isDate(cell));
+    }
+
     /** Zero for a row that looks like data. "Empresa" where a kind of organisation belongs is a value. */
     private int knownHeadings(List<String> row) {
         List<String> filled = filled(row);
@@ -73,8 +104,7 @@ final class PastedTable {
                 .filter(it -> filled.indexOf(it) == 0 && NUMBERING.matcher(it).matches() || headings.isKnown(it))
                 .distinct()
                 .toList();
-        boolean hasValues =
-                filled.stream().map(Cell::of).anyMatch(it -> NumberColumn.isNumber(it) || DateColumn.isDate(it));
+        boolean hasValues = filled.stream().anyMatch(PastedTable::isValue);
         boolean plausible = known.size() == 1
                 ? !hasValues && known.get(0).equals(filled.get(0)) && headings.isKnown(known.get(0))
                 : !hasValues || known.size() * 2 > filled.size();
@@ -95,7 +125,7 @@ final class PastedTable {
         while (top.size() > 1 && knownHeadings(top.get(top.size() - 1).cells()) == 0) {
             lines.add(0, top.remove(top.size() - 1));
         }
-        if (top.size() > 1 || knownHeadings(top.get(0).cells()) == 1) {
+        if (top.size() > 1 || knownHeadings(top.get(0).cells()) <= 1) {
             top.forEach(it -> report.addRow("paste.heading", it, it.words()));
         }
         List<String> header = IntStream.range(0, sheet.header().size())

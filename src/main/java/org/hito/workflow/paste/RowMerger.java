@@ -3,6 +3,7 @@ package org.hito.workflow.paste;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,11 +15,12 @@ import org.hito.form.HiddenFields;
 import org.hito.form.RowRule;
 import org.hito.platform.BadInput;
 import org.hito.spreadsheet.table.Sheet;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Puts pasted rows into a copy of a list's rows. It fills empty cells and adds rows, and never overwrites an answer. */
+/** Puts pasted rows into a copy of a list's rows. It fills empty cells and adds rows, and overwrites an answer only on request. */
 final class RowMerger {
 
     private final ListRows list;
@@ -29,11 +31,15 @@ final class RowMerger {
     private final List<ObjectNode> appended = new ArrayList<>();
     private final Set<Integer> matched = new HashSet<>();
     private final Set<String> pastedNames = new HashSet<>();
+    private final Map<Sheet.Line, String> newNames = new LinkedHashMap<>();
+    private final boolean replaces;
     private int added;
     private int completed;
 
     /** @param defaults the values of a new row that does not bring them */
-    RowMerger(ListRows list, Map<FormField, Integer> columns, ObjectNode defaults, PasteReport report) {
+    RowMerger(
+            ListRows list, Map<FormField, Integer> columns, ObjectNode defaults, boolean replaces, PasteReport report) {
+        this.replaces = replaces;
         this.list = list;
         this.columns = columns;
         this.defaults = defaults;
@@ -42,8 +48,12 @@ final class RowMerger {
                 .forEach(it -> existing.add(it instanceof ObjectNode row ? row.deepCopy() : defaults.objectNode()));
     }
 
-    /** Completes the row of the same name, or else adds one. */
-    void mergeByName(Sheet.Line line, ObjectNode pasted) {
+    /**
+     * Completes the row of the same name, or else one that lacks its name, or else adds one.
+     *
+     * @param index of the row onto which it was pasted
+     */
+    void mergeByName(int index, Sheet.Line line, ObjectNode pasted) {
         String name = list.nameOf(pasted);
         String written =
                 list.name().map(it -> pasted.path(it.key()).asString("")).orElse("");
@@ -51,8 +61,10 @@ final class RowMerger {
             report.addRow("paste.repeated", line, written);
             return;
         }
-        Optional<Integer> match = name.isEmpty() ? Optional.empty() : findMatch(name, pasted);
+        Optional<Integer> match =
+                name.isEmpty() ? Optional.empty() : findMatch(name, pasted).or(() -> findNameless(index, pasted));
         if (match.isEmpty()) {
+            newNames.put(line, written);
             append(line, pasted);
             return;
         }
@@ -75,7 +87,11 @@ final class RowMerger {
     }
 
     /** @param replacesBlankRows whether added rows take the place of the blank ones */
-    PastedRows.Result result(boolean replacesBlankRows) {
+    PastedRows.Result result(boolean replacesBlankRows, PastedRows.@Nullable Source source) {
+        // If most rows were known, the others may be old wordings of them.
+        if (matched.size() > newNames.size() && list.list().hasOwnRows()) {
+            newNames.forEach((line, name) -> report.addRow("paste.new-name", line, name));
+        }
         ArrayNode rows = defaults.arrayNode();
         existing.stream()
                 .filter(it -> !(replacesBlankRows && !appended.isEmpty() && list.isBlank(it)))
@@ -84,7 +100,7 @@ final class RowMerger {
         if (!appended.isEmpty() && rows.size() > RowRule.MAX_ROWS) {
             throw new BadInput("problem.paste-rows", RowRule.MAX_ROWS, rows.size());
         }
-        return new PastedRows.Result(rows, report.messages(added, completed));
+        return new PastedRows.Result(rows, report.messages(added, completed), source);
     }
 
     /** Of several rows with this name, the first of those that agree most. */
@@ -92,11 +108,23 @@ final class RowMerger {
         Predicate<Integer> fits = it -> list.conflicts(existing.get(it), pasted).isEmpty();
         return IntStream.range(0, existing.size())
                 .boxed()
+                .filter(it -> !matched.contains(it) && list.isCalled(existing.get(it), name))
                 .filter(it ->
-                        !matched.contains(it) && list.nameOf(existing.get(it)).equals(name))
-                .filter(it -> list.identifiesByName() || fits.test(it))
+                        replaces || list.identifiesByName() || list.onlyCompletes(columns.keySet()) || fits.test(it))
                 .max(Comparator.comparing(fits::test)
                         .thenComparingLong(it -> list.countAgreements(existing.get(it), pasted)));
+    }
+
+    /** The one that agrees most, or else the one at this index. */
+    private Optional<Integer> findNameless(int index, ObjectNode pasted) {
+        return IntStream.range(0, existing.size())
+                .boxed()
+                .filter(it -> !matched.contains(it) && !list.isBlank(existing.get(it)))
+                .filter(it -> list.nameOf(existing.get(it)).isEmpty())
+                .filter(it -> list.conflicts(existing.get(it), pasted).isEmpty())
+                .filter(it -> it == index || list.countAgreements(existing.get(it), pasted) > 0)
+                .max(Comparator.comparingLong((Integer it) -> list.countAgreements(existing.get(it), pasted))
+                        .thenComparing(it -> it == index));
     }
 
     private void append(Sheet.Line line, ObjectNode pasted) {
@@ -116,6 +144,11 @@ final class RowMerger {
                 row.set(field.key(), pasted.get(field.key()));
             }
         }
+        list.fields().stream()
+                .filter(it -> !pasted.has(it.key()) && it.preselected().isEmpty())
+                .filter(it -> !it.labelOf(row.path(it.key()).stringValue("")).isEmpty())
+                .forEach(it -> report.addCell(
+                        "paste.default", line, it, it.labelOf(row.path(it.key()).asString())));
         dropHidden(row, line, pasted, defaults.objectNode());
         added++;
     }
@@ -126,7 +159,9 @@ final class RowMerger {
         List<FormField> conflicts = list.conflicts(row, pasted);
         for (FormField field : list.fields()) {
             JsonNode value = pasted.path(field.key());
-            if (conflicts.contains(field)) {
+            if (conflicts.contains(field) && replaces && list.isWritable(field) && !list.isName(field)) {
+                row.set(field.key(), value);
+            } else if (conflicts.contains(field)) {
                 report.addCell("paste.kept", line, field, written(field, line, value));
             } else if (list.isWritable(field)
                     && !ListRows.isAbsent(value)

@@ -7,17 +7,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
+import org.hito.form.CarriedList;
 import org.hito.form.FieldType;
 import org.hito.form.FormDataValidator;
 import org.hito.form.FormField;
 import org.hito.form.FormSchema;
 import org.hito.form.FormView;
+import org.hito.form.RowIds;
+import org.hito.form.RowRule;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Prefills a form with answers from the initiative's earlier forms, for fields that have {@code properties.from}. */
@@ -25,77 +26,96 @@ import tools.jackson.databind.node.ObjectNode;
 public class EarlierAnswerFinder {
 
     /**
-     * A file field's property: the files of another form are offered for selection, but not preselected, because only the
-     * user can say whether they fit.
-     */
-    private static final String OFFERS = "offers";
-
-    private static final int YEAR = 4;
-    private static final Pattern DAY = Pattern.compile("\\d{4}-\\d{2}-\\d{2}");
-
-    /**
      * The values with which a form is prefilled.
      *
-     * @param data the answers
+     * @param data the answers; for a page, carried rows have the ids of their sources
      * @param rows the initial values of each new row, by field path
      * @param told the same values with the form that they come from, by path
      */
     public record Known(ObjectNode data, Map<String, JsonNode> rows, Map<String, FormView.PrefilledAnswer> told) {}
 
-    private final List<FormAnswerSource> formAnswerSources;
+    private final EarlierAnswers answers;
     private final JsonMapper json;
 
-    EarlierAnswerFinder(List<FormAnswerSource> formAnswerSources, JsonMapper json) {
-        this.formAnswerSources = formAnswerSources;
+    EarlierAnswerFinder(EarlierAnswers answers, JsonMapper json) {
+        this.answers = answers;
         this.json = json;
     }
 
     /** @param title returns a form's title in the user's language, given its id */
-    public Known of(FormSchema schema, UUID initiative, UnaryOperator<String> title) {
-        Known known = new Known(json.createObjectNode(), new LinkedHashMap<>(), new HashMap<>());
-        Search search = new Search(initiative, title, known);
-        search.among(schema.fields(), false);
-        // An earlier form may allow values that this one rejects.
-        ObjectNode fitting = FormDataValidator.check(schema, known.data(), known.data(), FormDataValidator.Mode.DRAFT)
-                .data();
-        known.told().keySet().removeIf(it -> !fitting.has(it) && !known.rows().containsKey(it));
-        known.told().putAll(search.offered);
-        return new Known(fitting, known.rows(), known.told());
+    public Known forPage(FormSchema schema, UUID initiative, UnaryOperator<String> title) {
+        return new Search(answers.of(initiative, title), true).in(schema);
+    }
+
+    /** Leaves out the lists that carry their rows on pages only. */
+    public Known forApi(FormSchema schema, UUID initiative) {
+        return new Search(answers.of(initiative, it -> it), false).in(schema);
     }
 
     private final class Search {
-        private final UUID initiative;
-        private final UnaryOperator<String> title;
-        private final Known known;
-        private final Map<String, JsonNode> forms = new HashMap<>();
+
+        private final EarlierAnswers.Reader reader;
+        private final boolean page;
+        private final Known known = new Known(json.createObjectNode(), new LinkedHashMap<>(), new HashMap<>());
         private final Map<String, FormView.PrefilledAnswer> offered = new HashMap<>();
 
-        Search(UUID initiative, UnaryOperator<String> title, Known known) {
-            this.initiative = initiative;
-            this.title = title;
-            this.known = known;
+        /** The lists that a page takes as they are, because its user can correct them. */
+        private final ObjectNode carried = json.createObjectNode();
+
+        Search(EarlierAnswers.Reader reader, boolean page) {
+            this.reader = reader;
+            this.page = page;
         }
 
-        void among(List<FormField> fields, boolean inRows) {
+        Known in(FormSchema schema) {
+            among(schema.fields(), false);
+            // An earlier form may allow values that this one rejects.
+            ObjectNode plain = RowIds.removedFrom(known.data());
+            ObjectNode fitting = FormDataValidator.check(schema, plain, plain, FormDataValidator.Mode.DRAFT)
+                    .data();
+            known.told()
+                    .keySet()
+                    .removeIf(it -> !fitting.has(it) && !known.rows().containsKey(it));
+            known.told().putAll(offered);
+            return new Known(fitting.setAll(carried), known.rows(), known.told());
+        }
+
+        private void among(List<FormField> fields, boolean inRows) {
             for (FormField field : fields) {
-                String from = field.properties().get(FormField.FROM);
-                if (from != null && from.contains(".")) {
-                    take(field, from, inRows);
-                } else if (field.properties().containsKey(OFFERS)) {
-                    offer(field, field.properties().getOrDefault(OFFERS, ""));
+                String from = field.properties().getOrDefault(FormField.FROM, "");
+                Optional<CarriedList> list = CarriedList.of(field);
+                if (list.isPresent()) {
+                    carry(list.get());
+                } else if (from.contains(".")) {
+                    take(field, from, CarriedList.fitting(field, reader.first(from)), inRows);
+                } else if (field.type() == FieldType.FILES && field.properties().containsKey(FormField.OFFERS)) {
+                    offer(field, field.properties().getOrDefault(FormField.OFFERS, ""));
                 } else {
                     among(field.children(), inRows || field.type() == FieldType.LIST);
                 }
             }
         }
 
-        private void take(FormField field, String from, boolean inRows) {
-            JsonNode found = found(from);
-            JsonNode answer = field.type() == FieldType.LIST ? rows(field, found) : fitting(field, found);
+        private void carry(CarriedList list) {
+            if (list.mode() == CarriedList.Mode.TICKED || (list.mode() == CarriedList.Mode.ALL && !page)) {
+                return;
+            }
+            FormField field = list.list();
+            ArrayNode rows = json.createArrayNode().addAll(list.initialRows(reader.submittedRows(list)));
+            if (!page || !field.hasOwnRows()) {
+                take(field, list.sources().get(0), rows, false);
+            } else if (!rows.isEmpty()
+                    && rows.size() <= RowRule.MAX_ROWS
+                    && field.path().equals(field.key())) {
+                carried.set(field.key(), rows);
+            }
+        }
+
+        private void take(FormField field, String from, JsonNode answer, boolean inRows) {
             if (answer.isMissingNode() || answer.isContainer() && answer.isEmpty()) {
                 return;
             }
-            known.told().put(field.path(), new FormView.PrefilledAnswer(answer, title.apply(form(from))));
+            known.told().put(field.path(), new FormView.PrefilledAnswer(answer, reader.title(from)));
             if (inRows) {
                 known.rows().put(field.path(), answer);
             } else {
@@ -103,60 +123,12 @@ public class EarlierAnswerFinder {
             }
         }
 
+        /** Files are not preselected, because only the user can say whether they fit. */
         private void offer(FormField field, String from) {
-            JsonNode files = found(from);
+            JsonNode files = reader.first(from);
             if (!files.isEmpty()) {
-                offered.put(field.path(), new FormView.PrefilledAnswer(files, title.apply(form(from))));
+                offered.put(field.path(), new FormView.PrefilledAnswer(files, reader.title(from)));
             }
-        }
-
-        private static String form(String from) {
-            return from.substring(0, from.indexOf('.'));
-        }
-
-        private JsonNode found(String from) {
-            String form = form(from);
-            return at(forms.computeIfAbsent(form, this::answers), from.substring(form.length() + 1));
-        }
-
-        private JsonNode answers(String form) {
-            return formAnswerSources.stream()
-                    .flatMap(it -> it.given(initiative, form).stream())
-                    .findFirst()
-                    .<JsonNode>map(it -> it)
-                    .orElse(MissingNode.getInstance());
-        }
-
-        /** In a list, the first row is used. */
-        private static JsonNode at(JsonNode answers, String path) {
-            JsonNode found = answers;
-            for (String key : path.split("\\.")) {
-                found = (found.isArray() ? found.path(0) : found).path(key);
-            }
-            return found;
-        }
-
-        /** Copies each row of the earlier list, with only the fields that this list has. */
-        private ArrayNode rows(FormField list, JsonNode found) {
-            ArrayNode rows = json.createArrayNode();
-            for (JsonNode row : found) {
-                ObjectNode taken = json.createObjectNode();
-                list.children()
-                        .forEach(field -> Optional.ofNullable(field.properties().get(FormField.FROM))
-                                .map(row::get)
-                                .ifPresent(it -> taken.set(field.key(), fitting(field, it))));
-                rows.add(taken);
-            }
-            return rows;
-        }
-
-        /** Converts a date to its year if the field is a number. */
-        private JsonNode fitting(FormField field, JsonNode answer) {
-            return field.type() == FieldType.NUMBER
-                            && DAY.matcher(answer.asString("")).matches()
-                    ? json.getNodeFactory()
-                            .numberNode(Integer.parseInt(answer.stringValue().substring(0, YEAR)))
-                    : answer;
         }
     }
 }

@@ -2,6 +2,7 @@ package org.hito.workflow.prefill;
 
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.form.ListIds;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Supplies the stored answers to some of an initiative's forms. */
@@ -12,4 +13,9 @@ public interface FormAnswerSource {
 
     /** Returns the newest answers to a form; empty if it was not submitted or another source stores it. */
     Optional<ObjectNode> given(UUID initiative, String form);
+
+    /** The same, with an id in each row. */
+    default Optional<ObjectNode> givenWithRowIds(UUID initiative, String form) {
+        return given(initiative, form).map(ListIds.NONE::identify);
+    }
 }

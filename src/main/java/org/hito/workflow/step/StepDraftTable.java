@@ -73,6 +73,28 @@ public class StepDraftTable {
                 .list();
     }
 
+    /** The newest of the drafts that {@link #in} lists for a form, if this person is in the initiative's team. */
+    Optional<StoredDraft> ofTeam(UUID initiative, String form, UUID person) {
+        return jdbc.sql(
+                        """
+                        SELECT * FROM (
+                          SELECT data, merge_state, saved_by, saved_at, true AS changes_only
+                          FROM inbox_step_draft WHERE initiative = :initiative AND form = :form
+                          UNION ALL SELECT d.data, d.merge_state, d.saved_by, d.saved_at, false
+                          FROM inbox_task t JOIN inbox_draft d ON d.task = t.id
+                          WHERE t.business_key = :key AND t.form = :form AND t.state = 'OPEN' AND t.routing IS NULL) drafts
+                        WHERE :person IN (SELECT person FROM %s WHERE initiative = :initiative)
+                        ORDER BY saved_at DESC LIMIT 1
+                        """
+                                .formatted(Team.TODAY))
+                .param("initiative", initiative)
+                .param("key", initiative.toString())
+                .param("form", form)
+                .param("person", person)
+                .query(Rows.of(StoredDraft.class))
+                .optional();
+    }
+
     /** @param task the step's open task, whose own draft comes first */
     Optional<StoredDraft> find(PlannedTask step, @Nullable String task) {
         return statement(

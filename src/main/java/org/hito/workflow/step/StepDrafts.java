@@ -54,7 +54,7 @@ public class StepDrafts {
 
     public StepDraft read(PlannedTask step, @Nullable String task, PreparedForm form) {
         StoredDraft stored = table.find(step, task).orElse(null);
-        Draft draft = stored == null ? form.asDraft() : stored.read(form.schema(), form.initial(), json);
+        Draft draft = stored == null ? form.asDraft() : stored.read(form.schema(), form.initial(), form.rowIds(), json);
         return new StepDraft(step, task, form, draft, stored);
     }
 

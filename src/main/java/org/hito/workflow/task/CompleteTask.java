@@ -8,6 +8,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.form.ListIds;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.WorkflowAuditEvents;
@@ -65,11 +66,14 @@ public class CompleteTask {
         mustBeOpenFor(person, row);
         TaskForms.PreparedForm preparedForm = forms.prepareForApi(task);
         FormSubmission.Accepted accepted = forms.accept(row, preparedForm, FormSubmission.required(data));
-        String kept = forms.secret(row) ? "{}" : accepted.data().toString();
-        Map<String, Object> facts = forms.runHandler(row, preparedForm, accepted.data());
+        boolean secret = forms.secret(row);
+        String kept = secret ? "{}" : accepted.data().toString();
+        ListIds rowIds = preparedForm.idsOf(accepted.data());
+        Map<String, Object> facts = forms.runHandler(row, preparedForm, accepted.data(), rowIds);
         // Truncated to the database's precision.
         Instant now = clock.instant().truncatedTo(ChronoUnit.MICROS);
-        boolean first = table.done(taskId, person, now, UUID.randomUUID(), preparedForm.form(), kept);
+        boolean first = table.done(
+                taskId, person, now, UUID.randomUUID(), preparedForm.form(), kept, secret ? ListIds.NONE : rowIds);
         if (!first) {
             throw StateConflict.harmless("problem.task-done");
         }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.form.ListIds;
 import org.hito.platform.RequestCache;
 import org.hito.workflow.engine.DeployedForms.DeployedForm;
 import org.hito.workflow.prefill.FormAnswerSource;
@@ -80,6 +81,11 @@ public class FormEntries implements FormAnswerSource {
     @Override
     public Optional<ObjectNode> given(UUID initiative, String form) {
         return newest(initiative, form).map(FormEntry::data);
+    }
+
+    @Override
+    public Optional<ObjectNode> givenWithRowIds(UUID initiative, String form) {
+        return newest(initiative, form).map(FormEntry::withRowIds);
     }
 
     /** Returns all entries with this business key, oldest first. */
@@ -205,11 +211,18 @@ public class FormEntries implements FormAnswerSource {
     }
 
     /** Stores corrected answers as a new version. Earlier versions remain. */
-    public void correct(FormEntry before, DeployedForm form, ObjectNode data, String grounds, UUID author, Instant at) {
+    public void correct(
+            FormEntry before,
+            DeployedForm form,
+            ObjectNode data,
+            ListIds rowIds,
+            String grounds,
+            UUID author,
+            Instant at) {
         jdbc.sql(
                         """
-                        INSERT INTO inbox_entry (id, task, process, element, form, deployment, form_version, business_key, initiative, data, author, at, grounds, part_of, per_member)
-                        SELECT ?, task, process, element, form, ?, ?, business_key, initiative, ?, ?, ?, ?, part_of, per_member FROM inbox_entry WHERE id = ?
+                        INSERT INTO inbox_entry (id, task, process, element, form, deployment, form_version, business_key, initiative, data, author, at, grounds, row_ids, part_of, per_member)
+                        SELECT ?, task, process, element, form, ?, ?, business_key, initiative, ?, ?, ?, ?, ?, part_of, per_member FROM inbox_entry WHERE id = ?
                         """)
                 .params(
                         UUID.randomUUID(),
@@ -218,8 +231,9 @@ public class FormEntries implements FormAnswerSource {
                         data.toString(),
                         author,
                         Timestamp.from(at),
-                        grounds,
-                        before.id())
+                        grounds)
+                .param(rowIds.stored())
+                .param(before.id())
                 .update();
     }
 
@@ -238,6 +252,7 @@ public class FormEntries implements FormAnswerSource {
                 (ObjectNode) json.readTree(row.getString("data")),
                 row.getObject("author", UUID.class),
                 row.getTimestamp("at").toInstant(),
-                row.getBoolean("per_member"));
+                row.getBoolean("per_member"),
+                ListIds.parse(row.getString("row_ids")));
     }
 }

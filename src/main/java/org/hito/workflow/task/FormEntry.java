@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.form.ListIds;
 import org.hito.workflow.engine.ShippedModels;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -33,7 +34,13 @@ public record FormEntry(
         ObjectNode data,
         UUID author,
         Instant at,
-        boolean perMember) {
+        boolean perMember,
+        ListIds rowIds) {
+
+    /** The answers with an id in each row. */
+    public ObjectNode withRowIds() {
+        return rowIds.identify(data);
+    }
 
     /**
      * Groups entries into the versions of each step's answers, in the order in which the steps were first done. The answers of
@@ -69,7 +76,8 @@ public record FormEntry(
                 answers,
                 author,
                 at,
-                perMember);
+                perMember,
+                rowIds);
     }
 
     /** Whether the chamber has added this step. */

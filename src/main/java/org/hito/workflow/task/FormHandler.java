@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.hito.form.FieldError;
 import org.hito.form.FormSchema;
+import org.hito.form.ListIds;
 import org.hito.platform.Permission;
 import org.springframework.core.ResolvableType;
 import tools.jackson.databind.node.ObjectNode;
@@ -126,4 +127,9 @@ public interface FormHandler<F> {
      * @return the few process variables that gateways read
      */
     Map<String, Object> submitted(TaskFacts task, F form);
+
+    /** The same for a handler that needs to know which rows were carried from earlier forms. */
+    default Map<String, Object> submitted(TaskFacts task, F form, ListIds rowIds) {
+        return submitted(task, form);
+    }
 }

@@ -17,8 +17,10 @@ import org.hito.form.FormDataValidator;
 import org.hito.form.FormInvalid;
 import org.hito.form.FormSchema;
 import org.hito.form.FormValidationResult;
+import org.hito.form.RowPositions;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
+import org.hito.workflow.list.RowNameChecks;
 import org.hito.workflow.prefill.AttachmentReuse;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -34,14 +36,21 @@ public class FormSubmission {
     private final JsonMapper json;
     private final CommunityCalendar calendar;
     private final FormDates dates;
+    private final RowNameChecks names;
 
     FormSubmission(
-            Documents documents, InputChecks checks, JsonMapper json, CommunityCalendar calendar, FormDates dates) {
+            Documents documents,
+            InputChecks checks,
+            JsonMapper json,
+            CommunityCalendar calendar,
+            FormDates dates,
+            RowNameChecks names) {
         this.documents = documents;
         this.checks = checks;
         this.json = json;
         this.calendar = calendar;
         this.dates = dates;
+        this.names = names;
     }
 
     /** @param evidence SHA-256 (hex) of the documents that the data name, by id */
@@ -61,7 +70,7 @@ public class FormSubmission {
             @Nullable UUID initiative,
             Function<Answers, List<FieldError>> between) {
         FormValidationResult outcome =
-                check(schema, AttachmentReuse.apply(schema, sent), initial, FormDataValidator.Mode.COMPLETE);
+                check(schema, withImpliedAnswers(schema, sent), initial, FormDataValidator.Mode.COMPLETE);
         Map<String, String> evidence = evidence(outcome, initial, initiative);
         List<FieldError> errors = new ArrayList<>(outcome.errors());
         outcome.documents().stream()
@@ -69,6 +78,7 @@ public class FormSubmission {
                 .forEach(it -> errors.add(FieldError.of(it.field(), "document")));
         Answers answers = new Answers(outcome.data());
         errors.addAll(dates.errors(schema, answers, initial));
+        errors.addAll(names.errors(schema, outcome.data()));
         Set<String> refused = errors.stream().map(FieldError::field).collect(Collectors.toSet());
         Stream.of(
                         answers.notInFuture(schema.fields(), calendar),
@@ -80,7 +90,13 @@ public class FormSubmission {
                 .forEach(errors::add);
         rejectIfInvalid(schema, errors);
         dates.question(schema, answers, initial);
+        names.question(schema, outcome.data());
         return new Accepted(outcome.data(), evidence);
+    }
+
+    /** Returns a copy with the answers that follow from others: reused files, and the positions of rows. */
+    public static ObjectNode withImpliedAnswers(FormSchema schema, ObjectNode sent) {
+        return RowPositions.numbered(schema, AttachmentReuse.apply(schema, sent));
     }
 
     /** Validates a draft: types are checked, completeness is not. */

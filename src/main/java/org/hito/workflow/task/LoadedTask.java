@@ -2,6 +2,7 @@ package org.hito.workflow.task;
 
 import java.time.Instant;
 import java.util.List;
+import org.hito.form.ListIds;
 import org.hito.workflow.draft.StoredDraft;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param entered what was submitted in this form before in the same phase, or null
  */
-record LoadedTask(TaskRow row, List<String> audience, @Nullable String entered, @Nullable StoredDraft draft) {
+record LoadedTask(
+        TaskRow row, List<String> audience, @Nullable String entered, ListIds enteredIds, @Nullable StoredDraft draft) {
 
     @Nullable
     String draftText() {

@@ -1,11 +1,13 @@
 package org.hito.workflow.task;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.form.ListIds;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
 import org.hito.workflow.engine.TaskAssignments;
@@ -33,11 +35,14 @@ public class PlannedTasks {
 
     /** The form with this moment's initial data, and without a draft. */
     public PreparedForm form(PlannedTask task) {
-        String entered = entries.newestAbout(task.initiative().toString(), task.form())
-                .filter(it -> it.partOf().equals(task.partOf()) && !it.perMember())
-                .map(it -> it.data().toString())
-                .orElse(null);
-        return forms.prepareAhead(new LoadedTask(task.row(), List.of(), entered, null));
+        Optional<FormEntry> entered = entries.newestAbout(task.initiative().toString(), task.form())
+                .filter(it -> it.partOf().equals(task.partOf()) && !it.perMember());
+        return forms.prepareAhead(new LoadedTask(
+                task.row(),
+                List.of(),
+                entered.map(it -> it.data().toString()).orElse(null),
+                entered.map(FormEntry::rowIds).orElse(ListIds.NONE),
+                null));
     }
 
     /** The form without options and initial data. */

@@ -93,7 +93,8 @@ public class StartForms {
                 now,
                 UUID.randomUUID(),
                 validated.form().form(),
-                validated.data().toString());
+                validated.data().toString(),
+                validated.form().idsOf(validated.data()));
         auditLog.record(CompleteTask.entry(row, validated.form(), validated.accepted(), now));
         processes.start(process.key(), businessKey, Map.of("initiativeId", initiative.toString()));
         jdbc.sql("UPDATE inbox_task SET process_instance = ? WHERE id = ?")

@@ -21,9 +21,10 @@ import org.hito.form.FormValue;
 import org.hito.form.FormValues;
 import org.hito.form.FormView;
 import org.hito.form.HtmlFormDecoder;
-import org.hito.form.RowIds;
 import org.hito.initiative.document.UploadDocument;
 import org.hito.platform.idempotency.Idempotency;
+import org.hito.workflow.list.ListAdditions;
+import org.hito.workflow.list.ListViews;
 import org.hito.workflow.task.TaskForms.PreparedForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -41,15 +42,25 @@ public class TaskBrowserForm {
     private final UploadDocument upload;
     private final Documents documents;
     private final MessageSource messages;
-    private final FormGrids grids;
+    private final ListAdditions additions;
+    private final ListViews lists;
+    private final TaskForms forms;
     private final LastChanges changes;
 
     TaskBrowserForm(
-            UploadDocument upload, Documents documents, MessageSource messages, FormGrids grids, LastChanges changes) {
+            UploadDocument upload,
+            Documents documents,
+            MessageSource messages,
+            ListAdditions additions,
+            ListViews lists,
+            TaskForms forms,
+            LastChanges changes) {
         this.upload = upload;
         this.documents = documents;
         this.messages = messages;
-        this.grids = grids;
+        this.additions = additions;
+        this.lists = lists;
+        this.forms = forms;
         this.changes = changes;
     }
 
@@ -58,7 +69,7 @@ public class TaskBrowserForm {
         return TypedForm.plain(params);
     }
 
-    /** Stores the uploaded files, and adds each to the parameters under its field. Imported rows are added too. */
+    /** Stores the uploaded files, and adds each to the parameters under its field. Pasted and ticked rows are added too. */
     public void addUploads(
             PreparedForm preparedForm,
             MultiValueMap<String, String> typed,
@@ -66,11 +77,11 @@ public class TaskBrowserForm {
             @Nullable UUID initiative) {
         if (initiative != null) {
             files.forEach((field, sent) -> sent.stream()
-                    .filter(file -> !file.isEmpty() && !field.startsWith(FormGrids.FILE))
+                    .filter(file -> !file.isEmpty() && !field.startsWith(ListAdditions.FILE))
                     .forEach(file ->
                             typed.add(field, Idempotency.preparing(() -> store(preparedForm, initiative, file)))));
-            grids.importRows(preparedForm.schema(), typed, files);
         }
+        additions.apply(preparedForm.schema(), preparedForm.initial(), typed, files, initiative);
     }
 
     public ObjectNode decode(FormSchema schema, MultiValueMap<String, String> params, ObjectNode initial) {
@@ -83,12 +94,9 @@ public class TaskBrowserForm {
             List<FieldError> errors,
             @Nullable UUID initiative,
             Locale locale) {
-        return FormView.of(preparedForm.schema(), data, errors, documents(initiative), messages, locale)
-                .withPrefillSources(earlierAnswers(preparedForm, initiative))
-                .withGrids(
-                        initiative == null
-                                ? Map.of()
-                                : grids.views(preparedForm.schema(), RowIds.removedFrom(data), initiative));
+        FormView view = FormView.of(preparedForm.schema(), data, errors, documents(initiative), messages, locale)
+                .withPrefillSources(earlierAnswers(preparedForm, initiative));
+        return lists.addTo(view, preparedForm.schema(), data, initiative, forms::title);
     }
 
     /** The answers as text, for the user to check before confirming them. */

@@ -156,7 +156,7 @@ public class TaskDrafts {
     }
 
     private Optional<Draft> stored(LoadedTask task, PreparedForm form) {
-        return Optional.ofNullable(task.draft()).map(it -> it.read(form.schema(), form.initial(), json));
+        return Optional.ofNullable(task.draft()).map(it -> it.read(form.schema(), form.initial(), form.rowIds(), json));
     }
 
     private LoadedTask requireOpen(String id) {

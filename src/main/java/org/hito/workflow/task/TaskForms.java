@@ -8,13 +8,15 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.hito.form.FormDataValidator;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
 import org.hito.form.FormSchema.ExtraQuestion;
 import org.hito.form.FormView;
+import org.hito.form.ListIds;
+import org.hito.form.RowIds;
+import org.hito.form.RowNames;
 import org.hito.platform.Permission;
 import org.hito.platform.idempotency.Idempotency;
 import org.hito.workflow.draft.Draft;
@@ -46,6 +48,7 @@ public class TaskForms {
      * @param data the draft as it was typed if there is one, else {@code initial}
      * @param topic the topic of a start form
      * @param known answers from other forms, by field path
+     * @param rowIds those of the initial rows
      */
     public record PreparedForm(
             DeployedForm form,
@@ -53,7 +56,19 @@ public class TaskForms {
             ObjectNode initial,
             ObjectNode data,
             StartFormSubject topic,
-            Map<String, FormView.PrefilledAnswer> known) {
+            Map<String, FormView.PrefilledAnswer> known,
+            ListIds rowIds) {
+
+        /** The ids of the rows that the current request's page has sent. */
+        public ListIds sentIds() {
+            return SentRowIds.of(schema, initial);
+        }
+
+        /** The ids of submitted rows: those that their page sent, or else those of the same rows in the initial data. */
+        public ListIds idsOf(ObjectNode submitted) {
+            ObjectNode sent = sentIds().applyTo(submitted);
+            return ListIds.of(RowNames.withIdsOf(rowIds.applyTo(initial), schema, sent));
+        }
 
         /** Returns the form and version as the audit log refers to them. */
         public String reference() {
@@ -68,7 +83,8 @@ public class TaskForms {
                     initial.deepCopy().put(field, chosen.value()),
                     data.deepCopy().put(field, chosen.value()),
                     topic.choosing(chosen.value()),
-                    known);
+                    known,
+                    rowIds);
         }
 
         /** Like {@link #choosing}, but returns this form if the field has no option with that value. */
@@ -93,7 +109,8 @@ public class TaskForms {
                     among(initial, field, values),
                     among(data, field, values),
                     topic,
-                    known);
+                    known,
+                    rowIds);
         }
 
         private static ObjectNode among(ObjectNode answers, String field, Set<String> values) {
@@ -107,7 +124,7 @@ public class TaskForms {
         /** Returns a copy that starts with these answers instead of the draft. */
         public PreparedForm withAnswers(ObjectNode answers) {
             return new PreparedForm(
-                    form, schema, initial, FormDataValidator.overlay(schema, answers, initial), topic, known);
+                    form, schema, initial, FormDataValidator.overlay(schema, answers, initial), topic, known, rowIds);
         }
 
         /** Returns a copy for a previously chosen record, starting with the known answers. */
@@ -122,27 +139,27 @@ public class TaskForms {
 
         /** Returns a copy in which these fields are read-only. */
         public PreparedForm showing(List<String> fields) {
-            return new PreparedForm(form, schema.withReadOnly(fields), initial, data, topic, known);
+            return new PreparedForm(form, schema.withReadOnly(fields), initial, data, topic, known, rowIds);
         }
 
         /** Returns a copy with one extra question. */
         public PreparedForm asking(ExtraQuestion question) {
-            return new PreparedForm(form, schema.withExtraQuestion(question), initial, data, topic, known);
+            return new PreparedForm(form, schema.withExtraQuestion(question), initial, data, topic, known, rowIds);
         }
 
         /** The same form with a changed schema. */
         public PreparedForm offering(FormSchema other) {
-            return new PreparedForm(form, other, initial, data, topic, known);
+            return new PreparedForm(form, other, initial, data, topic, known, rowIds);
         }
 
         /** Returns a copy that uses the draft of another topic. */
         public PreparedForm on(StartFormSubject other) {
-            return new PreparedForm(form, schema, initial, data, other, known);
+            return new PreparedForm(form, schema, initial, data, other, known, rowIds);
         }
 
         /** Its data as a draft that no page has saved. */
         public Draft asDraft() {
-            return Draft.of(schema, initial, data);
+            return Draft.of(schema, initial, rowIds.applyTo(data));
         }
 
         /** Returns the data for API clients, without draft values of the wrong type. */
@@ -230,7 +247,8 @@ public class TaskForms {
         return prepare(task, Client.PAGE);
     }
 
-    private String title(String form) {
+    /** The title of a form in the user's language. */
+    String title(String form) {
         return localised(forms.latest(form)).title();
     }
 
@@ -259,8 +277,7 @@ public class TaskForms {
             repeatedAnswers.prefill(initial, form, row);
             readOnlyAnswers.fill(initial, form.schema(), row.businessKey());
         }
-        // Only a page shows the titles of earlier forms.
-        Known known = known(task, form.schema(), page ? this::title : it -> it);
+        Known known = known(task, form.schema(), page);
         known.data().properties().stream()
                 .filter(it -> !initial.has(it.getKey()))
                 .forEach(it -> initial.set(it.getKey(), it.getValue()));
@@ -274,11 +291,14 @@ public class TaskForms {
     }
 
     /** Returns answers from earlier forms, unless this form was submitted before and the user has already seen them. */
-    private Known known(LoadedTask task, FormSchema schema, UnaryOperator<String> title) {
+    private Known known(LoadedTask task, FormSchema schema, boolean page) {
         UUID initiative = task.row().initiative();
-        return task.entered() != null || initiative == null
-                ? NOTHING
-                : earlierAnswerFinder.of(schema, initiative, title);
+        if (task.entered() != null || initiative == null) {
+            return NOTHING;
+        }
+        return page
+                ? earlierAnswerFinder.forPage(schema, initiative, this::title)
+                : earlierAnswerFinder.forApi(schema, initiative);
     }
 
     /** Validates and returns the complete answers. Throws with all errors. */
@@ -296,9 +316,9 @@ public class TaskForms {
     }
 
     /** Runs the form's handler and returns the process variables that gateways read. */
-    public Map<String, Object> runHandler(TaskRow row, PreparedForm preparedForm, ObjectNode data) {
+    public Map<String, Object> runHandler(TaskRow row, PreparedForm preparedForm, ObjectNode data, ListIds rowIds) {
         return handler(row.form())
-                .map(it -> handle(it, row.facts(), preparedForm, data))
+                .map(it -> handle(it, row.facts(), preparedForm, data, rowIds))
                 .orElse(Map.of());
     }
 
@@ -315,10 +335,10 @@ public class TaskForms {
     }
 
     private <F> Map<String, Object> handle(
-            FormHandler<F> handler, TaskFacts task, PreparedForm preparedForm, ObjectNode data) {
+            FormHandler<F> handler, TaskFacts task, PreparedForm preparedForm, ObjectNode data, ListIds rowIds) {
         F form = submission.read(data, handler.type());
         submission.rejectIfInvalid(preparedForm.schema(), handler.check(task, form));
-        return handler.submitted(task, form);
+        return handler.submitted(task, form, rowIds);
     }
 
     /** The newest version of a command's form, with its initial data and options. */
@@ -347,6 +367,8 @@ public class TaskForms {
         if (prefill.data() != null) {
             initial.setAll(prefill.data());
         }
+        ListIds rowIds = ListIds.of(initial);
+        initial.setAll(RowIds.removedFrom(initial));
         FormSchema schema = localised(form).withOptions(prefill.options());
         if (prefill.currency() != null) {
             schema = schema.inCurrency(prefill.currency());
@@ -368,7 +390,7 @@ public class TaskForms {
             }
         }
         ObjectNode data = draft == null ? initial.deepCopy() : draft.answers(schema, initial, json);
-        return new PreparedForm(form, schema, initial, data, topic, known.told());
+        return new PreparedForm(form, schema, initial, data, topic, known.told(), rowIds);
     }
 
     /** A deployed form never changes, so each is translated once. */
@@ -384,7 +406,9 @@ public class TaskForms {
         if (task.entered() == null) {
             return json.createObjectNode();
         }
-        ObjectNode initial = FormDataValidator.carriedOver(schema, (ObjectNode) json.readTree(task.entered()));
+        ObjectNode stored = (ObjectNode) json.readTree(task.entered());
+        ObjectNode initial =
+                ListIds.of(task.enteredIds().identify(stored)).applyTo(FormDataValidator.carriedOver(schema, stored));
         initial.removeIf(it -> it.isBoolean() && !it.asBoolean());
         return initial;
     }

@@ -3,6 +3,7 @@ package org.hito.workflow.task;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
+import java.sql.Types;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.form.ListIds;
 import org.hito.initiative.Team;
 import org.hito.platform.AsOfTime;
 import org.hito.platform.RequestCache;
@@ -176,7 +178,7 @@ class TaskTable {
     Optional<LoadedTask> find(String id) {
         return RequestCache.read(new One(id), () -> jdbc.sql(
                         """
-                        SELECT t.*, d.*, e.data AS entered,
+                        SELECT t.*, d.*, e.data AS entered, e.row_ids,
                           (SELECT array_agg(a.key) FROM inbox_audience a WHERE a.task = t.id) AS audience
                         FROM inbox_task t LEFT JOIN LATERAL (
                           SELECT data, merge_state, saved_by, saved_at, false AS changes_only FROM inbox_draft WHERE task = t.id
@@ -195,6 +197,7 @@ class TaskTable {
                         ROW.mapRow(row, n),
                         List.of((String[]) row.getArray("audience").getArray()),
                         row.getString("entered"),
+                        ListIds.parse(row.getString("row_ids")),
                         row.getString("data") == null
                                 ? null
                                 : Rows.of(StoredDraft.class).mapRow(row, n)))
@@ -354,7 +357,7 @@ class TaskTable {
      * Marks the task done, stores its answers and deletes its draft in one statement. Returns false if another user was
      * faster.
      */
-    boolean done(String id, UUID person, Instant at, UUID entry, DeployedForm form, String data) {
+    boolean done(String id, UUID person, Instant at, UUID entry, DeployedForm form, String data, ListIds rowIds) {
         return jdbc.sql(
                                 """
                                 WITH done AS (
@@ -362,8 +365,8 @@ class TaskTable {
                                   WHERE id = :id AND state = 'OPEN' AND NOT held AND (assignee IS NULL OR assignee = :person)
                                   RETURNING *
                                 ), kept AS (
-                                  INSERT INTO inbox_entry (id, task, process, element, form, deployment, form_version, business_key, initiative, data, author, at, part_of, per_member)
-                                  SELECT :entry, id, process, element, form, :deployment, :version, business_key, initiative, :data, :person, :at, part_of, per_member
+                                  INSERT INTO inbox_entry (id, task, process, element, form, deployment, form_version, business_key, initiative, data, author, at, part_of, per_member, row_ids)
+                                  SELECT :entry, id, process, element, form, :deployment, :version, business_key, initiative, :data, :person, :at, part_of, per_member, :rowIds
                                   FROM done
                                 ), undrafted AS (
                                   DELETE FROM inbox_draft USING done WHERE inbox_draft.task = done.id
@@ -380,6 +383,7 @@ class TaskTable {
                         .param("deployment", form.deployment())
                         .param("version", form.version())
                         .param("data", data)
+                        .param("rowIds", rowIds.stored(), Types.VARCHAR)
                         .query(Integer.class)
                         .single()
                 == 1;

@@ -125,8 +125,8 @@ class ParticipantGridTest {
                         "Filas agregadas: 3",
                         "Teléfono (E)",
                         "«Afiliados»",
-                        "Se omitió «" + firm + "»",
-                        "«&lt;b&gt;otro&lt;/b&gt;»")
+                        "No se tomó: «Bello»",
+                        "Filas completadas: 1")
                 .contains("Elegible: 1 · Faltan datos: 2 · No elegible: 1");
     }
 
@@ -162,7 +162,7 @@ class ParticipantGridTest {
     @Test
     void twoNameColumnsAreNotGuessedBetween() {
         assertThat(Answer.of(mvc, 200, press("import:actors").param("_pasted.actors", "Nombre\tEmpresa\nInés\tMieles")))
-                .contains("hf-grid-report hf-error", "Nombre (A), Empresa (B)");
+                .contains("hf-report hf-error", "Nombre (A), Empresa (B)");
     }
 
     @Test
@@ -173,7 +173,7 @@ class ParticipantGridTest {
                 .contains("hasta 200 filas", many, firm)
                 .doesNotContain("actors[1]");
         assertThat(Answer.of(mvc, 200, row("import:actors", firm, "", "", "").file(file("roto.xlsx", "PK\3\4texto"))))
-                .contains("hf-grid-report hf-error", "roto.xlsx", firm);
+                .contains("hf-report hf-error", "roto.xlsx", firm);
         assertThat(Answer.of(mvc, 200, press("import:actors"))).contains("elija un archivo con datos");
     }
 

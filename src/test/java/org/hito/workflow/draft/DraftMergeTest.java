@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.hito.form.TestForms.json;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -34,7 +36,8 @@ class DraftMergeTest {
                     + "{'type':'textfield','key':'city','label':'Ciudad'}]}",
             "{'type':'dynamiclist','path':'rows','label':'Filas','allowAddRemove':true,'components':["
                     + "{'type':'textfield','key':'name','label':'Nombre'},"
-                    + "{'type':'textfield','key':'note','label':'Nota'}]}");
+                    + "{'type':'textfield','key':'note','label':'Nota'}]}",
+            "{'type':'textfield','key':'best','label':'La mejor','properties':{'oneOf':'rows.name'}}");
     private static final UUID ANA = new UUID(0, 1);
     private static final UUID LUIS = new UUID(0, 2);
 
@@ -244,6 +247,47 @@ class DraftMergeTest {
 
         assertThat(data().toString()).doesNotContain(RowIds.KEY);
         assertThat(RowIds.of(draft().answers().path("rows").get(0))).isEqualTo(RowIds.of(row("a")));
+    }
+
+    @Test
+    void movedRowsKeepAColleaguesChangesAndAreShownToHim() {
+        new Page(ANA).save(it -> it.set("rows", rows("abc")));
+        Page ana = new Page(ANA);
+        Page luis = new Page(LUIS);
+
+        luis.save(it -> it.set("rows", rows("abcd")));
+        ana.save(it -> it.set("rows", rows("cab")));
+        Merged later = luis.save(it -> it.set("rows", rows("aBcd")));
+
+        assertThat(data().path("rows").findValuesAsString("name")).containsExactly("c", "a", "B", "d");
+        assertThat(later.unseen())
+                .extracting(it -> it.kind() + " " + it.author().person())
+                .containsExactly("ROWS_MOVED " + ANA);
+    }
+
+    @Test
+    void aMoveCanBeTakenBackAfterALostResponse() {
+        new Page(ANA).save(it -> it.set("rows", rows("abc")));
+        Page ana = new Page(ANA);
+
+        ana.send(it -> it.set("rows", rows("bac")));
+
+        assertThat(ana.save(it -> it.set("rows", rows("abc"))).needsReview()).isFalse();
+        assertThat(data().path("rows").findValuesAsString("name")).containsExactly("a", "b", "c");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aReferenceFollowsTheRowThatAColleagueRenames(boolean renamedFirst) {
+        new Page(ANA).save(it -> it.set("rows", rows("ab")));
+        Page ana = new Page(ANA);
+        Page luis = new Page(LUIS);
+        Runnable rename = () -> ana.save(it -> ((ObjectNode) it.at("/rows/1")).put("name", "Tostado"));
+        Runnable refer = () -> luis.save(it -> it.put("best", "b"));
+
+        (renamedFirst ? List.of(rename, refer, refer) : List.of(refer, rename, refer)).forEach(Runnable::run);
+
+        assertThat(data().path("best").asString()).isEqualTo("Tostado");
     }
 
     private Draft draft() {

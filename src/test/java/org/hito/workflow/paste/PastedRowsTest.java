@@ -29,6 +29,7 @@ import org.hito.spreadsheet.file.SheetReader;
 import org.hito.spreadsheet.upload.UploadedFile;
 import org.hito.testing.Mutator;
 import org.hito.workflow.paste.PastedRows.Anchor;
+import org.hito.workflow.paste.PastedRows.Reading;
 import org.hito.workflow.paste.PastedRows.Result;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -157,7 +158,12 @@ class PastedRowsTest {
         ArrayNode copy = before.deepCopy();
 
         Result result = pasted.paste(
-                CASH, before, "Aportante\tMonto\ncamara\tUS$ 1.500\nAlcaldía\t$ 2 millones", null, Set.of());
+                CASH,
+                before,
+                "Aportante\tMonto\ncamara\tUS$ 1.500\nAlcaldía\t$ 2 millones",
+                null,
+                Set.of(),
+                Reading.AUTOMATIC);
 
         assertThat(result.rows())
                 .isEqualTo(
@@ -173,7 +179,8 @@ class PastedRowsTest {
     void aKeptAmountKeepsItsCurrency() {
         String before = "[{'contributor':'Cámara','amount':5000,'currency':'COP'}]";
 
-        Result result = pasted.paste(CASH, rows(before), "USD 100", new Anchor(0, "amount"), Set.of());
+        Result result =
+                pasted.paste(CASH, rows(before), "USD 100", new Anchor(0, "amount"), Set.of(), Reading.AUTOMATIC);
 
         assertThat(result.rows()).isEqualTo(rows(before));
         assertThat(report(result)).contains("«USD 100»");
@@ -193,7 +200,8 @@ class PastedRowsTest {
         ArrayNode before = rows(
                 "[{'activity':'A'},{'activity':'B','owner':'Eva'},{'activity':'C'},{'activity':'D','owner':null}]");
 
-        Result result = pasted.paste(SCHEDULE, before, "Ana\n\nLuis\nInés\n", new Anchor(1, "owner"), Set.of());
+        Result result = pasted.paste(
+                SCHEDULE, before, "Ana\n\nLuis\nInés\n", new Anchor(1, "owner"), Set.of(), Reading.AUTOMATIC);
 
         assertThat(values(result, "owner")).containsExactly("", "Eva", "", "Luis", "Inés");
         assertThat(report(result)).contains("agregadas: 1. Filas completadas: 1.", "No se tomó: «Ana»");
@@ -260,7 +268,8 @@ class PastedRowsTest {
                 Eafit\tAcademia\t\tInfraestructura
                 """,
                 null,
-                Set.of("constituted"));
+                Set.of("constituted"),
+                Reading.AUTOMATIC);
 
         assertThat(values(result, "name")).containsExactly("Hilos S.A.S.", "Telas", "Botones", "Eafit");
         assertThat(values(result, "kind")).startsWith("FIRM", "FIRM", "FIRM");
@@ -280,7 +289,13 @@ class PastedRowsTest {
     @Test
     void aKindIsNoHeadingAndAPersonIsNoOrganisation() {
         assertThat(values(
-                        pasted.paste(ACTORS, rows("[{'name':'Uno'}]"), "Empresa", new Anchor(0, "kind"), Set.of()),
+                        pasted.paste(
+                                ACTORS,
+                                rows("[{'name':'Uno'}]"),
+                                "Empresa",
+                                new Anchor(0, "kind"),
+                                Set.of(),
+                                Reading.AUTOMATIC),
                         "kind"))
                 .containsExactly("FIRM");
         assertThat(values(paste(ACTORS, "[]", "Nombre\tApellido\tEmpresa\nInés\tPaz\tMieles"), "name"))
@@ -331,6 +346,63 @@ class PastedRowsTest {
                 it -> pasted.importFile(SCHEDULE, rows("[]"), new UploadedFile("plan.xls", it), Set.of()));
     }
 
+    @Test
+    void peoplesOwnHeadingsFindTheirFields() {
+        Result commitments = paste(
+                list("creation/record-commitments", "commitments"),
+                "[]",
+                "Entidad\tCompromiso\tTipo de aporte\tValor\tFecha límite\nAndino\tCuota\tDinero\t$ 12.000.000\t31/03/2027");
+        Result components = paste(
+                list("creation/map-cluster", "components"),
+                "[]",
+                "Eslabón\tComponente\tLe vende a\nProveedores\tCurtiembres\tCalzado");
+
+        assertThat(commitments.rows().toString())
+                .contains(
+                        "\"actor\":\"Andino\"",
+                        "\"description\":\"Cuota\"",
+                        "MONEY",
+                        "\"amount\":12000000",
+                        "2027-03-31");
+        assertThat(values(components, "name")).containsExactly("Curtiembres");
+        assertThat(components.source().columns())
+                .extracting(PastedRows.Column::key)
+                .containsExactly("role", "name", "");
+    }
+
+    @Test
+    void aColumnWithTheNamesOfTheRowsDecidesWhateverItsHeading() {
+        Result result = paste(
+                list("operation/plan-year", "actions"),
+                "[{'name':'Laboratorio','money':1},{'name':'Misión'}]",
+                "Qué haremos\tPresupuesto\nMisión\t45\nLaboratorio\t150");
+
+        assertThat(values(result, "money")).containsExactly("1", "45");
+        assertThat(report(result)).contains("No se tomó: «150»");
+    }
+
+    @Test
+    void namesFillTheRowsThatLackThem() {
+        Result result = paste(SCHEDULE, "[{'owner':'Ana'},{'owner':'Luis'}]", "Taller\nFeria\nMisión");
+
+        assertThat(values(result, "activity")).containsExactly("Taller", "Feria", "Misión");
+        assertThat(values(result, "owner")).containsExactly("Ana", "Luis", "");
+    }
+
+    @Test
+    void aFileCanBeReadAgainWithChosenColumnsThatReplaceValues() throws IOException {
+        ArrayNode before = rows("[{'activity':'Taller','end':'2027-09-09'}]");
+        Result first = pasted.importFile(SCHEDULE, before, new UploadedFile("plan.xls", workbook()), Set.of());
+        List<String> keys = first.source().columns().stream()
+                .map(it -> it.key().replace("start", "end"))
+                .toList();
+
+        Result again =
+                pasted.paste(SCHEDULE, before, first.source().text(), null, Set.of(), new Reading(keys, true, true));
+
+        assertThat(again.rows()).isEqualTo(rows("[{'activity':'Taller','end':'2027-02-01'}]"));
+    }
+
     private static byte[] workbook() throws IOException {
         try (HSSFWorkbook book = new HSSFWorkbook()) {
             book.createSheet("Portada").createRow(0).createCell(0).setCellValue("Plan del cluster");
@@ -351,7 +423,7 @@ class PastedRowsTest {
     }
 
     private Result paste(FormField list, String rows, String text) {
-        return pasted.paste(list, rows(rows), text, null, Set.of());
+        return pasted.paste(list, rows(rows), text, null, Set.of(), Reading.AUTOMATIC);
     }
 
     private static ArrayNode rows(String json) {

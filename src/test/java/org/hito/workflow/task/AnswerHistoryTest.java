@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.form.ListIds;
 import org.hito.workflow.region.FormRole;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
@@ -166,7 +167,8 @@ class AnswerHistoryTest {
     private Instant submit(UUID author, String form, String json) {
         Instant at = Instant.EPOCH.plusSeconds(entries.size());
         ObjectNode data = (ObjectNode) JsonMapper.shared().readTree(json.replace('\'', '"'));
-        entries.add(new FormEntry(UUID.randomUUID(), "", "", "", "", form, "", 1, "", null, data, author, at, false));
+        entries.add(new FormEntry(
+                UUID.randomUUID(), "", "", "", "", form, "", 1, "", null, data, author, at, false, ListIds.NONE));
         return at;
     }
 

@@ -19,8 +19,8 @@ import org.hito.platform.idempotency.Idempotency;
 import org.hito.platform.past.TodayOnly;
 import org.hito.workflow.draft.FormDraftViews;
 import org.hito.workflow.draft.Merged;
-import org.hito.workflow.prefill.AttachmentReuse;
 import org.hito.workflow.step.StepDraft;
+import org.hito.workflow.task.FormSubmission;
 import org.hito.workflow.task.LateInput;
 import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.TaskBrowserForm;
@@ -144,8 +144,8 @@ class StepDraftPages {
 
     /** What the form itself would reject. Rules that depend on earlier steps apply when the step is completed. */
     private static List<FieldError> errors(PreparedForm form, MultiValueMap<String, String> typed) {
-        ObjectNode answers =
-                AttachmentReuse.apply(form.schema(), TypedForm.of(form, typed).data());
+        ObjectNode answers = FormSubmission.withImpliedAnswers(
+                form.schema(), TypedForm.of(form, typed).data());
         return FormDataValidator.check(form.schema(), answers, form.initial(), FormDataValidator.Mode.COMPLETE)
                 .errors();
     }

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.hito.form.FormField;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
+import org.hito.form.ListIds;
 import org.hito.workflow.task.TaskForms.PreparedForm;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -31,8 +32,8 @@ class ManyMattersTest {
         ObjectNode ticked = JsonMapper.shared().createObjectNode();
         ticked.putArray("items").add("a").add("c");
 
-        PreparedForm fewer =
-                new PreparedForm(null, schema, ticked, ticked, null, Map.of()).offeringFirst("items", 2, "Dos de tres");
+        PreparedForm fewer = new PreparedForm(null, schema, ticked, ticked, null, Map.of(), ListIds.NONE)
+                .offeringFirst("items", 2, "Dos de tres");
 
         FormField items = fewer.schema().field("items").orElseThrow();
         assertThat(items.options()).isEqualTo(waiting.subList(0, 2));

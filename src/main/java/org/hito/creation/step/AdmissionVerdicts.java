@@ -6,16 +6,14 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.form.FormField;
-import org.hito.form.GridView;
+import org.hito.form.FormListView;
 import org.hito.organisation.enrolment.AdmissionPreview;
 import org.hito.organisation.enrolment.Eligibility;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.OrganisationFacts;
-import org.hito.organisation.sheet.OrganisationRowsReader;
 import org.hito.platform.NameNormaliser;
-import org.hito.spreadsheet.upload.UploadedFile;
-import org.hito.workflow.task.GridRows;
+import org.hito.workflow.list.ParticipantVerdicts;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -24,29 +22,22 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Supports the editable tables of organisations in the phase forms: imports rows from a spreadsheet, and shows for each row
- * whether the organisation is eligible to participate.
+ * Shows for each row in a phase form's list of organisations whether it is eligible to participate.
  */
 @Component
-class ParticipantGridRows implements GridRows {
+class AdmissionVerdicts implements ParticipantVerdicts {
 
-    private final OrganisationRowsReader reader;
     private final AdmissionPreview admission;
     private final MessageSource messages;
 
-    ParticipantGridRows(OrganisationRowsReader reader, AdmissionPreview admission, MessageSource messages) {
-        this.reader = reader;
+    AdmissionVerdicts(AdmissionPreview admission, MessageSource messages) {
+
         this.admission = admission;
         this.messages = messages;
     }
 
     @Override
-    public GridRows.Imported read(FormField list, JsonNode existing, UploadedFile file) {
-        return reader.read(list, existing, file);
-    }
-
-    @Override
-    public Map<Integer, GridView.Verdict> verdicts(UUID initiative, FormField list, JsonNode rows) {
+    public Map<Integer, FormListView.Verdict> of(UUID initiative, FormField list, JsonNode rows) {
         boolean firmsOnly = FormField.flatten(list.children()).stream()
                 .noneMatch(it -> it.key().equals("kind"));
         List<OrganisationFacts> facts =
@@ -56,7 +47,7 @@ class ParticipantGridRows implements GridRows {
                 facts.stream()
                         .filter(it -> !NameNormaliser.of(it.name()).isEmpty())
                         .toList());
-        Map<Integer, GridView.Verdict> verdicts = new HashMap<>();
+        Map<Integer, FormListView.Verdict> verdicts = new HashMap<>();
         for (int i = 0; i < facts.size(); i++) {
             AdmissionPreview.Outcome outcome = outcomes.get(facts.get(i));
             if (outcome != null) {
@@ -87,7 +78,7 @@ class ParticipantGridRows implements GridRows {
                 .orElse(null);
     }
 
-    private GridView.Verdict verdict(AdmissionPreview.Outcome outcome) {
+    private FormListView.Verdict verdict(AdmissionPreview.Outcome outcome) {
         List<String> reasons = outcome.reasons().stream()
                 .map(code -> text("grid.reason." + code, Eligibility.messageKey(code)))
                 .toList();
@@ -97,7 +88,7 @@ class ParticipantGridRows implements GridRows {
                     case INCOMPLETE, REQUESTED, TO_DECIDE -> "warm";
                     case NOT_ELIGIBLE, DECLINED, DROPPED, LEFT -> "bad";
                 };
-        return new GridView.Verdict(
+        return new FormListView.Verdict(
                 text("grid.verdict." + outcome.status(), "status." + outcome.status()), tone, reasons);
     }
 

@@ -1,0 +1,90 @@
+package org.hito.form;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a page shows with a list that takes pasted and carried rows.
+ *
+ * @param verdicts by row index; a row that is not assessed has none
+ * @param origins by row index, the title of the form that a row was carried from
+ * @param offers the rows of earlier forms that the list does not have
+ * @param expectsAll whether the list usually has all of them, so that a missing one is worth showing
+ * @param report the result of adding rows in this request, if any were
+ */
+public record FormListView(
+        Map<Integer, Verdict> verdicts,
+        Map<Integer, String> origins,
+        List<Offers> offers,
+        boolean expectsAll,
+        @Nullable Report report) {
+
+    /** @param tone {@code good}, {@code warm} or {@code bad} */
+    public record Verdict(String label, String tone, List<String> reasons) {}
+
+    /**
+     * The rows of one source.
+     *
+     * @param more how many further rows it has
+     */
+    public record Offers(String source, boolean drafted, List<Offer> rows, int more) {}
+
+    /** @param details its other values, to tell it from a row of the same name */
+    public record Offer(String id, String name, String details) {}
+
+    /**
+     * @param pasted the text that could not be taken, so that the user can correct it
+     * @param before the earlier rows, with which the page can undo the addition; null if it cannot
+     */
+    public record Report(
+            boolean failed, List<String> messages, String pasted, @Nullable String before, @Nullable Reading reading) {}
+
+    /**
+     * How a paste was read. The page sends it back with its user's corrections.
+     *
+     * @param cell the name of the cell into which it was pasted, or empty
+     */
+    public record Reading(String text, String cell, boolean headed, boolean replaces, List<Column> columns) {
+
+        public boolean hasUnusedColumns() {
+            return columns.stream().anyMatch(it -> !it.name.isEmpty() && it.key.isEmpty());
+        }
+    }
+
+    /**
+     * @param name empty if it has no data
+     * @param key of its field; empty if it was not used
+     */
+    public record Column(String name, String key) {}
+
+    public @Nullable Verdict verdict(int row) {
+        return verdicts.get(row);
+    }
+
+    public @Nullable String origin(int row) {
+        return origins.get(row);
+    }
+
+    /** The number of rows with each verdict. */
+    public Map<String, Long> totals() {
+        return count(verdicts.values().stream().map(Verdict::label));
+    }
+
+    /** The number of rows from each form. */
+    public Map<String, Long> carried() {
+        return count(origins.values().stream());
+    }
+
+    public int offered() {
+        return offers.stream().mapToInt(it -> it.rows.size() + it.more).sum();
+    }
+
+    private static Map<String, Long> count(Stream<String> texts) {
+        return texts.collect(Collectors.groupingBy(Function.identity(), TreeMap::new, Collectors.counting()));
+    }
+}

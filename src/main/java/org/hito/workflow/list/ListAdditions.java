@@ -1,0 +1,175 @@
+package org.hito.workflow.list;
+
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.command.FormVersion;
+import org.hito.form.CarriedList;
+import org.hito.form.FormField;
+import org.hito.form.FormListView;
+import org.hito.form.FormListView.Report;
+import org.hito.form.FormSchema;
+import org.hito.form.HiddenFields;
+import org.hito.form.HtmlFormDecoder;
+import org.hito.form.HtmlFormEncoder;
+import org.hito.platform.BadInput;
+import org.hito.platform.ProblemException;
+import org.hito.spreadsheet.upload.UploadedFile;
+import org.hito.workflow.paste.PastedRows;
+import org.hito.workflow.prefill.EarlierAnswers;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+import org.springframework.util.MultiValueMap;
+import org.springframework.web.multipart.MultipartFile;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Adds pasted, imported and ticked rows to the parameters of a form's page, and undoes that. They are validated with the form,
+ * like typed rows. Adding rows never submits the form: the user sees them first.
+ */
+@Component
+public class ListAdditions {
+
+    /** Prefix of the parameter with a list's spreadsheet, which is not stored as a document. */
+    public static final String FILE = "_sheet.";
+
+    private static final String REPORT = ListAdditions.class.getName() + ".";
+
+    private final PastedRows pastedRows;
+    private final EarlierAnswers earlierAnswers;
+    private final MessageSource messages;
+    private final HttpServletRequest request;
+
+    ListAdditions(
+            PastedRows pastedRows, EarlierAnswers earlierAnswers, MessageSource messages, HttpServletRequest request) {
+        this.pastedRows = pastedRows;
+        this.earlierAnswers = earlierAnswers;
+        this.messages = messages;
+        this.request = request;
+    }
+
+    public void apply(
+            FormSchema schema,
+            ObjectNode initial,
+            MultiValueMap<String, String> params,
+            MultiValueMap<String, MultipartFile> files,
+            @Nullable UUID initiative) {
+        if ("discard".equals(params.getFirst(HtmlFormDecoder.ACTION))) {
+            return;
+        }
+        boolean reported = false;
+        for (FormField list : schema.lists()) {
+            MultipartFile file = files.getFirst(FILE + list.path());
+            ListRequest asked = new ListRequest(list, params, file == null || file.isEmpty() ? null : file);
+            Report report = null;
+            if (asked.carries() || asked.pastes() || asked.pressed("undo")) {
+                report = add(asked, HtmlFormDecoder.rows(schema, list, params, initial), initiative);
+            } else if (asked.settles()) {
+                report = droppedValues(list, HtmlFormDecoder.rows(schema, list, params, initial));
+            }
+            if (report != null) {
+                request.setAttribute(REPORT + list.path(), report);
+                reported = true;
+            }
+        }
+        if (reported) {
+            params.set(HtmlFormDecoder.ACTION, "refresh");
+        }
+    }
+
+    /** What the current request has done to a list. */
+    @Nullable
+    Report report(FormField list) {
+        return (Report) request.getAttribute(REPORT + list.path());
+    }
+
+    /** Changes nothing unless all of it succeeds. */
+    private Report add(ListRequest asked, ArrayNode shown, @Nullable UUID initiative) {
+        try {
+            ArrayNode before = asked.earlierRows().orElse(shown);
+            if (asked.pressed("undo")) {
+                write(asked, before);
+                return new Report(false, List.of(text("list.undone")), "", null, null);
+            }
+            Optional<CarriedRows> carried = CarriedList.of(asked.list())
+                    .filter(it -> asked.list().hasOwnRows())
+                    .flatMap(list -> Optional.ofNullable(initiative)
+                            .map(it -> new CarriedRows(
+                                    list, earlierAnswers.of(it, form -> form).rows(list))));
+            ArrayNode rows = before.deepCopy();
+            List<String> lines = new ArrayList<>();
+            if (asked.carries()) {
+                int added = carried.map(it -> it.add(asked.carriedIds(), rows)).orElse(0);
+                if (added == 0) {
+                    throw new BadInput("problem.list-nothing-ticked");
+                }
+                lines.add(text("list.carried", added));
+            }
+            carried.ifPresent(it -> it.addWordings(rows));
+            PastedRows.Result result =
+                    asked.pastes() ? paste(asked, rows) : new PastedRows.Result(rows, List.of(), null);
+            carried.ifPresent(it -> it.completeNew(result.rows()));
+            lines.addAll(result.messages());
+            write(asked, result.rows());
+            return new Report(false, lines, "", before.toString(), reading(asked, result.source()));
+        } catch (ProblemException problem) {
+            return new Report(true, List.of(text(problem.messageKey(), problem.args())), asked.text(), null, null);
+        }
+    }
+
+    private PastedRows.Result paste(ListRequest asked, ArrayNode rows) {
+        MultipartFile file = asked.file();
+        if ((file == null) == asked.text().isBlank()) {
+            throw new BadInput("problem.list-source");
+        }
+        return file == null
+                ? pastedRows.paste(asked.list(), rows, asked.text(), asked.anchor(), asked.ticked(), asked.reading())
+                : pastedRows.importFile(asked.list(), rows, UploadedFile.of(file), asked.ticked());
+    }
+
+    private static void write(ListRequest asked, ArrayNode rows) {
+        HtmlFormEncoder.replace(asked.list(), rows, asked.params(), LocaleContextHolder.getLocale());
+    }
+
+    private static FormListView.@Nullable Reading reading(ListRequest asked, PastedRows.@Nullable Source source) {
+        return source == null
+                ? null
+                : new FormListView.Reading(
+                        source.text(),
+                        asked.cell(),
+                        source.headed(),
+                        asked.reading().replaces(),
+                        source.columns().stream()
+                                .map(it -> new FormListView.Column(it.name(), it.key()))
+                                .toList());
+    }
+
+    /** The answer about an unknown choice can hide fields that have pasted values. Null if it hides none. */
+    private @Nullable Report droppedValues(FormField list, ArrayNode rows) {
+        List<String> lines = new ArrayList<>();
+        for (int i = 0; i < rows.size(); i++) {
+            ObjectNode row = (ObjectNode) rows.get(i);
+            for (FormField field : HiddenFields.in(list, row)) {
+                JsonNode value = row.path(field.key());
+                if (!FormVersion.isEmpty(value) && !field.preselected().equals(Optional.of(value))) {
+                    lines.add(text(
+                            "list.dropped",
+                            i + 1,
+                            field.label(),
+                            value.isNumber() ? value.decimalValue() : value.asString("")));
+                }
+            }
+        }
+        return lines.isEmpty() ? null : new Report(false, lines, "", null, null);
+    }
+
+    private String text(String key, Object... args) {
+        return messages.getMessage(key, args, LocaleContextHolder.getLocale());
+    }
+}

@@ -1,0 +1,106 @@
+package org.hito.workflow.list;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.hito.form.FormField;
+import org.hito.form.HtmlFormDecoder;
+import org.hito.form.RowRule;
+import org.hito.platform.BadInput;
+import org.hito.workflow.paste.PastedRows;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.MultiValueMap;
+import org.springframework.web.multipart.MultipartFile;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+
+/** What a page's request asks of one of its lists. The names are those of {@code templates/form/list-additions.html}. */
+record ListRequest(FormField list, MultiValueMap<String, String> params, @Nullable MultipartFile file) {
+
+    /** The parameter with the name of the cell into which the user pasted. */
+    private static final String CELL = "_cell";
+
+    private static final Pattern CELL_NAME = Pattern.compile(".*\\[(\\d{1,3})]\\.(\\w+)");
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .build();
+
+    boolean pressed(String button) {
+        return (button + ":" + list.path()).equals(params.getFirst(HtmlFormDecoder.ACTION));
+    }
+
+    boolean carries() {
+        return !all("_carry.").isEmpty() || pressed("carry");
+    }
+
+    boolean pastes() {
+        return file != null || !text().isBlank() || pressed("import");
+    }
+
+    /** Whether the user has said what an unknown choice means. */
+    boolean settles() {
+        return params.entrySet().stream()
+                .filter(it -> it.getKey().startsWith("_meant." + list.path() + "."))
+                .anyMatch(it -> !String.join("", it.getValue()).isEmpty());
+    }
+
+    Set<String> carriedIds() {
+        return new HashSet<>(all("_carry."));
+    }
+
+    Set<String> ticked() {
+        return Set.copyOf(all("_tick."));
+    }
+
+    String text() {
+        return String.join("", all(pressed("reread") ? "_text." : "_pasted."));
+    }
+
+    String cell() {
+        List<String> names = pressed("reread") ? all("_anchor.") : params.getOrDefault(CELL, List.of());
+        return names.stream()
+                .filter(it -> it.startsWith(list.path() + "["))
+                .findFirst()
+                .orElse("");
+    }
+
+    PastedRows.@Nullable Anchor anchor() {
+        Matcher name = CELL_NAME.matcher(cell());
+        return name.matches() ? new PastedRows.Anchor(Integer.parseInt(name.group(1)), name.group(2)) : null;
+    }
+
+    PastedRows.Reading reading() {
+        return pressed("reread")
+                ? new PastedRows.Reading(
+                        all("_column."),
+                        !all("_headed.").isEmpty(),
+                        !all("_replace.").isEmpty())
+                : PastedRows.Reading.AUTOMATIC;
+    }
+
+    /** The rows before the last addition, if the user wants to undo it or to have it read again. */
+    Optional<ArrayNode> earlierRows() {
+        if (!pressed("undo") && !pressed("reread")) {
+            return Optional.empty();
+        }
+        try {
+            JsonNode rows = JSON.readTree(String.join("", all("_before.")));
+            if (rows instanceof ArrayNode array && rows.size() <= RowRule.MAX_ROWS + 1) {
+                return Optional.of(array);
+            }
+        } catch (JacksonException damaged) {
+            throw new BadInput("problem.list-undo");
+        }
+        throw new BadInput("problem.list-undo");
+    }
+
+    private List<String> all(String prefix) {
+        return params.getOrDefault(prefix + list.path(), List.of());
+    }
+}

@@ -1,0 +1,12 @@
+package org.hito.workflow.prefill;
+
+import java.util.Optional;
+import java.util.UUID;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Supplies what a team has written in a step that it has not completed. */
+public interface DraftAnswerSource {
+
+    /** The drafted answers with an id in each row. Empty if there is no draft, or the current user is not in the team. */
+    Optional<ObjectNode> drafted(UUID initiative, String form);
+}

@@ -1,0 +1,151 @@
+package org.hito.workflow.prefill;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.form.CarriedList;
+import org.hito.initiative.Team;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.RequestCache;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Reads the answers that the properties {@code from} and {@code offers} name, such as {@code identify-markets.markets}. */
+@Component
+public class EarlierAnswers {
+
+    private final List<FormAnswerSource> sources;
+    private final DraftAnswerSource drafts;
+    private final Map<String, RecordSource> records;
+    private final Team team;
+    private final CurrentUser currentUser;
+    private final MessageSource messages;
+
+    EarlierAnswers(
+            List<FormAnswerSource> sources,
+            DraftAnswerSource drafts,
+            List<RecordSource> records,
+            Team team,
+            CurrentUser currentUser,
+            MessageSource messages) {
+        this.sources = sources;
+        this.drafts = drafts;
+        this.records = records.stream().collect(Collectors.toMap(RecordSource::name, it -> it));
+        this.team = team;
+        this.currentUser = currentUser;
+        this.messages = messages;
+    }
+
+    /** @param formTitle returns a form's title in the user's language, given its id */
+    public Reader of(UUID initiative, UnaryOperator<String> formTitle) {
+        return new Reader(initiative, formTitle);
+    }
+
+    /** The answers of one initiative. It loads each form once. */
+    public final class Reader {
+
+        private final UUID initiative;
+        private final UnaryOperator<String> formTitle;
+        private final Map<String, Optional<ObjectNode>> submitted = new HashMap<>();
+        private final Map<String, Optional<ObjectNode>> drafted = new HashMap<>();
+
+        private Reader(UUID initiative, UnaryOperator<String> formTitle) {
+            this.initiative = initiative;
+            this.formTitle = formTitle;
+        }
+
+        /** A submitted answer. Inside a list, that of the first row. */
+        JsonNode first(String from) {
+            JsonNode found = submitted(from).<JsonNode>map(it -> it).orElse(MissingNode.getInstance());
+            for (String key : keys(from)) {
+                found = (found.isArray() ? found.path(0) : found).path(key);
+            }
+            return found;
+        }
+
+        /** The texts of a column in all its rows, drafted ones included. */
+        public List<String> texts(String from) {
+            return Stream.concat(submitted(from).stream(), drafted(from).stream())
+                    .flatMap(it -> texts(it, from))
+                    .toList();
+        }
+
+        /** The same in these answers of its form. */
+        public Stream<String> texts(JsonNode answers, String from) {
+            return all(answers, keys(from)).map(it -> it.stringValue("").strip());
+        }
+
+        /** The rows that a list can take from submitted forms. */
+        List<CarriedList.Row> submittedRows(CarriedList list) {
+            return list.rows(sourceRows(list, false).toList());
+        }
+
+        /** The same, followed by those that only drafts have. */
+        public List<CarriedList.Row> rows(CarriedList list) {
+            return list.rows(Stream.concat(sourceRows(list, false), sourceRows(list, true))
+                    .toList());
+        }
+
+        public String title(String from) {
+            return records.containsKey(form(from))
+                    ? messages.getMessage("list.source." + form(from), null, LocaleContextHolder.getLocale())
+                    : formTitle.apply(form(from));
+        }
+
+        private Stream<CarriedList.SourceRows> sourceRows(CarriedList list, boolean fromDrafts) {
+            return list.sources().stream().flatMap(from -> (fromDrafts ? drafted(from) : submitted(from))
+                    .stream()
+                            .map(it -> it.at("/" + String.join("/", keys(from))))
+                            .map(it -> new CarriedList.SourceRows(from, it, fromDrafts)));
+        }
+
+        private Optional<ObjectNode> submitted(String from) {
+            return submitted.computeIfAbsent(form(from), this::load);
+        }
+
+        /** A chamber can give a step to anybody, so records need their own check. */
+        private Optional<ObjectNode> load(String form) {
+            RecordSource source = records.get(form);
+            if (source == null) {
+                return sources.stream()
+                        .flatMap(it -> it.givenWithRowIds(initiative, form).stream())
+                        .findFirst();
+            }
+            return RequestCache.read(new RecordsOf(initiative, form), () -> Optional.ofNullable(
+                            currentUser.get().person())
+                    .filter(it -> team.has(initiative, it))
+                    .map(it -> source.answers(initiative)));
+        }
+
+        private Optional<ObjectNode> drafted(String from) {
+            return drafted.computeIfAbsent(form(from), form -> drafts.drafted(initiative, form));
+        }
+    }
+
+    private record RecordsOf(UUID initiative, String source) {}
+
+    /** The id of the form that a property names. */
+    public static String form(String from) {
+        return from.split("\\.", -1)[0];
+    }
+
+    private static List<String> keys(String from) {
+        return Stream.of(from.split("\\.")).skip(1).toList();
+    }
+
+    private static Stream<JsonNode> all(JsonNode answers, List<String> keys) {
+        if (answers.isArray()) {
+            return answers.valueStream().flatMap(it -> all(it, keys));
+        }
+        return keys.isEmpty() ? Stream.of(answers) : all(answers.path(keys.get(0)), keys.subList(1, keys.size()));
+    }
+}

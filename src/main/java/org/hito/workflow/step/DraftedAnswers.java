@@ -1,0 +1,32 @@
+package org.hito.workflow.step;
+
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.platform.CurrentUser;
+import org.hito.workflow.draft.Draft;
+import org.hito.workflow.prefill.DraftAnswerSource;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Lets a team's later steps offer the rows that it has only drafted so far. */
+@Component
+class DraftedAnswers implements DraftAnswerSource {
+
+    private final StepDraftTable table;
+    private final CurrentUser currentUser;
+    private final JsonMapper json;
+
+    DraftedAnswers(StepDraftTable table, CurrentUser currentUser, JsonMapper json) {
+        this.table = table;
+        this.currentUser = currentUser;
+        this.json = json;
+    }
+
+    @Override
+    public Optional<ObjectNode> drafted(UUID initiative, String form) {
+        return Optional.ofNullable(currentUser.get().person())
+                .flatMap(person -> table.ofTeam(initiative, form, person))
+                .map(it -> Draft.rowIds(it.mergeState()).identify((ObjectNode) json.readTree(it.data())));
+    }
+}
