@@ -218,6 +218,8 @@ async function usedOfTabler(esbuild, words) {
     css: [{ raw: whole }],
     defaultExtractor: (text) => text.match(/[\w-]+/g) || [],
     safelist: { standard: ["html", "body", "dialog"], greedy: [/data-bs-theme/] },
+    // No page uses Tabler's steps, and one of their selectors makes browsers restyle a whole form at each keystroke.
+    blocklist: ["steps"],
     variables: true,
   });
   return purged.css;
