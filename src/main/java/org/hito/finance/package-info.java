@@ -24,6 +24,7 @@
             "spreadsheet :: value",
             "workflow :: correction",
             "workflow :: deadline",
+            "workflow :: prefill",
             "workflow :: task"
         })
 @Tables(

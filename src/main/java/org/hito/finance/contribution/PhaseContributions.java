@@ -3,6 +3,7 @@ package org.hito.finance.contribution;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -48,6 +49,7 @@ public class PhaseContributions {
      * A resource as entered in phase III. {@link PledgeTerms} describes the components.
      *
      * @param inKind null for cash
+     * @param rowId that of its row in the form, which a carried row shares with its pledge; empty if it has none
      */
     public record SecuredResource(
             String contributor,
@@ -58,7 +60,21 @@ public class PhaseContributions {
             ContributionStatus status,
             @Nullable LocalDate from,
             LocalDate until,
-            String purpose) {
+            String purpose,
+            String rowId) {
+
+        public SecuredResource(
+                String contributor,
+                ContributionSource source,
+                @Nullable InKind inKind,
+                BigDecimal amount,
+                String currency,
+                ContributionStatus status,
+                @Nullable LocalDate from,
+                LocalDate until,
+                String purpose) {
+            this(contributor, source, inKind, amount, currency, status, from, until, purpose, "");
+        }
 
         /** Money that may be used from a past day on was pledged, and if so received, by that day. */
         PledgeTerms by(UUID organisation, LocalDate today) {
@@ -117,7 +133,11 @@ public class PhaseContributions {
         List<PledgeTerms> promises = securedResources.stream()
                 .map(it -> it.by(organisation(participants.get(it.contributor())), calendar.today()))
                 .toList();
-        replacements.syncPhaseThree(initiative, promises);
+        Map<String, String> purposesById = new HashMap<>();
+        securedResources.stream()
+                .filter(it -> !it.rowId().isEmpty())
+                .forEach(it -> purposesById.put(it.rowId(), it.purpose()));
+        replacements.syncPhaseThree(initiative, promises, purposesById);
     }
 
     /** The contributions of phase III whose row can be removed in spite of receipts, because the restored pledge keeps them. */

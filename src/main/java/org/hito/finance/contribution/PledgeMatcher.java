@@ -11,7 +11,8 @@ import org.hito.platform.NameNormaliser;
 
 /**
  * Decides which pledge of phase I each cash row of phase III replaces. A row replaces at most one pledge, and a pledge is
- * replaced at most once. The same purpose decides first, then the nearest amount, and then the order of the lists.
+ * replaced at most once. A row replaces the pledge that it was carried from. Otherwise the same purpose decides first, then
+ * the nearest amount, and then the order of the lists.
  *
  * @param fits whether the row (its second argument) can replace the pledge at all
  */
@@ -21,6 +22,7 @@ public record PledgeMatcher<T>(Function<T, String> purpose, Function<T, BigDecim
     public record Match<T>(T pledge, T row, boolean guessed) {}
 
     private enum Wording {
+        CARRIED,
         SAME,
         /** A row's purpose has less room than a commitment's description, so it may be only its first words. */
         SHORTENED,
@@ -30,10 +32,15 @@ public record PledgeMatcher<T>(Function<T, String> purpose, Function<T, BigDecim
     private record Candidate(int pledge, int row, Wording wording, BigDecimal difference) {}
 
     public List<Match<T>> match(List<T> pledges, List<T> rows) {
+        return match(pledges, rows, (pledge, row) -> false);
+    }
+
+    /** @param carried whether the row (its second argument) was carried from the pledge */
+    public List<Match<T>> match(List<T> pledges, List<T> rows, BiPredicate<T, T> carried) {
         List<Match<T>> matches = new ArrayList<>();
         BitSet usedPledges = new BitSet();
         BitSet usedRows = new BitSet();
-        for (Candidate it : bestFirst(pledges, rows)) {
+        for (Candidate it : bestFirst(pledges, rows, carried)) {
             if (!usedPledges.get(it.pledge()) && !usedRows.get(it.row())) {
                 usedPledges.set(it.pledge());
                 usedRows.set(it.row());
@@ -45,7 +52,7 @@ public record PledgeMatcher<T>(Function<T, String> purpose, Function<T, BigDecim
         return matches;
     }
 
-    private List<Candidate> bestFirst(List<T> pledges, List<T> rows) {
+    private List<Candidate> bestFirst(List<T> pledges, List<T> rows, BiPredicate<T, T> carried) {
         List<String> pledgePurposes = purposes(pledges);
         List<String> rowPurposes = purposes(rows);
         List<Candidate> candidates = new ArrayList<>();
@@ -53,8 +60,10 @@ public record PledgeMatcher<T>(Function<T, String> purpose, Function<T, BigDecim
             for (int r = 0; r < rows.size(); r++) {
                 if (fits.test(pledges.get(p), rows.get(r))) {
                     BigDecimal difference = amount.apply(pledges.get(p)).subtract(amount.apply(rows.get(r)));
-                    candidates.add(
-                            new Candidate(p, r, wording(pledgePurposes.get(p), rowPurposes.get(r)), difference.abs()));
+                    Wording wording = carried.test(pledges.get(p), rows.get(r))
+                            ? Wording.CARRIED
+                            : wording(pledgePurposes.get(p), rowPurposes.get(r));
+                    candidates.add(new Candidate(p, r, wording, difference.abs()));
                 }
             }
         }

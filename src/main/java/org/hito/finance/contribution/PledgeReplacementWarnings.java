@@ -1,5 +1,6 @@
 package org.hito.finance.contribution;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.hito.finance.contribution.PledgeMatcher.Match;
 import org.hito.organisation.register.Organisations;
@@ -21,7 +22,9 @@ class PledgeReplacementWarnings {
         this.amounts = amounts;
     }
 
-    void check(List<FormPledge> pledges, List<FormPledge> rows, List<Match<FormPledge>> matches) {
+    void check(
+            List<FormPledge> pledges, List<FormPledge> rows, List<Match<FormPledge>> matches, CarriedPledges carried) {
+        checkDetached(pledges, rows, matches, carried);
         for (Match<FormPledge> it : matches) {
             List<FormPledge> fitting =
                     pledges.stream().filter(it.row()::isSameCash).toList();
@@ -34,13 +37,30 @@ class PledgeReplacementWarnings {
                             > competing;
             boolean choiceMatters = fitting.size() > competing
                     || (it.guessed() && (fitting.size() > 1 || it.pledge().hasReceipts()) && competing > 1);
-            if (changes && choiceMatters) {
+            if (changes && choiceMatters && !carried.connects(it.pledge(), it.row())) {
                 askWhich(it.pledge().terms(), it.row().terms());
             }
             Contribution stored = it.pledge().stored();
             if (stored != null && it.pledge().hasReceipts()) {
                 checkReceived(stored, it.row().terms());
             }
+        }
+    }
+
+    /** A carried row whose contributor or currency was changed is other money, so its pledge counts as well. */
+    private void checkDetached(
+            List<FormPledge> pledges, List<FormPledge> rows, List<Match<FormPledge>> matches, CarriedPledges carried) {
+        List<FormPledge> left = new ArrayList<>(pledges);
+        matches.forEach(it -> left.remove(it.pledge()));
+        for (FormPledge pledge : left) {
+            rows.stream()
+                    .filter(row -> row.stored() == null && carried.connects(pledge, row) && !pledge.isSameCash(row))
+                    .findFirst()
+                    .ifPresent(row -> warnings.raise(
+                            "PLEDGE_NOT_REPLACED",
+                            row.terms().purpose(),
+                            organisations.name(pledge.terms().organisation()),
+                            amounts.of(pledge.terms().amount(), pledge.terms().currency())));
         }
     }
 

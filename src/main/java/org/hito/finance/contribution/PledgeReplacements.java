@@ -6,6 +6,7 @@ import static org.hito.finance.contribution.PhaseContributions.OF_PHASE_THREE;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
@@ -13,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.finance.contribution.Contributions.Unmatched;
 import org.hito.finance.contribution.PledgeMatcher.Match;
+import org.hito.workflow.task.FormEntries;
 import org.springframework.stereotype.Component;
 
 /**
@@ -35,16 +37,19 @@ class PledgeReplacements {
     private final ContributionTable table;
     private final PhaseOnePledges phaseOne;
     private final PledgeReplacementWarnings warnings;
+    private final FormEntries entries;
 
     PledgeReplacements(
             Contributions contributions,
             ContributionTable table,
             PhaseOnePledges phaseOne,
-            PledgeReplacementWarnings warnings) {
+            PledgeReplacementWarnings warnings,
+            FormEntries entries) {
         this.contributions = contributions;
         this.table = table;
         this.phaseOne = phaseOne;
         this.warnings = warnings;
+        this.entries = entries;
     }
 
     void syncPhaseOne(UUID initiative, Collection<PledgeTerms> submitted) {
@@ -57,12 +62,15 @@ class PledgeReplacements {
         contributions.dropUnused(unmatched.stored());
         List<FormPledge> absent =
                 unmatched.rows().stream().map(FormPledge::notStored).toList();
-        new Reconciliation(initiative, absent, rows, List.of()).run(MATCHER.match(absent, rows));
+        CarriedPledges carried = CarriedPledges.stored(entries, initiative);
+        new Reconciliation(initiative, absent, rows, List.of())
+                .run(MATCHER.match(absent, rows, carried::connects), carried);
     }
 
-    void syncPhaseThree(UUID initiative, Collection<PledgeTerms> submitted) {
+    /** @param purposesById those of the cash rows, by the id of each row that has one */
+    void syncPhaseThree(UUID initiative, Collection<PledgeTerms> submitted, Map<String, String> purposesById) {
         List<FormPledge> replaced = new ArrayList<>(phaseOne.replaced(initiative));
-        List<Match<FormPledge>> before = MATCHER.match(replaced, storedRows(initiative));
+        List<Match<FormPledge>> before = storedMatches(initiative, replaced);
         removeRecordedAgain(initiative, replaced, before);
         Unmatched unmatched = contributions.updateListed(initiative, null, OF_PHASE_THREE, submitted);
         List<FormPledge> rows = Stream.concat(
@@ -70,12 +78,13 @@ class PledgeReplacements {
                                 .filter(row -> unmatched.stored().stream().noneMatch(row::isStoredAs)),
                         unmatched.rows().stream().map(FormPledge::notStored))
                 .toList();
-        new Reconciliation(initiative, replaced, rows, unmatched.stored()).run(before);
+        new Reconciliation(initiative, replaced, rows, unmatched.stored())
+                .run(before, new CarriedPledges(purposesById));
     }
 
     /** The contributions of phase III that replace a pledge which covers their receipts. */
     Set<UUID> restorable(UUID initiative) {
-        return MATCHER.match(phaseOne.replaced(initiative), storedRows(initiative)).stream()
+        return storedMatches(initiative, phaseOne.replaced(initiative)).stream()
                 .filter(it -> stored(it.row())
                                 .fulfilled()
                                 .compareTo(it.pledge().terms().amount())
@@ -97,6 +106,12 @@ class PledgeReplacements {
                 .map(FormPledge::of)
                 .toList();
         MATCHER.match(lost, byHand).stream().filter(it -> !it.guessed()).forEach(it -> replaced.remove(it.pledge()));
+    }
+
+    private List<Match<FormPledge>> storedMatches(UUID initiative, List<FormPledge> replaced) {
+        return replaced.isEmpty()
+                ? List.of()
+                : MATCHER.match(replaced, storedRows(initiative), CarriedPledges.stored(entries, initiative)::connects);
     }
 
     private List<FormPledge> storedRows(UUID initiative) {
@@ -130,10 +145,10 @@ class PledgeReplacements {
         }
 
         /** @param before what replaced the absent pledges until now */
-        void run(List<Match<FormPledge>> before) {
+        void run(List<Match<FormPledge>> before, CarriedPledges carried) {
             before.stream().filter(it -> contributions.isUsed(stored(it.row()))).forEach(this::keepReceipts);
-            List<Match<FormPledge>> matches = MATCHER.match(pledges, rows);
-            warnings.check(pledges, rows, matches);
+            List<Match<FormPledge>> matches = MATCHER.match(pledges, rows, carried::connects);
+            warnings.check(pledges, rows, matches, carried);
             for (Match<FormPledge> it : matches) {
                 pledges.remove(it.pledge());
                 if (it.pledge().hasReceipts()) {

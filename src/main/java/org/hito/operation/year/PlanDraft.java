@@ -2,9 +2,10 @@ package org.hito.operation.year;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -18,6 +19,7 @@ import org.hito.platform.WorkingDays;
 import org.hito.workflow.task.FormEntries;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Prefills an initiative's annual plan. A plan that the council sent back starts from its last version, and the first
@@ -61,16 +63,21 @@ public class PlanDraft {
         this.communityCalendar = communityCalendar;
     }
 
-    public List<YearAction> of(UUID id) {
+    /** @param withoutAxis the ids of the actions whose axis is not known, so that a page asks for it */
+    public record Proposal(List<YearAction> actions, Set<UUID> withoutAxis) {}
+
+    public Proposal of(UUID id) {
         OperatingYear operatingYear = operatingYearRepository.get(id);
         if (operatingYear.goal() != null) {
-            return actions.of(id);
+            return new Proposal(actions.of(id), Set.of());
         }
+        Set<UUID> withoutAxis = new HashSet<>();
         List<YearAction> draft = operatingYearRepository
                 .before(operatingYear)
                 .map(before -> carriedOver(operatingYear, before))
-                .orElseGet(() -> scheduled(operatingYear));
-        return PlanCarryOver.within(draft, operatingYear.first(), operatingYear.last(), workingDays);
+                .orElseGet(() -> scheduled(operatingYear.initiative(), withoutAxis));
+        return new Proposal(
+                PlanCarryOver.within(draft, operatingYear.first(), operatingYear.last(), workingDays), withoutAxis);
     }
 
     private List<YearAction> carriedOver(OperatingYear operatingYear, OperatingYear before) {
@@ -96,29 +103,37 @@ public class PlanDraft {
         return draft;
     }
 
-    private List<YearAction> scheduled(OperatingYear operatingYear) {
-        Map<String, StrategicAxis> axes = new HashMap<>();
-        entries.newest(operatingYear.initiative(), "prioritise-activities").ifPresent(entry -> entry.data()
-                .path("priorities")
-                .forEach(it -> axes.put(word(it, "activity"), StrategicAxis.valueOf(word(it, "axis")))));
+    /** @param withoutAxis receives the actions that have the first axis only because none was found */
+    private List<YearAction> scheduled(UUID initiative, Set<UUID> withoutAxis) {
+        ScheduledAxes axes =
+                new ScheduledAxes(answers(initiative, "prioritise-activities"), answers(initiative, "plan-actions"));
         List<YearAction> draft = new ArrayList<>();
-        entries.newest(operatingYear.initiative(), "schedule-activities").ifPresent(entry -> entry.data()
-                .path("activities")
-                .forEach(it -> draft.add(YearAction.planned(
-                                axes.getOrDefault(word(it, "activity"), StrategicAxis.LEADERSHIP_STRATEGY),
-                                word(it, "activity"),
-                                word(it, "deliverable"),
-                                word(it, "owner"),
-                                LocalDate.parse(word(it, "start")),
-                                LocalDate.parse(word(it, "end")),
-                                false,
-                                null,
-                                word(it, "indicator"))
-                        .startingFrom(
-                                it.path("baseline").isNumber()
-                                        ? it.path("baseline").decimalValue()
-                                        : null))));
+        for (JsonNode row : answers(initiative, "schedule-activities").path("activities")) {
+            Optional<StrategicAxis> axis = axes.of(row);
+            YearAction action = YearAction.planned(
+                            axis.orElse(StrategicAxis.LEADERSHIP_STRATEGY),
+                            word(row, "activity"),
+                            word(row, "deliverable"),
+                            word(row, "owner"),
+                            LocalDate.parse(word(row, "start")),
+                            LocalDate.parse(word(row, "end")),
+                            false,
+                            null,
+                            word(row, "indicator"))
+                    .startingFrom(
+                            row.path("baseline").isNumber()
+                                    ? row.path("baseline").decimalValue()
+                                    : null);
+            draft.add(action);
+            if (axis.isEmpty()) {
+                withoutAxis.add(action.id());
+            }
+        }
         return draft;
+    }
+
+    private JsonNode answers(UUID initiative, String form) {
+        return entries.givenWithRowIds(initiative, form).orElseGet(JsonNodeFactory.instance::objectNode);
     }
 
     private static String word(JsonNode row, String key) {

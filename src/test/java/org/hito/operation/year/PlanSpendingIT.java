@@ -63,6 +63,7 @@ class PlanSpendingIT extends YearTestBase {
         assertThat(context.getBean(PlanDraft.class)
                         .of(UUID.fromString(
                                 read(home + "/years").at("/items/0/id").asString()))
+                        .actions()
                         .get(0)
                         .money())
                 .isEqualByComparingTo("48000000");

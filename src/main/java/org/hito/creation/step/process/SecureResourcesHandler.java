@@ -2,9 +2,11 @@ package org.hito.creation.step.process;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.creation.step.ReceivedMoneyRule;
 import org.hito.finance.contribution.PhaseContributions;
+import org.hito.form.ListIds;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
@@ -37,30 +39,40 @@ class SecureResourcesHandler implements FormHandler<SecureResourcesForm> {
     }
 
     private static List<ReceivedMoneyRule.Promised> promised(SecureResourcesForm form) {
-        return contributions(form).stream()
+        return contributions(form, ListIds.NONE).stream()
                 .map(it -> new ReceivedMoneyRule.Promised(it.contributor(), it.purpose(), it.currency(), it.amount()))
                 .toList();
     }
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, SecureResourcesForm form) {
+        return submitted(task, form, ListIds.NONE);
+    }
+
+    @Override
+    public Map<String, Object> submitted(TaskFacts task, SecureResourcesForm form, ListIds rowIds) {
         contributions.recordResources(
-                task.initiativeId(), form.yearlyBudget(), form.yearsCovered(), contributions(form));
+                task.initiativeId(), form.yearlyBudget(), form.yearsCovered(), contributions(form, rowIds));
         return Map.of();
     }
 
-    private static List<PhaseContributions.SecuredResource> contributions(SecureResourcesForm form) {
-        Stream<PhaseContributions.SecuredResource> cash = stream(form.cash())
-                .map(row -> new PhaseContributions.SecuredResource(
-                        row.contributor(),
-                        row.source(),
-                        null,
-                        row.amount(),
-                        row.currency(),
-                        row.status(),
-                        row.from(),
-                        row.until(),
-                        row.purpose()));
+    private static List<PhaseContributions.SecuredResource> contributions(SecureResourcesForm form, ListIds rowIds) {
+        List<SecureResourcesForm.Cash> rows = stream(form.cash()).toList();
+        Stream<PhaseContributions.SecuredResource> cash = IntStream.range(0, rows.size())
+                .mapToObj(index -> {
+                    SecureResourcesForm.Cash row = rows.get(index);
+                    return new PhaseContributions.SecuredResource(
+                            row.contributor(),
+                            row.source(),
+                            null,
+                            row.amount(),
+                            row.currency(),
+                            row.status(),
+                            row.from(),
+                            row.until(),
+                            row.purpose(),
+                            rowIds.of("cash", index));
+                });
         Stream<PhaseContributions.SecuredResource> inKind = stream(form.inKind())
                 .map(row -> new PhaseContributions.SecuredResource(
                         row.contributor(),
