@@ -1,0 +1,53 @@
+package org.hito.platform.print;
+
+import java.util.List;
+
+/** One part of a {@link PrintDocument}. All its texts are plain text, in which a line break starts a new paragraph. */
+public sealed interface Block {
+
+    /**
+     * @param level 1 for a chapter, down to 3
+     * @param anchor the target of links, unique in the document
+     * @param note a short line below the heading, or empty
+     * @param newPage whether it starts a page on paper
+     */
+    record Heading(int level, String anchor, String text, String note, boolean newPage) implements Block {}
+
+    record Paragraph(Style style, String text) implements Block {}
+
+    /** How a paragraph is set. */
+    enum Style {
+        BODY,
+        /** A statement that stands out, such as a vision. */
+        QUOTE,
+        /** Small print, such as a source or a hint. */
+        NOTE,
+        /** Names what follows, and stays on its page. */
+        LABEL
+    }
+
+    record Bullets(List<String> items) implements Block {}
+
+    /** Large figures, three in a row. */
+    record Figures(List<Figure> items) implements Block {}
+
+    /** @param unit set smaller after the value, or empty */
+    record Figure(String value, String unit, String label) {}
+
+    /** The first cell of a row is its heading. */
+    record Table(List<Column> columns, List<Row> rows) implements Block {}
+
+    /** @param width a percentage; those of a table add up to 100 */
+    record Column(String heading, int width, boolean numeric) {}
+
+    /** @param details longer texts, which stand below the cells across the whole table */
+    record Row(List<String> cells, List<Detail> details) {}
+
+    /** @param label empty if the text explains itself */
+    record Detail(String label, String text) {}
+
+    record Picture(Drawing drawing) implements Block {}
+
+    /** Links to the headings of levels 1 and 2 that follow it. It has no page numbers. */
+    record Contents(String title) implements Block {}
+}
