@@ -53,21 +53,36 @@ public final class AnswerTables {
         }
     }
 
+    /** The arrangement with the answers themselves, for a page that links their files. */
+    public record Arranged(List<Block.Column> columns, List<Row> rows) {}
+
+    /** @param details the answers that stand below the cells, without the empty ones */
+    public record Row(List<FormValue> cells, List<Detail> details) {}
+
+    /** @param label with its punctuation, so that the answer can follow it */
+    public record Detail(String label, FormValue answer) {}
+
     /** @param table a value of the kind {@link FormValue.Kind#TABLE} */
     public static Block.Table of(FormValue table) {
+        Arranged arranged = arrange(table);
+        return new Block.Table(
+                arranged.columns(),
+                arranged.rows().stream().map(AnswerTables::asText).toList());
+    }
+
+    /** @param table a value of the kind {@link FormValue.Kind#TABLE} */
+    public static Arranged arrange(FormValue table) {
         List<Column> all = IntStream.range(0, table.columns().size())
                 .mapToObj(index -> column(table, index))
                 .toList();
         if (all.isEmpty()) {
-            return new Block.Table(List.of(), List.of());
+            return new Arranged(List.of(), List.of());
         }
         List<Column> beside = sideBySide(all);
         List<Column> below = all.stream().filter(it -> !beside.contains(it)).toList();
-        return new Block.Table(
+        return new Arranged(
                 withWidths(beside),
-                IntStream.range(0, table.rows().size())
-                        .mapToObj(row -> row(row, beside, below))
-                        .toList());
+                table.rows().stream().map(row -> row(row, beside, below)).toList());
     }
 
     /** Returns any answer as plain text. */
@@ -87,7 +102,7 @@ public final class AnswerTables {
     private static String labelled(List<FormValue> values) {
         return values.stream()
                 .filter(it -> !it.empty())
-                .map(it -> it.label() + ": " + text(it))
+                .map(it -> leadIn(it.label()) + " " + text(it))
                 .collect(Collectors.joining(" · "));
     }
 
@@ -139,12 +154,24 @@ public final class AnswerTables {
         return sized;
     }
 
-    private static Block.Row row(int row, List<Column> beside, List<Column> below) {
-        return new Block.Row(
-                beside.stream().map(it -> it.texts().get(row)).toList(),
+    private static Row row(List<FormValue> answers, List<Column> beside, List<Column> below) {
+        return new Row(
+                beside.stream().map(it -> answers.get(it.index())).toList(),
                 below.stream()
-                        .filter(it -> !it.texts().get(row).isEmpty())
-                        .map(it -> new Block.Detail(it.heading(), it.texts().get(row)))
+                        .map(it -> new Detail(leadIn(it.heading()), answers.get(it.index())))
+                        .filter(it -> !it.answer().empty())
+                        .toList());
+    }
+
+    private static String leadIn(String label) {
+        return label.isEmpty() || label.endsWith("?") || label.endsWith(":") ? label : label + ":";
+    }
+
+    private static Block.Row asText(Row row) {
+        return new Block.Row(
+                row.cells().stream().map(AnswerTables::text).toList(),
+                row.details().stream()
+                        .map(it -> new Block.Detail(it.label(), text(it.answer())))
                         .toList());
     }
 

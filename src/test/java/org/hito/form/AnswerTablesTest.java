@@ -32,7 +32,7 @@ class AnswerTablesTest {
         assertThat(table.rows())
                 .containsExactly(
                         new Block.Row(
-                                List.of("Cooperativa del Sur", "Grande"), List.of(new Block.Detail("Por qué", why))),
+                                List.of("Cooperativa del Sur", "Grande"), List.of(new Block.Detail("Por qué:", why))),
                         new Block.Row(List.of("Tostadora", "Micro"), List.of()));
     }
 
