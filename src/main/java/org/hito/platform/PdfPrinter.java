@@ -110,6 +110,11 @@ public class PdfPrinter {
             current = remedy.apply(current);
             renderer = renderer(current, begun);
         }
+        String kept = PdfTableStarts.keptTogether(current, renderer.getRootBox());
+        if (!kept.equals(current)) {
+            renderer.close();
+            renderer = renderer(kept, begun);
+        }
         return renderer;
     }
 

@@ -1,9 +1,15 @@
 package org.hito.platform.print;
 
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** One part of a {@link PrintDocument}. All its texts are plain text, in which a line break starts a new paragraph. */
 public sealed interface Block {
+
+    /** The name of its fragment in {@code print/blocks.html}. */
+    default String kind() {
+        return getClass().getSimpleName();
+    }
 
     /**
      * @param level 1 for a chapter, down to 3
@@ -13,7 +19,12 @@ public sealed interface Block {
      */
     record Heading(int level, String anchor, String text, String note, boolean newPage) implements Block {}
 
-    record Paragraph(Style style, String text) implements Block {}
+    record Paragraph(Style style, String text) implements Block {
+
+        public List<String> lines() {
+            return text.lines().filter(it -> !it.isBlank()).toList();
+        }
+    }
 
     /** How a paragraph is set. */
     enum Style {
@@ -29,7 +40,16 @@ public sealed interface Block {
     record Bullets(List<String> items) implements Block {}
 
     /** Large figures, three in a row. */
-    record Figures(List<Figure> items) implements Block {}
+    record Figures(List<Figure> items) implements Block {
+
+        /** Two in each row if there are four, so that none stands alone. */
+        public List<List<Figure>> rows() {
+            int size = items.size() == 4 ? 2 : 3;
+            return IntStream.iterate(0, it -> it < items.size(), it -> it + size)
+                    .mapToObj(it -> items.subList(it, Math.min(items.size(), it + size)))
+                    .toList();
+        }
+    }
 
     /** @param unit set smaller after the value, or empty */
     record Figure(String value, String unit, String label) {}
