@@ -87,15 +87,20 @@ public final class AnswerTables {
 
     /** Returns any answer as plain text. */
     public static String text(FormValue value) {
+        return String.join(value.kind() == FormValue.Kind.TABLE ? "\n" : "; ", lines(value));
+    }
+
+    /** Returns any answer as plain text, with an element for each of its options, files or rows. */
+    public static List<String> lines(FormValue value) {
         return switch (value.kind()) {
-            case ITEMS -> String.join("; ", value.items());
+            case ITEMS -> value.items();
             case DOCUMENTS ->
                 value.documents().stream()
                         .map(it -> it.about().isEmpty() ? it.name() : it.name() + " (" + it.about() + ")")
-                        .collect(Collectors.joining("; "));
-            case TABLE -> value.rows().stream().map(AnswerTables::labelled).collect(Collectors.joining("\n"));
-            case SECTION -> labelled(value.inside());
-            default -> value.text();
+                        .toList();
+            case TABLE -> value.rows().stream().map(AnswerTables::labelled).toList();
+            case SECTION -> List.of(labelled(value.inside()));
+            default -> List.of(value.text());
         };
     }
 

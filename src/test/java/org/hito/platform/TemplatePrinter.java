@@ -1,5 +1,6 @@
 package org.hito.platform;
 
+import org.springframework.context.MessageSource;
 import org.thymeleaf.spring6.SpringTemplateEngine;
 import org.thymeleaf.templateresolver.ClassLoaderTemplateResolver;
 
@@ -20,5 +21,11 @@ public final class TemplatePrinter {
 
     public static PdfPrinter create() {
         return new PdfPrinter(templates());
+    }
+
+    public static PdfPrinter create(MessageSource messages) {
+        SpringTemplateEngine templates = templates();
+        templates.setTemplateEngineMessageSource(messages);
+        return new PdfPrinter(templates);
     }
 }

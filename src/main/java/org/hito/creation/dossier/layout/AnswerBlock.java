@@ -28,7 +28,13 @@ public sealed interface AnswerBlock {
     }
 
     /** Short answers, each beside its label. */
-    record Facts(List<FormValue> answers) implements AnswerBlock {}
+    record Facts(List<FormValue> answers) implements AnswerBlock {
+
+        /** An answer as plain text, with a line for each of its options or files. */
+        public String text(FormValue answer) {
+            return String.join("\n", AnswerTables.lines(answer));
+        }
+    }
 
     record Table(FormValue list) implements AnswerBlock {
 

@@ -29,16 +29,19 @@ final class ChapterBlocks {
     }
 
     /**
-     * Files follow the answers that they support.
+     * Files follow the answers that they support, and need no heading of their own.
      *
      * @param nested whether the values stand under a heading of the chapter
      */
     private void level(List<FormValue> values, boolean nested) {
         List<FormValue> filesLast = values.stream()
-                .sorted(Comparator.comparing(it -> it.kind() == Kind.DOCUMENTS))
+                .sorted(Comparator.comparing(ChapterBlocks::holdsOnlyFiles))
                 .toList();
         for (FormValue value : filesLast) {
-            if (value.kind() == Kind.SECTION) {
+            if (value.kind() == Kind.SECTION && holdsOnlyFiles(value)) {
+                endFacts();
+                level(value.inside(), nested);
+            } else if (value.kind() == Kind.SECTION) {
                 group(value, nested);
             } else if (value.kind() == Kind.TABLE) {
                 heading(headings.label(value), nested);
@@ -53,6 +56,10 @@ final class ChapterBlocks {
         }
     }
 
+    private static boolean holdsOnlyFiles(FormValue value) {
+        return FormValue.flatten(List.of(value)).allMatch(it -> it.kind() == Kind.DOCUMENTS);
+    }
+
     private void group(FormValue group, boolean nested) {
         List<FormValue> inside = group.inside();
         String label = headings.label(group);
@@ -63,15 +70,14 @@ final class ChapterBlocks {
             inside = inside.subList(1, inside.size());
         }
         level(inside, nested || titled);
-        if (nested) {
+        if (titled) {
             endFacts();
         }
     }
 
     /** A group that starts with its only list is the heading of that list. */
     private static boolean isNamedByItsGroup(List<FormValue> inside) {
-        return inside.get(0).kind() == Kind.TABLE
-                && inside.stream().skip(1).noneMatch(it -> it.kind() == Kind.TABLE);
+        return inside.get(0).kind() == Kind.TABLE && inside.stream().skip(1).noneMatch(it -> it.kind() == Kind.TABLE);
     }
 
     /** A list whose rows are all empty has no columns. */

@@ -6,12 +6,14 @@ import org.hito.creation.dossier.DossierView;
 import org.hito.creation.dossier.FrozenDossier;
 import org.hito.creation.dossier.NonAdmittedFirmFinder;
 import org.hito.creation.dossier.VisibleDossiers;
+import org.hito.creation.dossier.layout.DossierLayouts;
 import org.hito.creation.phase.VoteDelayMessages;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.Phase;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -25,6 +27,7 @@ class DossierPages {
 
     private final VisibleDossiers dossiers;
     private final NonAdmittedFirmFinder nonAdmittedFirmFinder;
+    private final DossierLayouts layouts;
     private final InitiativeFrames frames;
     private final DossierDownload download;
     private final VoteDelayMessages voteDelayMessages;
@@ -32,11 +35,13 @@ class DossierPages {
     DossierPages(
             VisibleDossiers dossiers,
             NonAdmittedFirmFinder nonAdmittedFirmFinder,
+            DossierLayouts layouts,
             InitiativeFrames frames,
             DossierDownload download,
             VoteDelayMessages voteDelayMessages) {
         this.dossiers = dossiers;
         this.nonAdmittedFirmFinder = nonAdmittedFirmFinder;
+        this.layouts = layouts;
         this.frames = frames;
         this.download = download;
         this.voteDelayMessages = voteDelayMessages;
@@ -84,6 +89,8 @@ class DossierPages {
         model.addAttribute("phase", shown.orElse(null));
         model.addAttribute("dossier", dossier);
         model.addAttribute(
+                "dossierLayout", dossier == null ? null : layouts.of(dossier, LocaleContextHolder.getLocale()));
+        model.addAttribute(
                 "outside",
                 dossier == null || dossier.submitted() != null
                         ? List.of()
@@ -98,11 +105,21 @@ class DossierPages {
                 shown.filter(it -> seesWork && dossier != null && dossier.hasSubmissionForm())
                         .flatMap(it -> voteDelayMessages.afterSubmission(initiative.id(), it))
                         .orElse(null));
-        model.addAttribute(
-                "submissions",
-                submitted.stream()
-                        .filter(it -> it.phase() == shown.orElse(null))
-                        .toList());
+        List<FrozenDossier> submissions = submitted.stream()
+                .filter(it -> it.phase() == shown.orElse(null))
+                .toList();
+        model.addAttribute("submissions", submissions);
+        model.addAttribute("pdfRound", pdfRound(dossier, submissions));
+    }
+
+    /** The submission that is shown. Work in progress has no PDF, so its page offers the last submission. */
+    private static @Nullable Integer pdfRound(@Nullable DossierView dossier, List<FrozenDossier> submissions) {
+        if (dossier == null || submissions.isEmpty()) {
+            return null;
+        }
+        return dossier.submitted() != null
+                ? dossier.round()
+                : submissions.get(submissions.size() - 1).round();
     }
 
     /** The running phase; else the last that was submitted; else the first that may be read. */
