@@ -2,10 +2,12 @@ package org.hito.form;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.hito.form.FormValue.Kind;
 import org.hito.platform.print.Block;
 
 /**
@@ -25,6 +27,14 @@ public final class AnswerTables {
 
     private static final int HEADING_LINES = 3;
 
+    /** The column that names the rows is given more room, up to this width. */
+    private static final double NAME_WIDTH = 130;
+
+    private static final double NAME_LINES = 1.8;
+
+    /** Up to this many short details of a row have a line each. */
+    private static final int SHORT_DETAILS = 2;
+
     /** A column holds long texts if one of them has more characters, or if they have half as many on average. */
     private static final int LONG_TEXT = 120;
 
@@ -33,23 +43,25 @@ public final class AnswerTables {
     private AnswerTables() {}
 
     /**
+     * @param naming whether its values tell the rows apart, so that it has to stay
      * @param least the width that it needs, in points
      * @param most the width at which none of its values wraps
      */
-    private record Column(int index, String heading, List<String> texts, boolean numeric, double least, double most) {
+    private record Column(
+            int index, String heading, List<String> texts, Kind kind, boolean naming, double least, double most) {
 
         boolean hasLongTexts() {
-            var lengths = texts.stream()
+            IntSummaryStatistics lengths = texts.stream()
                     .filter(it -> !it.isEmpty())
                     .mapToInt(String::length)
                     .summaryStatistics();
             return lengths.getMax() > LONG_TEXT || lengths.getAverage() > LONG_TEXT / 2.0;
         }
 
-        /** Wide columns with few values give way first, and figures last. */
+        /** Wide columns with few values give way first. A form asks for what matters most first, so later ones do too. */
         double cost() {
             long filled = texts.stream().filter(it -> !it.isEmpty()).count();
-            return (least + most) / Math.max(1, filled) / (numeric ? 2 : 1);
+            return (least + most) * index * (kind == Kind.PROSE ? 2 : 1) / Math.max(1, filled);
         }
     }
 
@@ -60,7 +72,12 @@ public final class AnswerTables {
     public record Row(List<FormValue> cells, List<Detail> details) {}
 
     /** @param label with its punctuation, so that the answer can follow it */
-    public record Detail(String label, FormValue answer) {}
+    public record Detail(String label, FormValue answer) {
+
+        public boolean isShort() {
+            return answer.kind() != Kind.PROSE && text(answer).length() <= LONG_TEXT / 2;
+        }
+    }
 
     /** @param table a value of the kind {@link FormValue.Kind#TABLE} */
     public static Block.Table of(FormValue table) {
@@ -87,7 +104,7 @@ public final class AnswerTables {
 
     /** Returns any answer as plain text. */
     public static String text(FormValue value) {
-        return String.join(value.kind() == FormValue.Kind.TABLE ? "\n" : "; ", lines(value));
+        return String.join(value.kind() == Kind.TABLE ? "\n" : "; ", lines(value));
     }
 
     /** Returns any answer as plain text, with an element for each of its options, files or rows. */
@@ -113,32 +130,55 @@ public final class AnswerTables {
 
     private static Column column(FormValue table, int index) {
         String heading = table.columns().get(index);
-        List<FormValue> cells = table.rows().stream().map(it -> it.get(index)).toList();
-        List<String> texts = cells.stream().map(AnswerTables::text).toList();
+        List<String> texts =
+                table.rows().stream().map(it -> text(it.get(index))).toList();
+        Kind kind = kind(table, index);
+        boolean naming = index == 0 || (index == 1 && isText(kind) && !isText(kind(table, 0)));
         double least = Math.max(widestWord(heading), width(heading) / HEADING_LINES);
         double most = width(heading) / 2;
-        for (FormValue cell : cells) {
-            String text = text(cell);
-            boolean oneLine = cell.kind() == FormValue.Kind.DATE || cell.kind() == FormValue.Kind.NUMBER;
-            double wrapped = Math.min(PAGE / 2, width(text) / CELL_LINES);
-            least = Math.max(least, oneLine ? width(text) : Math.max(widestWord(text), wrapped));
+        for (String text : texts) {
+            double wrapped = naming
+                    ? Math.min(NAME_WIDTH, width(text) / NAME_LINES)
+                    : Math.min(PAGE / 2, width(text) / CELL_LINES);
+            boolean oneLine = kind == Kind.DATE || kind == Kind.NUMBER;
+            least = Math.max(least, oneLine ? Math.min(WIDEST_WORD, width(text)) : Math.max(widestWord(text), wrapped));
             most = Math.max(most, Math.min(PAGE, width(text)));
         }
-        boolean numeric = cells.stream().anyMatch(it -> it.kind() == FormValue.Kind.NUMBER);
-        return new Column(index, heading, texts, numeric, least + PADDING, Math.max(least, most) + PADDING);
+        return new Column(index, heading, texts, kind, naming, least + PADDING, Math.max(least, most) + PADDING);
     }
 
-    /** The first column names the rows, so it always stays. */
+    private static Kind kind(FormValue table, int index) {
+        return table.rows().stream()
+                .map(it -> it.get(index))
+                .filter(it -> !it.empty())
+                .findFirst()
+                .map(FormValue::kind)
+                .orElse(Kind.LINE);
+    }
+
+    private static boolean isText(Kind kind) {
+        return kind == Kind.LINE || kind == Kind.PROSE;
+    }
+
     private static List<Column> sideBySide(List<Column> all) {
         List<Column> beside = new ArrayList<>(all);
-        beside.removeIf(it -> it.index() > 0 && it.hasLongTexts());
+        beside.removeIf(it -> !it.naming() && it.hasLongTexts());
         while (beside.size() > 1 && beside.stream().mapToDouble(Column::least).sum() > PAGE) {
             beside.remove(beside.stream()
-                    .skip(1)
-                    .max(Comparator.comparingDouble(Column::cost).thenComparingInt(Column::index))
+                    .max(Comparator.comparing((Column it) -> !it.naming()).thenComparingDouble(Column::cost))
                     .orElseThrow());
         }
-        return beside;
+        return beside.stream().filter(it -> !isCutOff(it, all, beside)).toList();
+    }
+
+    /** A column follows its neighbours if both are short values that had to go, as a unit follows its indicator. */
+    private static boolean isCutOff(Column column, List<Column> all, List<Column> beside) {
+        return !column.naming()
+                && all.stream()
+                                .filter(it -> Math.abs(it.index() - column.index()) == 1)
+                                .filter(it -> !beside.contains(it) && it.kind() != Kind.PROSE && !it.hasLongTexts())
+                                .count()
+                        == 2;
     }
 
     /** Each column gets what it needs. The rest goes to those that wrap, and then to all alike. */
@@ -154,7 +194,7 @@ public final class AnswerTables {
                     : column.least() + (column.most() - column.least()) * (PAGE - least) / (most - least);
             int width = (int) Math.round(edge * 100 / PAGE) - given;
             given += width;
-            sized.add(new Block.Column(column.heading(), width, column.numeric()));
+            sized.add(new Block.Column(column.heading(), width, column.index() > 0 && column.kind() == Kind.NUMBER));
         }
         return sized;
     }
@@ -172,12 +212,19 @@ public final class AnswerTables {
         return label.isEmpty() || label.endsWith("?") || label.endsWith(":") ? label : label + ":";
     }
 
+    /** Many short details share a line, so that a row does not become a column of labels. */
     private static Block.Row asText(Row row) {
-        return new Block.Row(
-                row.cells().stream().map(AnswerTables::text).toList(),
-                row.details().stream()
-                        .map(it -> new Block.Detail(it.label(), text(it.answer())))
-                        .toList());
+        List<Detail> brief = row.details().stream().filter(Detail::isShort).toList();
+        boolean shared = brief.size() > SHORT_DETAILS;
+        List<Block.Detail> details = new ArrayList<>();
+        if (shared) {
+            details.add(new Block.Detail(
+                    "", labelled(brief.stream().map(Detail::answer).toList())));
+        }
+        row.details().stream()
+                .filter(it -> !shared || !it.isShort())
+                .forEach(it -> details.add(new Block.Detail(it.label(), text(it.answer()))));
+        return new Block.Row(row.cells().stream().map(AnswerTables::text).toList(), details);
     }
 
     private static double widestWord(String text) {

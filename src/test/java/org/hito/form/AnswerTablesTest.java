@@ -13,9 +13,14 @@ import org.junit.jupiter.api.Test;
 /** Checks which answers of a list stand side by side, and that none is lost. */
 class AnswerTablesTest {
 
+    private static FormValue line(String text) {
+        return new FormValue(
+                "", "Dato", FormValue.Kind.LINE, text, List.of(), List.of(), List.of(), List.of(), List.of());
+    }
+
     private static FormValue table(List<String> columns, List<List<String>> rows) {
         List<List<FormValue>> cells = rows.stream()
-                .map(row -> row.stream().map(it -> FormValue.of("", "", it)).toList())
+                .map(row -> row.stream().map(AnswerTablesTest::line).toList())
                 .toList();
         return new FormValue("list", "List", FormValue.Kind.TABLE, "", List.of(), List.of(), columns, cells, List.of());
     }
@@ -44,6 +49,27 @@ class AnswerTablesTest {
     }
 
     @Test
+    void theNameAfterANumberStaysAColumnHoweverLongItIs() {
+        FormValue order = new FormValue(
+                "order", "Orden", FormValue.Kind.NUMBER, "1", List.of(), List.of(), List.of(), List.of(), List.of());
+        FormValue action = FormValue.of("action", "Acción", "Formar catadores ".repeat(10));
+        FormValue list = new FormValue(
+                "list",
+                "List",
+                FormValue.Kind.TABLE,
+                "",
+                List.of(),
+                List.of(),
+                List.of("Orden", "Acción"),
+                List.of(List.of(order, action)),
+                List.of());
+
+        assertThat(AnswerTables.of(list).columns())
+                .extracting(Block.Column::heading)
+                .containsExactly("Orden", "Acción");
+    }
+
+    @Test
     void anyListKeepsEveryAnswerAndFillsThePage() {
         Random random = new Random(1);
         for (int run = 0; run < 500; run++) {
@@ -61,14 +87,14 @@ class AnswerTablesTest {
             for (int row = 0; row < rows.size(); row++) {
                 List<String> shown = new ArrayList<>(table.rows().get(row).cells());
                 table.rows().get(row).details().forEach(it -> shown.add(it.text()));
-                assertThat(shown).containsExactlyInAnyOrderElementsOf(rows.get(row));
+                assertThat(String.join("|", shown)).contains(rows.get(row));
             }
         }
     }
 
     private static List<String> texts(Random random, int count, int words) {
         return IntStream.range(0, count)
-                .mapToObj(it -> ("a".repeat(1 + random.nextInt(14)) + " ").repeat(1 + random.nextInt(words)) + it)
+                .mapToObj(it -> ("a".repeat(1 + random.nextInt(14)) + " ").repeat(1 + random.nextInt(words)) + it + ".")
                 .toList();
     }
 }

@@ -83,9 +83,9 @@ class BriefsTest {
 
         assertThat(Answer.of(mvc, 200, get(dossier).with(as.visitor(fixture.chair(stage)))))
                 .containsSubsequence(
-                        "<p class=\"small\">", "<details class=\"act\">", "Respuestas completas", "hf-values");
+                        "<p class=\"small\">", "<details class=\"act\">", "Respuestas completas", "dossier-answers");
         assertThat(Answer.of(mvc, 200, get(dossier + "/print").with(as.visitor(fixture.chair(stage)))))
-                .contains("hf-values")
+                .contains("dossier-answers")
                 .doesNotContain("<details class=\"act\">");
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.council.minutes.MinutesPdfText;
@@ -17,6 +18,7 @@ import org.hito.testing.As;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
+import org.hito.testing.PdfUa;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -56,7 +58,14 @@ class DossierPdfTest {
         byte[] paper = print(200, chair, path + ".pdf?phase=MOBILISATION&round=1", "es");
         String words = MinutesPdfText.text(paper);
         assertThat(words)
-                .contains("Expediente · I. Movilización", "Formular la hipótesis", "Texto verosímil")
+                .containsSubsequence(
+                        "Expediente · I. Movilización",
+                        "Resumen de la dirección",
+                        "Contenido",
+                        "Hipótesis",
+                        "Texto verosímil",
+                        "Huella (SHA-256)")
+                .doesNotContain("Formular la hipótesis", "Adjunte el estudio")
                 .contains("Comprobación Huella verificada", "Viabilidad del entorno");
         assertThat(MinutesPdfText.removeWhitespace(words)).contains(hash(stage, Phase.MOBILISATION));
         assertThat(print(200, stage.director(), path + ".pdf", "es")).isEqualTo(paper);
@@ -66,7 +75,14 @@ class DossierPdfTest {
         print(404, chair, path + ".pdf?phase=STRATEGY", "es");
         print(400, chair, path + ".pdf?phase=SOMETHING", "es");
         print(404, fixture.person("stranger", null), path + ".pdf", "es");
-        assertThat(page(chair, path)).contains(path + ".pdf?phase=MOBILISATION&amp;round=1");
+        PdfUa.assertConforms(paper);
+        for (UUID reader : List.of(chair, stage.director())) {
+            for (String page : List.of(path, path + "/print")) {
+                assertThat(page(reader, page)).contains(path + ".pdf?phase=MOBILISATION&amp;round=1");
+            }
+        }
+        assertThat(page(chair, path + "/print"))
+                .containsSubsequence("Resumen de la dirección", ">Hipótesis</h2>", hash(stage, Phase.MOBILISATION));
     }
 
     @Test
@@ -81,7 +97,9 @@ class DossierPdfTest {
 
         assertThat(paper(stage, "MOBILISATION"))
                 .contains("Observaciones de la presentación anterior", "Presentación 2");
-        assertThat(paper(stage, "STRATEGY")).contains("Expediente · II. ", "Caracterizar el cluster");
+        assertThat(paper(stage, "STRATEGY"))
+                .containsSubsequence("Expediente · II. ", "Visión y retos", "Caracterización del cluster");
+        PdfUa.assertConforms(print(200, stage.director(), "/initiatives/" + stage.initiative() + "/dossier.pdf", "en"));
     }
 
     private String paper(Stage stage, String phase) throws IOException {

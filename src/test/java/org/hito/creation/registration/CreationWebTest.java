@@ -264,8 +264,7 @@ class CreationWebTest {
         Cookie director = as.cookie(stage.director());
         assertThat(page(200, get(path + "/actors").cookie(director))).contains("Aún no hay participantes");
         fixture.work(stage);
-        assertThat(page(200, get(path + "/dossier").cookie(director)))
-                .contains("Formular la hipótesis", "Texto verosímil");
+        assertThat(page(200, get(path + "/dossier").cookie(director))).contains(">Hipótesis</h2>", "Texto verosímil");
         assertThat(page(200, get(path + "/dossier").cookie(as.cookie(chair)))).contains("Aún no hay expediente");
         api(404, chair, get("/api" + path + "/dossier?phase=MOBILISATION"), null);
 
@@ -299,7 +298,7 @@ class CreationWebTest {
         Cookie director = as.cookie(stage.director());
         String path = "/initiatives/" + stage.initiative() + "/dossier?phase=";
         assertThat(page(200, get(path + Phase.STRATEGY).cookie(director)))
-                .contains("class=\"cluster-map\"", "map-box", "hf-table");
+                .contains("class=\"cluster-map\"", "map-box", "dossier-table");
     }
 
     @Test

@@ -34,10 +34,11 @@ final class ChapterBlocks {
      * @param nested whether the values stand under a heading of the chapter
      */
     private void level(List<FormValue> values, boolean nested) {
-        List<FormValue> filesLast = values.stream()
-                .sorted(Comparator.comparing(ChapterBlocks::holdsOnlyFiles))
+        List<FormValue> ordered = values.stream()
+                .sorted(Comparator.comparing((FormValue it) -> !headings.comesFirst(it))
+                        .thenComparing(ChapterBlocks::holdsOnlyFiles))
                 .toList();
-        for (FormValue value : filesLast) {
+        for (FormValue value : ordered) {
             if (value.kind() == Kind.SECTION && holdsOnlyFiles(value)) {
                 endFacts();
                 level(value.inside(), nested);

@@ -19,6 +19,7 @@ record ChapterHeadings(MessageSource messages, Locale locale, String form) {
             "submit-milestone.Field_GroupSummary",
             "submit-milestone.summary",
             "submit-milestone.Field_GroupPoints",
+            "submit-milestone.Field_GroupDeclaration",
             "formulate-hypothesis.Field_GroupBet",
             "formulate-hypothesis.hypothesis",
             "identify-actors.Field_GroupActors",
@@ -33,6 +34,9 @@ record ChapterHeadings(MessageSource messages, Locale locale, String form) {
             "define-vision.vision",
             "write-narrative.tagline");
 
+    /** The words about the map stand directly below it, before its tables. */
+    private static final String MAP_READING = "map-cluster.Field_GroupReading";
+
     /** A longer text would be tiring to read in large type. */
     private static final int LONGEST_STATEMENT = 500;
 
@@ -43,6 +47,10 @@ record ChapterHeadings(MessageSource messages, Locale locale, String form) {
     /** Returns the label of a group or a field, or an empty text if it needs none. */
     String label(FormValue value) {
         return UNTITLED.contains(id(value)) ? "" : message(id(value), value.label());
+    }
+
+    boolean comesFirst(FormValue value) {
+        return id(value).equals(MAP_READING);
     }
 
     boolean isStatement(FormValue value) {
