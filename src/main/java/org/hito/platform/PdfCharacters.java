@@ -11,10 +11,10 @@ import org.springframework.core.io.ClassPathResource;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Prepares a text for the PDF renderer, so that no character disappears without a trace. */
-final class PdfCharacters {
+public final class PdfCharacters {
 
     /** Printed for a character that no font has. */
-    static final String REPLACEMENT = "\uFFFD";
+    public static final String REPLACEMENT = "\uFFFD";
 
     /** What XML forbids, and what the renderer silently leaves out: private-use characters, and those newer than the JDK. */
     private static final Pattern UNPRINTABLE =
@@ -25,7 +25,7 @@ final class PdfCharacters {
 
     private PdfCharacters() {}
 
-    static String printable(String text) {
+    public static String printable(String text) {
         return UNPRINTABLE
                 .matcher(WordSymbols.toStandard(text))
                 .replaceAll(it -> isRecentEmoji(it.group().codePointAt(0)) ? it.group() : REPLACEMENT);

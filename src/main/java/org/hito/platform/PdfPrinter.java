@@ -58,7 +58,7 @@ public class PdfPrinter {
      */
     private final Map<String, byte[]> printed = new ConcurrentReferenceHashMap<>();
 
-    PdfPrinter(ITemplateEngine templates) {
+    public PdfPrinter(ITemplateEngine templates) {
         this.templates = templates;
         XRLog.listRegisteredLoggers().forEach(logger -> XRLog.setLevel(logger, Level.WARNING));
     }

@@ -9,6 +9,7 @@ import java.util.Map;
 import org.hito.creation.check.EnvironmentViability;
 import org.hito.creation.dossier.DossierView.Picture;
 import org.hito.creation.dossier.DossierView.Point;
+import org.hito.creation.map.ClusterMap;
 import org.hito.form.FormField;
 import org.hito.form.FormSchema;
 import org.jspecify.annotations.Nullable;

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.council.comparison.NamedStep;
 import org.hito.creation.check.PhaseCheck;
+import org.hito.creation.map.ClusterMap;
 import org.hito.form.FormValue;
 import org.hito.initiative.Phase;
 import org.hito.workflow.task.AnswerDifference;

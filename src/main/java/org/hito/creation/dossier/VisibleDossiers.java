@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.council.round.RoundAccess;
+import org.hito.creation.map.ClusterMap;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
@@ -81,14 +82,12 @@ public class VisibleDossiers {
         return dossier;
     }
 
-    /**
-     * Returns the newest cluster map that the current user may read.
-     *
-     * @param component number of the selected component, or null
-     */
-    public Optional<ClusterMapView> map(Initiative initiative, ClusterMapView.View view, @Nullable Integer component) {
+    /** Returns the step with the newest cluster map that the current user may read. */
+    public Optional<DossierView.Section> map(Initiative initiative) {
         return readable(initiative).contains(Phase.STRATEGY)
-                ? ClusterMapView.of(of(initiative, Phase.STRATEGY, null), view, component)
+                ? of(initiative, Phase.STRATEGY, null).sections().stream()
+                        .filter(it -> it.form().equals(ClusterMap.FORM))
+                        .findFirst()
                 : Optional.empty();
     }
 

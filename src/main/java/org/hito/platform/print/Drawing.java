@@ -1,8 +1,78 @@
 package org.hito.platform.print;
 
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /**
- * A picture made of shapes and text. All lengths are in points.
+ * A picture made of shapes and text. All lengths are in points, from the top left corner. Pages show it with the fragments
+ * of {@code print/drawing.html}, and {@link DrawingPng} and {@link DrawingSvg} write it as a file.
  *
  * @param description the text alternative
+ * @param groups from back to front; no shape may cover a label
  */
-public record Drawing(double width, double height, String description) {}
+public record Drawing(double width, double height, String description, List<Group> groups) {
+
+    /**
+     * Shapes and labels that belong together.
+     *
+     * @param link where it leads on a page, or null
+     * @param faded whether a page shows it in the background
+     */
+    public record Group(List<Shape> shapes, List<Label> labels, @Nullable Link link, boolean faded) {
+
+        public Group(List<Shape> shapes, List<Label> labels) {
+            this(shapes, labels, null, false);
+        }
+    }
+
+    /**
+     * @param id the id of its element on the page
+     * @param path relative to the application's root
+     * @param current whether it leads to the page that shows it
+     */
+    public record Link(String id, String path, String name, boolean current) {}
+
+    /**
+     * @param weight the width of the stroke
+     * @param dash the length of a dash, or 0 for a solid stroke
+     */
+    public record Shape(Outline outline, Ink fill, Ink stroke, double weight, double dash) {
+
+        public static Shape filled(Outline outline, Ink fill) {
+            return new Shape(outline, fill, Ink.NONE, 0, 0);
+        }
+
+        public double gap() {
+            return dash * 0.75;
+        }
+
+        /** In the syntax of SVG. */
+        public String dashes() {
+            return dash == 0 ? "none" : Outline.number(dash) + " " + Outline.number(gap());
+        }
+    }
+
+    /** One line of text, which starts at {@code x} and has its baseline at {@code y}. */
+    public record Label(double x, double y, String text, Lettering lettering, Ink ink) {
+
+        public Label {
+            text = Lettering.printable(text);
+        }
+
+        public double width() {
+            return Math.round(lettering.width(text) * 100) / 100.0;
+        }
+    }
+
+    public List<Label> labels() {
+        return groups.stream().flatMap(it -> it.labels().stream()).toList();
+    }
+
+    public boolean hasLinks() {
+        return groups.stream().anyMatch(it -> it.link() != null);
+    }
+
+    public PaperDrawing onPaper() {
+        return PaperDrawing.of(this);
+    }
+}

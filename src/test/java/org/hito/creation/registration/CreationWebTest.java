@@ -299,7 +299,7 @@ class CreationWebTest {
         Cookie director = as.cookie(stage.director());
         String path = "/initiatives/" + stage.initiative() + "/dossier?phase=";
         assertThat(page(200, get(path + Phase.STRATEGY).cookie(director)))
-                .contains("class=\"cluster-map\"", "map-box", "hf-table");
+                .contains("class=\"drawing\"", "Insumos", "hf-table");
     }
 
     @Test

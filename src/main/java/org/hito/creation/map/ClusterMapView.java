@@ -1,43 +1,26 @@
-package org.hito.creation.dossier;
+package org.hito.creation.map;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
-import org.hito.creation.dossier.ClusterMap.Box;
-import org.hito.creation.dossier.ClusterMap.Line;
+import org.hito.creation.map.ClusterMap.Box;
+import org.hito.creation.map.ClusterMap.Line;
 import org.hito.form.FormValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The view model of the interactive cluster map, a diagram of a cluster's components and their connections. It shows
- * the current or the desired state, in full or focused on one component. Positions are the same in all views, so that
- * differences stand out.
+ * What the map's page says beside the drawing: what is missing, and the answers about the selected component.
  *
  * @param chosen the selected component, or null
- * @param section the dossier step that it comes from
+ * @param values the components and connections as tables, and the conclusions drawn from them
  */
-public record ClusterMapView(ClusterMap map, View view, @Nullable Box chosen, DossierView.Section section) {
-
-    /** The form of the step that draws the map. */
-    static final String FORM = "map-cluster";
+public record ClusterMapView(ClusterMap map, @Nullable Box chosen, List<FormValue> values) {
 
     private static final String COMPONENTS = "components";
     private static final String LINKS = "links";
 
-    /** Which state of the cluster is shown. */
-    public enum View {
-        AS_IS,
-        SHOULD_BE
-    }
-
-    /** The map in a dossier, if it has been drawn. */
-    static Optional<ClusterMapView> of(DossierView dossier, View view, @Nullable Integer component) {
-        return dossier.sections().stream()
-                .filter(it -> it.form().equals(FORM))
-                .findFirst()
-                .flatMap(section -> Optional.ofNullable(section.picture())
-                        .map(DossierView.Picture::map)
-                        .map(map -> new ClusterMapView(map, view, numbered(map, component), section)));
+    /** @param component number of the selected component, or null */
+    public static ClusterMapView of(ClusterMap map, List<FormValue> values, @Nullable Integer component) {
+        return new ClusterMapView(map, numbered(map, component), values);
     }
 
     private static @Nullable Box numbered(ClusterMap map, @Nullable Integer number) {
@@ -54,16 +37,6 @@ public record ClusterMapView(ClusterMap map, View view, @Nullable Box chosen, Do
 
     public boolean missing(Line line) {
         return line.planned() || ends(line).stream().anyMatch(Box::planned);
-    }
-
-    public boolean faded(Box box) {
-        return chosen != null
-                && !box.equals(chosen)
-                && map.lines().stream().noneMatch(it -> it.joins(chosen) && it.joins(box));
-    }
-
-    public boolean faded(Line line) {
-        return chosen != null && !line.joins(chosen);
     }
 
     /** The selected component's answers, with the labels of its form. */
@@ -86,11 +59,6 @@ public record ClusterMapView(ClusterMap map, View view, @Nullable Box chosen, Do
                         .map(it ->
                                 new Connection(it, otherEnd(it, chosen), it.from() == chosen.number(), aboutLink(it)))
                         .toList();
-    }
-
-    /** The components and connections as tables, and the conclusions drawn from them. */
-    public List<FormValue> values() {
-        return section.values();
     }
 
     public long gaps() {
@@ -116,7 +84,7 @@ public record ClusterMapView(ClusterMap map, View view, @Nullable Box chosen, Do
     }
 
     private List<FormValue> row(String list, int number) {
-        return section.values().stream()
+        return values.stream()
                 .flatMap(it -> Stream.concat(Stream.of(it), it.inside().stream()))
                 .filter(it -> it.path().equals(list))
                 .findFirst()

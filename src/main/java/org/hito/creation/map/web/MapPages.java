@@ -1,8 +1,13 @@
-package org.hito.creation.dossier.web;
+package org.hito.creation.map.web;
 
 import java.util.List;
-import org.hito.creation.dossier.ClusterMapView;
+import org.hito.creation.dossier.DossierView;
 import org.hito.creation.dossier.VisibleDossiers;
+import org.hito.creation.map.ClusterMap;
+import org.hito.creation.map.ClusterMapView;
+import org.hito.creation.map.MapDrawings;
+import org.hito.creation.map.MapFocus;
+import org.hito.creation.map.MapState;
 import org.hito.initiative.ClusterMapLink;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeFrames;
@@ -22,8 +27,10 @@ class MapPages {
     private final VisibleDossiers dossiers;
     private final List<ClusterMapLink> links;
     private final InitiativeFrames frames;
+    private final MapDrawings drawings;
 
-    MapPages(VisibleDossiers dossiers, List<ClusterMapLink> links, InitiativeFrames frames) {
+    MapPages(VisibleDossiers dossiers, List<ClusterMapLink> links, InitiativeFrames frames, MapDrawings drawings) {
+        this.drawings = drawings;
         this.dossiers = dossiers;
         this.links = links;
         this.frames = frames;
@@ -37,14 +44,28 @@ class MapPages {
             Model model) {
         Initiative initiative = dossiers.initiative(Ids.ofInitiative(id));
         model.addAttribute("shown", frames.of(initiative));
-        model.addAttribute("views", ClusterMapView.View.values());
-        ClusterMapView.View wanted = EnumParser.ofNullable(ClusterMapView.View.values(), view);
-        ClusterMapView.View shown = wanted == null ? ClusterMapView.View.AS_IS : wanted;
+        model.addAttribute("views", MapState.values());
+        MapState wanted = EnumParser.ofNullable(MapState.values(), view);
+        MapState shown = wanted == null ? MapState.AS_IS : wanted;
         model.addAttribute("view", shown);
         model.addAttribute(
                 "links",
                 links.stream().flatMap(it -> it.of(initiative.id()).stream()).toList());
-        model.addAttribute("reading", dossiers.map(initiative, shown, component).orElse(null));
+        dossiers.map(initiative).ifPresent(step -> addMap(model, initiative, step, shown, component));
         return "creation/map";
+    }
+
+    private void addMap(
+            Model model, Initiative initiative, DossierView.Section step, MapState state, @Nullable Integer component) {
+        ClusterMap map = ClusterMap.of(step.data());
+        if (map == null) {
+            return;
+        }
+        ClusterMapView reading = ClusterMapView.of(map, step.values(), component);
+        MapFocus focus = new MapFocus(
+                reading.chosen() == null ? null : component,
+                number -> "/initiatives/" + initiative.id() + "/map?view=" + state + "&component=" + number);
+        model.addAttribute("reading", reading);
+        model.addAttribute("drawn", drawings.of(step.data(), state, focus).orElseThrow());
     }
 }

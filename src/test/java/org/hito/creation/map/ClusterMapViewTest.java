@@ -1,13 +1,8 @@
-package org.hito.creation.dossier;
+package org.hito.creation.map;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
 import java.util.List;
-import org.hito.creation.dossier.ClusterMapView.View;
-import org.hito.creation.dossier.DossierView.Picture;
-import org.hito.creation.dossier.DossierView.Section;
-import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
@@ -35,21 +30,15 @@ class ClusterMapViewTest {
         ClusterMapView map = read(null);
         assertThat(map.gaps()).isEqualTo(1);
         assertThat(map.map().lines()).extracting(map::missing).containsExactly(false, true, true);
-        assertThat(map.map().boxes()).isNotEmpty().noneMatch(map::faded);
         assertThat(map.joints()).isEmpty();
     }
 
     @Test
-    void selectingAComponentFadesUnconnectedOnes() {
+    void selectingAComponentListsItsConnections() {
         ClusterMap.Box threads = read(1).chosen();
         data.withArray("links").remove(2);
         ClusterMapView map = read(1);
         assertThat(map.chosen()).isEqualTo(threads);
-        assertThat(map.map().boxes())
-                .filteredOn(map::faded)
-                .extracting(ClusterMap.Box::title)
-                .containsExactly("Laboratorio");
-        assertThat(map.map().lines()).extracting(map::faded).containsExactly(false, true);
         assertThat(map.joints()).singleElement().satisfies(connection -> {
             assertThat(connection.other().title()).isEqualTo("Vestidos");
             assertThat(connection.out()).isTrue();
@@ -61,32 +50,7 @@ class ClusterMapViewTest {
         assertThat(read(9).chosen()).isNull();
     }
 
-    @Test
-    void aDossierWithoutAMapHasNoView() {
-        assertThat(ClusterMapView.of(dossier(), View.AS_IS, null)).isEmpty();
-    }
-
     private ClusterMapView read(@Nullable Integer component) {
-        Picture picture = new Picture("Mapa", List.of(), List.of(), ClusterMap.of(data));
-        Section section = new Section(
-                "map-cluster",
-                "UserTask_MapCluster",
-                "Mapa",
-                Instant.EPOCH,
-                "Ana",
-                0,
-                List.of(),
-                data,
-                picture,
-                List.of(),
-                null,
-                false,
-                List.of(),
-                null);
-        return ClusterMapView.of(dossier(section), View.AS_IS, component).orElseThrow();
-    }
-
-    private static DossierView dossier(Section... sections) {
-        return new DossierView(Phase.STRATEGY, 1, null, List.of(sections), List.of(), List.of(), List.of(), List.of());
+        return ClusterMapView.of(ClusterMap.of(data), List.of(), component);
     }
 }

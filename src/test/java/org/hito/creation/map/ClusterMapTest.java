@@ -1,4 +1,4 @@
-package org.hito.creation.dossier;
+package org.hito.creation.map;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

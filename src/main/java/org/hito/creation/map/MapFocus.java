@@ -1,0 +1,28 @@
+package org.hito.creation.map;
+
+import java.util.function.IntFunction;
+import org.hito.platform.print.Drawing;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes a map on a page interactive.
+ *
+ * @param chosen the number of the component that stands out with its neighbours, or null
+ * @param path gives the path of the page that chooses a component
+ */
+public record MapFocus(@Nullable Integer chosen, IntFunction<String> path) {
+
+    Drawing.Group component(Drawing.Group group, MapContent.Component component, MapContent content) {
+        int number = component.number();
+        boolean current = chosen != null && chosen == number;
+        boolean faded = chosen != null
+                && !current
+                && content.connections().stream().noneMatch(it -> it.joins(chosen) && it.joins(number));
+        Drawing.Link link = new Drawing.Link("component-" + number, path.apply(number), component.name(), current);
+        return new Drawing.Group(group.shapes(), group.labels(), link, faded);
+    }
+
+    Drawing.Group connection(Drawing.Group group, MapContent.Connection connection) {
+        return new Drawing.Group(group.shapes(), group.labels(), null, chosen != null && !connection.joins(chosen));
+    }
+}
