@@ -25,6 +25,7 @@ public final class AnswerTables {
     /** A column is given room for its longest value in this many lines. */
     private static final int CELL_LINES = 3;
 
+    private static final int PROSE_LINES = 2;
     private static final int HEADING_LINES = 3;
 
     /** The column that names the rows is given more room, up to this width. */
@@ -139,7 +140,7 @@ public final class AnswerTables {
         for (String text : texts) {
             double wrapped = naming
                     ? Math.min(NAME_WIDTH, width(text) / NAME_LINES)
-                    : Math.min(PAGE / 2, width(text) / CELL_LINES);
+                    : Math.min(PAGE / 2, width(text) / (kind == Kind.PROSE ? PROSE_LINES : CELL_LINES));
             boolean oneLine = kind == Kind.DATE || kind == Kind.NUMBER;
             least = Math.max(least, oneLine ? Math.min(WIDEST_WORD, width(text)) : Math.max(widestWord(text), wrapped));
             most = Math.max(most, Math.min(PAGE, width(text)));

@@ -1,10 +1,19 @@
 package org.hito.creation.dossier;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.creation.dossier.layout.DossierLayout;
+import org.hito.creation.dossier.layout.DossierLayout.Chapter;
 import org.hito.creation.dossier.layout.DossierLayouts;
+import org.hito.creation.map.ClusterMap;
+import org.hito.creation.map.MapDrawing;
+import org.hito.creation.map.MapDrawings;
+import org.hito.creation.map.MapState;
 import org.hito.initiative.Initiative;
 import org.hito.platform.Colour;
 import org.hito.platform.PdfPrinter;
@@ -13,18 +22,25 @@ import org.hito.platform.web.DateFormatter;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Prints a submitted dossier as a PDF with its fingerprint. Charts are printed as the answers that they show. */
+/** Prints a submitted dossier as a PDF with its fingerprint. It draws the map; other charts are printed as their answers. */
 @Component
 public class DossierPdf {
 
     private final ReadDossier read;
     private final DossierLayouts layouts;
+    private final MapDrawings drawings;
     private final PdfPrinter printer;
     private final DateFormatter dateFormatter;
 
-    DossierPdf(ReadDossier read, DossierLayouts layouts, PdfPrinter printer, DateFormatter dateFormatter) {
+    DossierPdf(
+            ReadDossier read,
+            DossierLayouts layouts,
+            MapDrawings drawings,
+            PdfPrinter printer,
+            DateFormatter dateFormatter) {
         this.read = read;
         this.layouts = layouts;
+        this.drawings = drawings;
         this.printer = printer;
         this.dateFormatter = dateFormatter;
     }
@@ -44,15 +60,40 @@ public class DossierPdf {
 
     byte[] render(String name, String reference, FrozenDossier frozen, DossierView dossier) {
         Locale language = LocaleContextHolder.getLocale();
+        DossierLayout layout = layouts.of(dossier, language);
         Map<String, Object> values = Map.of(
-                "language", language.getLanguage(),
-                "name", name,
-                "reference", reference,
-                "dossier", dossier,
-                "layout", layouts.of(dossier, language),
-                "colour", Colour.OF_HITO.hex(),
-                "dates", dateFormatter);
+                "language",
+                language.getLanguage(),
+                "name",
+                name,
+                "reference",
+                reference,
+                "dossier",
+                dossier,
+                "layout",
+                layout,
+                "maps",
+                layout.chapters().stream()
+                        .collect(Collectors.toMap(Chapter::anchor, it -> maps(it.section()), (first, second) -> first)),
+                "colour",
+                Colour.OF_HITO.hex(),
+                "dates",
+                dateFormatter);
         UUID pdfId = UUID.nameUUIDFromBytes((frozen.id() + language.getLanguage()).getBytes(StandardCharsets.UTF_8));
         return printer.print(new PdfSheet("creation/dossier-paper", values, language, pdfId, frozen.at()));
+    }
+
+    /** Today's cluster, and the desired one if it has something more. Empty for a step without a map. */
+    private List<MapDrawing> maps(DossierView.Section section) {
+        ClusterMap map = section.picture() == null ? null : section.picture().map();
+        if (map == null) {
+            return List.of();
+        }
+        boolean differ = map.boxes().stream().anyMatch(ClusterMap.Box::planned)
+                || map.lines().stream().anyMatch(ClusterMap.Line::planned);
+        return Stream.of(MapState.AS_IS, MapState.SHOULD_BE)
+                .filter(state -> state == MapState.AS_IS || differ)
+                .flatMap(state -> drawings.of(section.data(), state).stream())
+                .toList();
     }
 }

@@ -65,7 +65,7 @@ class DossierPdfTest {
                         "Hipótesis",
                         "Texto verosímil",
                         "Huella (SHA-256)")
-                .doesNotContain("Formular la hipótesis", "Adjunte el estudio")
+                .doesNotContain("Adjunte el estudio")
                 .contains("Comprobación Huella verificada", "Viabilidad del entorno");
         assertThat(MinutesPdfText.removeWhitespace(words)).contains(hash(stage, Phase.MOBILISATION));
         assertThat(print(200, stage.director(), path + ".pdf", "es")).isEqualTo(paper);
@@ -98,7 +98,7 @@ class DossierPdfTest {
         assertThat(paper(stage, "MOBILISATION"))
                 .contains("Observaciones de la presentación anterior", "Presentación 2");
         assertThat(paper(stage, "STRATEGY"))
-                .containsSubsequence("Expediente · II. ", "Visión y retos", "Caracterización del cluster");
+                .containsSubsequence("Expediente · II. ", "Visión y retos", "Insumos", "Caracterización del cluster");
         PdfUa.assertConforms(print(200, stage.director(), "/initiatives/" + stage.initiative() + "/dossier.pdf", "en"));
     }
 

@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.creation.dossier.layout.DossierLayouts;
+import org.hito.creation.map.MapDrawings;
 import org.hito.form.FormDocument;
 import org.hito.form.FormSchema;
 import org.hito.form.FormValues;
@@ -66,7 +67,7 @@ final class SampleDossiers {
                         MESSAGES,
                         SPANISH),
                 data,
-                null,
+                new DossierCharts().of(schema, data),
                 List.of(),
                 null,
                 false,
@@ -91,7 +92,8 @@ final class SampleDossiers {
         DateFormatter dates = mock(DateFormatter.class);
         when(dates.day(any(Instant.class))).thenReturn("12 mar 2027");
         when(dates.moment(any(Instant.class))).thenReturn("12 mar 2027, 10:32");
-        DossierPdf pdf = new DossierPdf(mock(ReadDossier.class), LAYOUTS, TemplatePrinter.create(MESSAGES), dates);
+        DossierPdf pdf = new DossierPdf(
+                mock(ReadDossier.class), LAYOUTS, new MapDrawings(MESSAGES), TemplatePrinter.create(MESSAGES), dates);
         FrozenDossier frozen = new FrozenDossier(ID, ID, dossier.phase(), 1, ID, "{}", HASH, Instant.EPOCH);
         LocaleContextHolder.setLocale(SPANISH);
         try {
