@@ -73,6 +73,17 @@ class DossierLayoutsTest {
     }
 
     @Test
+    void reopenedStepsHaveTheTitlesOfTheirChapters() {
+        DossierView.Section step = step("answer-remarks", json("{'reopen':['describe-background']}"));
+
+        assertThat(layout(SampleDossiers.SPANISH, step).chapters().get(0).blocks())
+                .last()
+                .isInstanceOfSatisfying(
+                        AnswerBlock.Facts.class,
+                        it -> assertThat(it.answers().get(0).items()).containsExactly("Antecedentes"));
+    }
+
+    @Test
     void aQuestionInAChambersFormIsALabel() {
         FormSchema form = TestForms.form("{'type':'dynamiclist','path':'who','label':'¿Quiénes vinieron?','components':"
                 + "[{'type':'textfield','key':'name','label':'Nombre'}]}");

@@ -13,7 +13,9 @@ import java.util.stream.IntStream;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
+import org.hito.council.comparison.NamedStep;
 import org.hito.form.FormSchema;
+import org.hito.form.FormValue;
 import org.hito.form.TestForms;
 import org.hito.testing.PdfText;
 import org.hito.testing.PdfUa;
@@ -42,7 +44,7 @@ class DossierPageBreaksTest {
 
     /** A line that only announces what follows it. */
     private static final Pattern ANNOUNCEMENT = Pattern.compile(
-            "(Rótulo|Cabecera|Muestra \\(Ana Mesa\\)$|Ana Mesa, |Observaci|De: |Conceptos|Consulta|Asesor |Contenido|Huella del).*");
+            "(Rótulo|Cabecera|Muestra \\(Ana Mesa\\)$|Ana Mesa, |Observaci|De: |Cambios en|Dato Antes|Conceptos|Consulta|Asesor |Contenido|Huella del).*");
 
     private static final Pattern ROW_START = Pattern.compile("inicio(\\d+)\\.");
 
@@ -56,7 +58,8 @@ class DossierPageBreaksTest {
                 .mapToObj(it -> SampleDossiers.step(FORM, answers(random)))
                 .toList();
         List<DossierView.Remark> remarks = IntStream.rangeClosed(1, 20)
-                .mapToObj(it -> new DossierView.Remark(it, "Cámara", words(random, 200), words(random, 90), List.of()))
+                .mapToObj(it ->
+                        new DossierView.Remark(it, "Cámara", words(random, 200), words(random, 90), changes(random)))
                 .toList();
         List<DossierView.Consultation> opinions =
                 IntStream.range(0, 8).mapToObj(it -> consultation(it, random)).toList();
@@ -139,6 +142,14 @@ class DossierPageBreaksTest {
             addRow(list, words(random, 12), words(random, random.nextInt(4) == 0 ? 450 : 60));
         }
         return data;
+    }
+
+    private static List<NamedStep> changes(Random random) {
+        return List.of(NamedStep.compared(
+                "step",
+                "Paso",
+                List.of(FormValue.of("text", "Texto", "antes")),
+                List.of(FormValue.of("text", "Texto", words(random, 60)))));
     }
 
     private void addRow(ArrayNode list, String name, String detail) {

@@ -51,7 +51,7 @@ final class ChapterBlocks {
                 label(headings.label(value));
                 add(new AnswerBlock.Text(value.text(), headings.isStatement(value)));
             } else {
-                facts.add(value);
+                facts.add(headings.withStepTitles(value));
                 above = "";
             }
         }

@@ -1,5 +1,6 @@
 package org.hito.creation.dossier.layout;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
@@ -37,6 +38,8 @@ record ChapterHeadings(MessageSource messages, Locale locale, String form) {
     /** The words about the map stand directly below it, before its tables. */
     private static final String MAP_READING = "map-cluster.Field_GroupReading";
 
+    private static final String REOPENED_STEPS = "answer-remarks.reopen";
+
     /** A longer text would be tiring to read in large type. */
     private static final int LONGEST_STATEMENT = 500;
 
@@ -47,6 +50,16 @@ record ChapterHeadings(MessageSource messages, Locale locale, String form) {
     /** Returns the label of a group or a field, or an empty text if it needs none. */
     String label(FormValue value) {
         return UNTITLED.contains(id(value)) ? "" : message(id(value), value.label());
+    }
+
+    /** The reopened steps are stored as ids, and their form has no labels for them. Other answers do not change. */
+    FormValue withStepTitles(FormValue value) {
+        if (!id(value).equals(REOPENED_STEPS)) {
+            return value;
+        }
+        List<String> titles = value.items().stream().map(it -> message(it, it)).toList();
+        return new FormValue(
+                value.path(), value.label(), value.kind(), "", titles, List.of(), List.of(), List.of(), List.of());
     }
 
     boolean comesFirst(FormValue value) {

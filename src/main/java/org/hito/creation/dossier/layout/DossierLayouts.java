@@ -103,9 +103,6 @@ public class DossierLayouts {
         if (summary != null) {
             entries.add(new Entry(summary.anchor(), summary.title()));
         }
-        if (!dossier.remarks().isEmpty()) {
-            entries.add(entry("remarks-title", "creation.dossier.remarks", locale));
-        }
         if (!dossier.checks().isEmpty()) {
             entries.add(entry("checks-title", "creation.dossier.checks", locale));
         }
@@ -113,6 +110,9 @@ public class DossierLayouts {
             entries.add(entry("waived-steps", "migration.waivers", locale));
         }
         chapters.forEach(it -> entries.add(new Entry(it.anchor(), it.title())));
+        if (!dossier.remarks().isEmpty()) {
+            entries.add(entry("remarks-title", "creation.dossier.remarks", locale));
+        }
         dossier.opinions()
                 .forEach(it -> entries.add(entry("opinions-" + it.request(), "creation.dossier.opinions", locale)));
         if (dossier.submitted() != null) {
