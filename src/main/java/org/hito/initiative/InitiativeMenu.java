@@ -36,6 +36,11 @@ public final class InitiativeMenu {
         this.withRecords = withRecords;
     }
 
+    /** Whether the user may open the dossiers, and what is made from them. */
+    public boolean seesDossier() {
+        return reader.seesDossier();
+    }
+
     /** @param path of the page that is open */
     public List<Section> sections(String path) {
         SectionPage open = declared.stream()

@@ -19,6 +19,12 @@ class PublicationMenu {
     }
 
     @Bean
+    SectionPage clusterDocumentSectionPage() {
+        return SectionPage.of(InitiativeSection.PLAN, 22, "cluster-document.title", "/document")
+                .when(SectionPage.Reader::seesDossier);
+    }
+
+    @Bean
     SectionPage publicationSectionPage() {
         return SectionPage.of(InitiativeSection.GOVERNANCE, 80, "menu.initiative.publication", "/publications");
     }

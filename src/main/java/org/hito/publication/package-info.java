@@ -1,5 +1,5 @@
 /**
- * Prepares, approves and serves the public page of an initiative. It also reads the public data of other communities.
+ * Prepares, approves and serves the public page of an initiative, and builds the cluster's document. It also reads the public data of other communities.
  */
 @ApplicationModule(
         allowedDependencies = {
@@ -7,11 +7,16 @@
             "audit :: record",
             "command",
             "council :: body",
+"creation :: dossier",
+"creation :: map",
+"creation :: phase",
             "finance :: totals",
             "form",
             "identity",
+"identity :: community",
             "initiative",
-            "operation :: year",
+            "operation :: plan",
+"operation :: year",
             "organisation :: register",
             "platform",
             "project :: register",

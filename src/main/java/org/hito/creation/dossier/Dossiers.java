@@ -72,7 +72,7 @@ public class Dossiers {
      * Earlier releases stored no phase for the launch. It belongs to the phase that it opens, and so do the steps that a chamber
      * adds to the founding.
      */
-    private static Optional<Phase> phaseOf(FormEntry entry) {
+    static Optional<Phase> phaseOf(FormEntry entry) {
         return entry.partOf().equals(PhaseModels.LIFECYCLE) || (entry.partOf().equals(FOUNDING) && entry.isOwnStep())
                 ? Optional.of(Phase.IMPLEMENTATION)
                 : PhaseModels.phase(entry.partOf());

@@ -1,5 +1,8 @@
 package org.hito.finance.totals;
 
+import java.math.BigDecimal;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toMap;
 
@@ -44,6 +47,20 @@ public class FundingSummaries {
                 .collect(toMap(
                         it -> it,
                         it -> FundingSummary.of(planOf.get(it), contributionsOf.getOrDefault(it, List.of()), day)));
+    }
+
+    /** All that was pledged, by currency. A total that has only one contributor is left out, because it is that one's pledge. */
+    public SortedMap<String, BigDecimal> pledgedBySeveral(UUID initiative) {
+        SortedMap<String, BigDecimal> totals = new TreeMap<>();
+        contributions(List.of(initiative), calendar.today()).getOrDefault(initiative, List.of()).stream()
+                .filter(it -> it.pledged().signum() > 0)
+                .collect(groupingBy(Contribution::currency))
+                .forEach((currency, pledges) -> {
+                    if (pledges.stream().map(Contribution::organisation).distinct().count() > 1) {
+                        totals.put(currency, ContributionSum.of(pledges).promised());
+                    }
+                });
+        return totals;
     }
 
     Map<UUID, ResourcePlan> plans(Collection<UUID> initiatives, LocalDate day) {

@@ -42,6 +42,9 @@ class ApprovedPlans {
         }
     }
 
+    /** A plan or an amendment that went to the council, and how its last round stands. */
+    record Submission(YearDocument document, Round.End end) {}
+
     private final YearDocuments documents;
     private final YearActions actions;
     private final RoundList rounds;
@@ -79,16 +82,12 @@ class ApprovedPlans {
         }
         YearDocument approved = null;
         YearDocument pending = null;
-        for (YearDocument document : documents.of(year.id())) {
-            Round.End end = Optional.ofNullable(document.item())
-                    .filter(it -> document.kind() == YearDocument.Kind.PLAN)
-                    .flatMap(rounds::last)
-                    .map(Round::end)
-                    .orElse(null);
-            if (end != null && isApproval(end.outcome())) {
-                approved = document;
-            } else if (end != null && end.status() != RoundStatus.CLOSED && end.status() != RoundStatus.WITHDRAWN) {
-                pending = document;
+        for (Submission submission : submissions(year)) {
+            Round.End end = submission.end();
+            if (isApproval(end.outcome())) {
+                approved = submission.document();
+            } else if (end.status() != RoundStatus.CLOSED && end.status() != RoundStatus.WITHDRAWN) {
+                pending = submission.document();
             }
         }
         Basis basis = approved == null
@@ -102,6 +101,21 @@ class ApprovedPlans {
                 comparison,
                 pending == null ? comparison.status(tolerance.number()) : AmendmentStatus.SUBMITTED,
                 pending);
+    }
+
+    /** Empty for an imported plan without an approved amendment. */
+    Optional<Submission> lastApproval(OperatingYear year) {
+        return submissions(year).stream()
+                .filter(it -> isApproval(it.end().outcome()))
+                .reduce((earlier, later) -> later);
+    }
+
+    private List<Submission> submissions(OperatingYear year) {
+        return documents.of(year.id()).stream()
+                .filter(it -> it.kind() == YearDocument.Kind.PLAN)
+                .flatMap(it -> Optional.ofNullable(it.item()).flatMap(rounds::last).stream()
+                        .map(round -> new Submission(it, round.end())))
+                .toList();
     }
 
     /** The changes, each with the last reason that the audit log has for adding or dropping it, or for changing its approved cost. */
@@ -141,7 +155,7 @@ class ApprovedPlans {
     }
 
     /** An imported plan has no document. Its import logged each action. */
-    private Basis imported(OperatingYear year) {
+    Basis imported(OperatingYear year) {
         Set<String> known = Stream.concat(actions.of(year.id()).stream(), actions.dropped(year.id()).stream())
                 .map(it -> it.id().toString())
                 .collect(Collectors.toSet());

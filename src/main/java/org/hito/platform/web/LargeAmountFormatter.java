@@ -1,5 +1,6 @@
 package org.hito.platform.web;
 
+import java.util.Optional;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.text.NumberFormat;
@@ -10,6 +11,9 @@ public final class LargeAmountFormatter {
 
     private static final BigDecimal SMALLEST = BigDecimal.valueOf(10_000);
     private static final int DECIMALS = 2;
+
+    /** Such as 4.5 and "millones". */
+    public record Scaled(BigDecimal count, String word) {}
 
     private LargeAmountFormatter() {}
 
@@ -22,15 +26,22 @@ public final class LargeAmountFormatter {
         if (amount.compareTo(SMALLEST) < 0) {
             return "";
         }
-        String text = "";
+        return scaled(amount, scales, DECIMALS)
+                .map(it -> NumberFormat.getNumberInstance(locale).format(it.count()) + " " + it.word())
+                .orElse("");
+    }
+
+    /** Returns the amount in the largest scale that it reaches, with at most this many decimals. */
+    public static Optional<Scaled> scaled(BigDecimal amount, String scales, int decimals) {
+        Optional<Scaled> largest = Optional.empty();
         for (String entry : scales.split(",", -1)) {
             String[] scale = entry.split(":", -1);
-            BigDecimal count = amount.movePointLeft(Integer.parseInt(scale[0])).setScale(DECIMALS, RoundingMode.DOWN);
+            BigDecimal count = amount.movePointLeft(Integer.parseInt(scale[0])).setScale(decimals, RoundingMode.DOWN);
             int size = count.compareTo(BigDecimal.ONE);
             if (size >= 0) {
-                text = NumberFormat.getNumberInstance(locale).format(count) + " " + scale[size == 0 ? 1 : 2];
+                largest = Optional.of(new Scaled(count, scale[size == 0 ? 1 : 2]));
             }
         }
-        return text;
+        return largest;
     }
 }

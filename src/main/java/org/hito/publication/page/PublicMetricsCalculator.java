@@ -82,7 +82,8 @@ public class PublicMetricsCalculator {
                 .toList();
     }
 
-    private List<Participants> participants(UUID initiative) {
+    /** Counts the participating organisations by kind. */
+    public List<Participants> participants(UUID initiative) {
         return counted(
                 participants.of(initiative).stream()
                         .filter(RegisteredParticipant::takesPart)

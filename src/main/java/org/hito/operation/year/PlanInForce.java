@@ -1,0 +1,71 @@
+package org.hito.operation.year;
+
+import org.hito.platform.CommunityCalendar;
+import org.springframework.stereotype.Component;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.hito.council.rule.Outcome;
+import org.hito.council.round.RoundAccess;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.operation.plan.YearActions;
+/** Loads the approved annual plan by which an initiative works, or last worked, if the current user may read it. */
+@Component
+public class PlanInForce {
+
+    private final VisibleYears years;
+    private final ApprovedPlans plans;
+    private final YearActions actions;
+    private final RoundAccess rounds;
+    private final CommunityCalendar calendar;
+
+    PlanInForce(
+            VisibleYears years,
+            ApprovedPlans plans,
+            YearActions actions,
+            RoundAccess rounds,
+            CommunityCalendar calendar) {
+        this.years = years;
+        this.plans = plans;
+        this.actions = actions;
+        this.rounds = rounds;
+        this.calendar = calendar;
+    }
+
+    /** A year that was planned ahead counts only if no year that has begun has an approved plan. */
+    public Optional<ApprovedPlan> of(UUID initiative) {
+        List<OperatingYear> approved =
+                years.of(initiative).stream().filter(it -> it.approvedAt() != null).toList();
+        int thisYear = calendar.today().getYear();
+        return approved.stream()
+                .filter(it -> it.number() <= thisYear)
+                .findFirst()
+                .or(() -> approved.stream().findFirst())
+                .flatMap(year -> plans.lastApproval(year).map(this::submitted).orElseGet(() -> imported(year)));
+    }
+
+    private Optional<ApprovedPlan> submitted(ApprovedPlans.Submission approval) {
+        UUID item = approval.document().item();
+        return plans.content(approval.document())
+                .filter(it -> item == null || rounds.mayReadDocuments(item))
+                .map(it -> new ApprovedPlan(
+                        it.year(),
+                        Objects.requireNonNullElse(it.goal(), ""),
+                        it.actions(),
+                        approval.end().at(),
+                        approval.end().outcome() == Outcome.APPROVED_WITH_CONDITIONS));
+    }
+
+    private Optional<ApprovedPlan> imported(OperatingYear year) {
+        Set<UUID> approved = plans.imported(year).costs().keySet();
+        return Optional.of(new ApprovedPlan(
+                year.number(),
+                Objects.requireNonNullElse(year.goal(), ""),
+                actions.of(year.id()).stream()
+                        .filter(it -> approved.contains(it.id()))
+                        .toList(),
+                null,
+                false));
+    }
+}

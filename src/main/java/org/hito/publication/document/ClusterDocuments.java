@@ -1,0 +1,70 @@
+package org.hito.publication.document;
+
+import java.util.ArrayList;
+import java.util.Base64;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.CommunityProfile;
+import org.springframework.stereotype.Component;
+import org.hito.initiative.Initiative;
+import java.util.List;
+import java.time.LocalDate;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.hito.identity.community.Logos;
+import org.springframework.context.MessageSource;
+import org.hito.platform.print.PrintDocument;
+/** Builds the cluster's document from what the current user may read. */
+@Component
+public class ClusterDocuments {
+
+    private final ClusterFactsLoader loader;
+    private final MapDrawings maps;
+    private final CommunityProfile community;
+    private final Logos logos;
+    private final CommunityCalendar calendar;
+    private final MessageSource messages;
+
+    ClusterDocuments(
+            ClusterFactsLoader loader,
+            MapDrawings maps,
+            CommunityProfile community,
+            Logos logos,
+            CommunityCalendar calendar,
+            MessageSource messages) {
+        this.loader = loader;
+        this.maps = maps;
+        this.community = community;
+        this.logos = logos;
+        this.calendar = calendar;
+        this.messages = messages;
+    }
+
+    /**
+     * @param initiative one whose dossiers the user may read
+     * @param approvedOnly whether to leave out the steps that the council has not approved yet
+     */
+    public ClusterDocument of(Initiative initiative, boolean approvedOnly) {
+        ClusterFacts all = loader.of(initiative);
+        ClusterFacts facts = approvedOnly ? all.approvedOnly() : all;
+        DocumentText text = new DocumentText(messages, LocaleContextHolder.getLocale());
+        Answers narrative = facts.of(AllowedAnswers.WRITE_NARRATIVE);
+        PrintDocument content = new PrintDocument(
+                initiative.name(),
+                narrative.text("tagline"),
+                cover(initiative, text, facts.today()),
+                new DocumentOutline(facts, text, maps).blocks(),
+                initiative.name() + " · " + text.get("title"),
+                community.onPaper().hex(),
+                text.locale(),
+                facts.today().atStartOfDay(calendar.zone()).toInstant());
+        return new ClusterDocument(content, all.partlyApproved());
+    }
+
+    private PrintDocument.Cover cover(Initiative initiative, DocumentText text, LocalDate today) {
+        List<String> lines = new ArrayList<>(List.of(initiative.territory(), text.day(today)));
+        if (initiative.closedAt() != null) {
+            lines.add(text.get("closed", text.day(calendar.dayOf(initiative.closedAt()))));
+        }
+        String logo = logos.find(community.logo()).map(Base64.getEncoder()::encodeToString).orElse("");
+        return new PrintDocument.Cover(logo, community.name(), text.get("title"), lines);
+    }
+}

@@ -1,0 +1,47 @@
+package org.hito.publication.document;
+
+import org.hito.operation.year.ApprovedPlan;
+import java.math.BigDecimal;
+import java.util.HashMap;
+import org.hito.initiative.Initiative;
+import java.util.List;
+import java.time.LocalDate;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.hito.initiative.Phase;
+import org.hito.publication.page.PublicMetrics;
+/**
+ * Everything that the document of one initiative is made from, for one reader.
+ *
+ * @param milestones the approval of each phase
+ * @param participants the numbers of participating organisations
+ * @param named the organisations that the approved public page names
+ * @param plan the approved annual plan, or null
+ * @param pledged totals by currency
+ */
+record ClusterFacts(
+        Initiative initiative,
+        Map<AllowedAnswers, Answers> steps,
+        Map<Phase, Approval> milestones,
+        List<PublicMetrics.Participants> participants,
+        List<String> named,
+        @Nullable ApprovedPlan plan,
+        Approval planApproval,
+        Map<String, BigDecimal> pledged,
+        LocalDate today) {
+
+    Answers of(AllowedAnswers form) {
+        return steps.containsKey(form) ? steps.get(form) : Answers.none(form);
+    }
+
+    /** Whether the reader can choose between a copy with and without the steps that await approval. */
+    boolean partlyApproved() {
+        return steps.values().stream().map(it -> it.approval().pending()).distinct().count() > 1;
+    }
+
+    ClusterFacts approvedOnly() {
+        Map<AllowedAnswers, Answers> approved = new HashMap<>(steps);
+        approved.values().removeIf(it -> it.approval().pending());
+        return new ClusterFacts(initiative, approved, milestones, participants, named, plan, planApproval, pledged, today);
+    }
+}

@@ -1,0 +1,96 @@
+package org.hito.publication.document;
+
+import org.hito.operation.year.ApprovedPlan;
+import java.util.stream.Collectors;
+import org.hito.platform.CommunityCalendar;
+import org.springframework.stereotype.Component;
+import java.util.EnumMap;
+import org.hito.creation.phase.FormTitles;
+import org.hito.finance.totals.FundingSummaries;
+import org.hito.initiative.Initiative;
+import java.util.List;
+import java.util.Map;
+import org.hito.initiative.Milestone;
+import org.hito.initiative.MilestoneStatus;
+import java.util.Objects;
+import org.hito.publication.version.PageVersions;
+import org.hito.initiative.Phase;
+import org.hito.operation.year.PlanInForce;
+import org.hito.publication.page.PublicMetricsCalculator;
+import org.hito.creation.dossier.ReadableSteps;
+import java.util.Set;
+import java.util.stream.Stream;
+import java.util.UUID;
+/** Loads the {@link ClusterFacts} that the current user may read. The caller checks that they may read the dossiers. */
+@Component
+class ClusterFactsLoader {
+
+    private static final Set<String> FORMS =
+            Stream.of(AllowedAnswers.values()).map(AllowedAnswers::form).collect(Collectors.toSet());
+
+    private final ReadableSteps steps;
+    private final FormTitles forms;
+    private final PublicMetricsCalculator metrics;
+    private final PageVersions pages;
+    private final PlanInForce plans;
+    private final FundingSummaries funding;
+    private final CommunityCalendar calendar;
+
+    ClusterFactsLoader(
+            ReadableSteps steps,
+            FormTitles forms,
+            PublicMetricsCalculator metrics,
+            PageVersions pages,
+            PlanInForce plans,
+            FundingSummaries funding,
+            CommunityCalendar calendar) {
+        this.steps = steps;
+        this.forms = forms;
+        this.metrics = metrics;
+        this.pages = pages;
+        this.plans = plans;
+        this.funding = funding;
+        this.calendar = calendar;
+    }
+
+    ClusterFacts of(Initiative initiative) {
+        UUID id = initiative.id();
+        Map<Phase, Approval> milestones = new EnumMap<>(Phase.class);
+        initiative.milestones().forEach(it -> milestones.put(it.phase(), approval(it)));
+        ApprovedPlan plan = initiative.hasOperated() ? plans.of(id).orElse(null) : null;
+        return new ClusterFacts(
+                initiative,
+                answers(initiative, milestones),
+                milestones,
+                metrics.participants(id),
+                pages.published(id).map(it -> it.page().organisations()).orElse(List.of()),
+                plan,
+                plan == null || plan.approvedAt() == null
+                        ? Approval.UNSTATED
+                        : Approval.on(calendar.dayOf(plan.approvedAt()), plan.withConditions()),
+                funding.pledgedBySeveral(id),
+                calendar.today());
+    }
+
+    private Map<AllowedAnswers, Answers> answers(Initiative initiative, Map<Phase, Approval> milestones) {
+        Map<AllowedAnswers, Answers> answers = new EnumMap<>(AllowedAnswers.class);
+        for (ReadableSteps.Step step : steps.of(initiative, FORMS)) {
+            AllowedAnswers form = AllowedAnswers.ofForm(step.form()).orElseThrow();
+            Approval approval =
+                    milestones.getOrDefault(Objects.requireNonNullElse(step.phase(), form.phase()), Approval.PENDING);
+            answers.put(form, Answers.of(form, forms.schema(step.deployment(), step.form()), step.data(), approval));
+        }
+        return answers;
+    }
+
+    private Approval approval(Milestone milestone) {
+        if (!milestone.status().approved()) {
+            return Approval.PENDING;
+        }
+        return milestone.decided() == null || milestone.undocumented()
+                ? Approval.UNSTATED
+                : Approval.on(
+                        calendar.dayOf(milestone.decided()),
+                        milestone.status() == MilestoneStatus.APPROVED_WITH_CONDITIONS);
+    }
+}

@@ -1,0 +1,96 @@
+package org.hito.publication.document;
+
+import java.math.BigDecimal;
+import org.hito.spreadsheet.table.Block;
+import java.util.Comparator;
+import java.time.format.DateTimeFormatter;
+import org.hito.platform.web.LargeAmountFormatter;
+import java.util.List;
+import java.time.LocalDate;
+import java.util.Locale;
+import org.springframework.context.MessageSource;
+import java.text.NumberFormat;
+import java.util.Objects;
+/** Writes the document's own words, and its numbers and dates as people say them. */
+record DocumentText(MessageSource messages, Locale locale) {
+
+    private static final String PREFIX = "cluster-document.";
+    private static final BigDecimal MILLION = BigDecimal.valueOf(1_000_000);
+    private static final int SIGNIFICANT_DIGITS = 3;
+
+    String get(String key, Object... arguments) {
+        return shared(PREFIX + key, arguments);
+    }
+
+    /** A text that other pages use too, by its whole key. */
+    String shared(String key, Object... arguments) {
+        return messages.getMessage(key, arguments, locale);
+    }
+
+    String number(BigDecimal value) {
+        NumberFormat format = NumberFormat.getNumberInstance(locale);
+        format.setMaximumFractionDigits(Math.max(0, value.scale()));
+        return format.format(value);
+    }
+
+    String percent(BigDecimal value) {
+        return get("percent", number(value));
+    }
+
+    /** "5,4" and "billones de pesos". From a million on, the digits after the third are cut off, but no whole ones. */
+    Block.Figure money(BigDecimal amount, String currency, String label) {
+        String unit = Objects.requireNonNullElse(
+                messages.getMessage(PREFIX + "currency." + currency, null, currency, locale), currency);
+        String scales = shared("form.amount.scales");
+        return LargeAmountFormatter.scaled(amount, scales, 0)
+                .filter(whole -> amount.compareTo(MILLION) >= 0)
+                .flatMap(whole -> LargeAmountFormatter.scaled(
+                        amount, scales, Math.max(0, SIGNIFICANT_DIGITS - whole.count().precision())))
+                .map(it -> new Block.Figure(number(it.count().stripTrailingZeros()), get("scaled", it.word(), unit), label))
+                .orElseGet(() -> new Block.Figure(number(amount.stripTrailingZeros()), unit, label));
+    }
+
+    String money(BigDecimal amount, String currency) {
+        Block.Figure figure = money(amount, currency, "");
+        return figure.value() + " " + figure.unit();
+    }
+
+    /** "12 de marzo de 2027" */
+    String day(LocalDate day) {
+        return pattern("day", day);
+    }
+
+    /** "mar 2027" */
+    String month(LocalDate day) {
+        return pattern("month", day);
+    }
+
+    String pattern(String name, LocalDate day) {
+        return DateTimeFormatter.ofPattern(get("format." + name), locale).format(day);
+    }
+
+    /** "A, B y C" */
+    String list(List<String> items) {
+        int last = items.size() - 1;
+        if (last < 1) {
+            return String.join("", items);
+        }
+        // Spanish writes "e" for "y" before the sound of an i.
+        boolean soundsLikeI = items.get(last).matches("(?iu)h?[ií](?![aeou]).*");
+        return get(soundsLikeI ? "and-before-i" : "and", String.join(", ", items.subList(0, last)), items.get(last));
+    }
+
+    /** Says when the council approved these parts, or that it has approved none of them yet. */
+    String approval(List<Approval> parts) {
+        List<String> days = parts.stream()
+                .filter(it -> it.day() != null)
+                .distinct()
+                .sorted(Comparator.comparing(it -> Objects.requireNonNull(it.day())))
+                .map(it -> get("approval." + it.state(), day(Objects.requireNonNull(it.day()))))
+                .toList();
+        if (!days.isEmpty()) {
+            return get("approved", list(days));
+        }
+        return !parts.isEmpty() && parts.stream().allMatch(Approval::pending) ? get("not-approved") : "";
+    }
+}

@@ -1,0 +1,51 @@
+package org.hito.publication.document;
+
+import java.math.BigDecimal;
+import org.hito.spreadsheet.table.Block;
+import java.util.List;
+import static org.hito.publication.document.AllowedAnswers.DEFINE_GOVERNANCE;
+import static org.hito.publication.document.AllowedAnswers.DESIGN_ORGANISATION;
+
+/** Who takes part, as counts by kind, and how the initiative is governed. */
+record GovernanceChapter(ClusterFacts facts, DocumentText text) {
+
+    Chapter chapter() {
+        return Chapter.of("governance", participants(), bodies(), rules(), groups());
+    }
+
+    private Section participants() {
+        List<Block.Figure> counts = facts.participants().stream()
+                .map(it -> new Block.Figure(
+                        text.number(BigDecimal.valueOf(it.count())), "", text.shared("KindGroup." + it.kind())))
+                .toList();
+        return Section.of(text, "participants", Approval.UNSTATED)
+                .figures(counts)
+                .note(counts.isEmpty() ? "" : text.get("participants.on", text.day(facts.today())))
+                .label(text.get("participants.named"))
+                .bullets(facts.named());
+    }
+
+    private Section bodies() {
+        Answers answers = facts.of(DEFINE_GOVERNANCE);
+        return Section.of(text, "bodies", answers.approval())
+                .add(new TableBuilder<>(text, answers.rows("decisionRights"))
+                        .column("body", 24, it -> it.choice("body"))
+                        .column("decides", 58, it -> it.text("decides"))
+                        .column("meets", 18, it -> it.choice("frequency"))
+                        .build());
+    }
+
+    private Section rules() {
+        Answers answers = facts.of(DEFINE_GOVERNANCE);
+        return Section.of(text, "rules", answers.approval())
+                .add(new TableBuilder<>(text, answers.rows("rules"))
+                        .column("subject", 24, it -> it.choice("subject"))
+                        .column("rule", 76, it -> it.text("rule"))
+                        .build());
+    }
+
+    private Section groups() {
+        Answers answers = facts.of(DESIGN_ORGANISATION);
+        return Section.of(text, "groups", answers.approval()).bullets(answers.column("workingGroups", "theme"));
+    }
+}

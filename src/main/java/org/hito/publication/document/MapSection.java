@@ -1,0 +1,62 @@
+package org.hito.publication.document;
+
+import org.hito.spreadsheet.table.Block;
+import java.util.stream.Collectors;
+import java.util.List;
+import java.util.Optional;
+import static org.hito.publication.document.AllowedAnswers.MAP_CLUSTER;
+
+/** The cluster as it is and as it should be, each with the team's reading of it, and the same as tables. */
+record MapSection(ClusterFacts facts, DocumentText text, MapDrawings maps) {
+
+    private static final List<String> ZONES = List.of("INPUT", "SUPPORT", "OUTPUT");
+
+    Section section() {
+        Answers answers = facts.of(MAP_CLUSTER);
+        List<Answers> links = answers.rows("links");
+        boolean hasGaps = answers.rows("components").stream().anyMatch(MapSection::planned)
+                || links.stream().anyMatch(it -> it.text("strength").equals("NONE"));
+        Optional<MapDrawing> today = maps.of(answers.data(), MapState.AS_IS);
+        return Section.of(text, "map", answers.approval())
+                .add(picture(today))
+                .note(String.join("\n", today.map(MapDrawing::undrawn).orElse(List.of())))
+                .prose(answers.text("asIs"))
+                .add(picture(hasGaps ? maps.of(answers.data(), MapState.SHOULD_BE) : Optional.empty()))
+                .prose(answers.text("shouldBe"))
+                .label(text.shared("creation.map.components"))
+                .add(components(answers.rows("components")))
+                .label(text.get("map.critical"))
+                .add(new TableBuilder<>(text, links.stream().filter(it -> it.text("critical").equals("true")).toList())
+                        .column("from", 34, it -> it.text("from"))
+                        .column("to", 34, it -> it.text("to"))
+                        .column("flow", 18, it -> it.choice("nature"))
+                        .column("strength", 14, it -> it.choice("strength"))
+                        .build());
+    }
+
+    private List<Block> components(List<Answers> components) {
+        List<String> zones = ZONES.stream()
+                .filter(zone -> components.stream().anyMatch(it -> it.text("role").equals(zone)))
+                .toList();
+        return new TableBuilder<>(text, zones)
+                .column("zone", 16, it -> text.shared("creation.map." + it))
+                .column("existing", 44, it -> names(components, it, false))
+                .column("missing", 40, it -> names(components, it, true))
+                .build();
+    }
+
+    private static String names(List<Answers> components, String zone, boolean planned) {
+        return components.stream()
+                .filter(it -> it.text("role").equals(zone) && planned(it) == planned)
+                .map(it -> it.text("name"))
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static boolean planned(Answers component) {
+        return component.text("state").equals("SHOULD_BE");
+    }
+
+    private static List<Block.Picture> picture(Optional<MapDrawing> map) {
+        return map.stream().map(it -> new Block.Picture(it.drawing())).toList();
+    }
+}

@@ -1,0 +1,58 @@
+package org.hito.publication.document;
+
+import java.util.stream.Collectors;
+import java.time.LocalDate;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
+import org.hito.operation.plan.YearAction;
+/**
+ * An action as the document shows it, without its owner or its cost. A text that was not given is empty.
+ *
+ * @param baseline the indicator's value before the action, with its unit
+ */
+record PlanAction(
+        String name,
+        String deliverable,
+        @Nullable LocalDate start,
+        @Nullable LocalDate end,
+        String indicator,
+        String baseline,
+        String target) {
+
+    static PlanAction of(YearAction action, DocumentText text) {
+        return new PlanAction(
+                action.name(),
+                action.deliverable(),
+                action.start(),
+                action.end(),
+                Objects.requireNonNullElse(action.indicator(), ""),
+                action.baseline() == null ? "" : text.number(action.baseline().stripTrailingZeros()),
+                "");
+    }
+
+    /** From a row of the action plan or of the schedule, which differ in the key of the name. */
+    static PlanAction of(Answers row, String name, DocumentText text) {
+        UnaryOperator<String> measured = key -> row.number(key)
+                .map(it -> (text.number(it) + " " + row.text("unit")).strip())
+                .orElse("");
+        return new PlanAction(
+                row.text(name),
+                row.text("deliverable"),
+                row.day("start").orElse(null),
+                row.day("end").orElse(null),
+                row.text("indicator"),
+                measured.apply("baseline"),
+                measured.apply("target"));
+    }
+
+    /** "mar 2027 – jun 2027" */
+    String period(DocumentText text) {
+        return Stream.of(start, end)
+                .filter(Objects::nonNull)
+                .map(text::month)
+                .distinct()
+                .collect(Collectors.joining(" – "));
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package org.hito.publication.document.web;
+
+import org.jspecify.annotations.NullMarked;
