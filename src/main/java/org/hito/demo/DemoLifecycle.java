@@ -226,7 +226,7 @@ class DemoLifecycle {
             return true;
         }
         TaskRow task = next.get().task();
-        Map<String, ObjectNode> own = step.data() == null ? Map.of() : step.data();
+        Map<String, ObjectNode> own = initiativeStory.answersIn(step);
         demoActionRunner.complete(
                 worker(next.get(), initiative), initiative, task.id(), task.form(), own, initiativeStory.words());
         if (task.kebab().equals("identify-actors")) {

@@ -1,6 +1,7 @@
 package org.hito.demo;
 
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.hito.council.round.CastBallot.BallotContent;
@@ -161,6 +162,7 @@ record DemoStory(
      * @param words the values of the {@code {{word}}} placeholders in its form answers
      * @param advisers its advisory council, if it has one
      * @param registration the answers to the registration form
+     * @param answers its own answers, by form, which replace the defaults in every step
      * @param after the steps after the council's session
      */
     record InitiativeStory(
@@ -168,6 +170,7 @@ record DemoStory(
             LocalDate registered,
             Map<String, String> words,
             ObjectNode registration,
+            @Nullable Map<String, ObjectNode> answers,
             List<Step> steps,
             @Nullable Council advisers,
             @Nullable List<Step> after) {
@@ -175,6 +178,17 @@ record DemoStory(
         /** Returns the steps completed by today. Later ones are left for real users. */
         List<Step> until(LocalDate today) {
             return steps.stream().takeWhile(step -> step.happenedBy(today)).toList();
+        }
+
+        /** Returns the answers, by form, that differ from the defaults. The step's answers override the initiative's. */
+        Map<String, ObjectNode> answersIn(Step step) {
+            Map<String, ObjectNode> all = new HashMap<>(answers == null ? Map.of() : answers);
+            if (step.data() != null) {
+                step.data()
+                        .forEach((form, data) -> all.merge(
+                                form, data, (usual, own) -> usual.deepCopy().setAll(own)));
+            }
+            return all;
         }
     }
 

@@ -56,6 +56,22 @@ class DemoTextsTest {
     }
 
     @Test
+    void aStepOverridesSingleAnswersOfItsInitiative() {
+        DemoStory.InitiativeStory oldest =
+                texts.story(LocalDate.of(2030, 5, 1)).initiatives().get(0);
+
+        List<JsonNode> versions = oldest.steps().stream()
+                .<JsonNode>map(step -> oldest.answersIn(step).get("characterise-cluster"))
+                .distinct()
+                .toList();
+
+        assertThat(versions).extracting(it -> it.path("dataYear").asInt(0)).containsExactly(0, 2018);
+        assertThat(versions.get(1).get("economicReading"))
+                .isNotNull()
+                .isEqualTo(versions.get(0).get("economicReading"));
+    }
+
+    @Test
     void onlyAPlaceholderOnItsOwnBecomesANumber() {
         JsonNode answers = JsonMapper.shared().valueToTree(List.of("{{jobs}}", "{{year-1}}", "En {{year+10}}", "3511"));
 
