@@ -32,7 +32,7 @@ import org.springframework.util.FileSystemUtils;
 
 /**
  * The benchmark of {@code mvn -Pbench verify}. It writes one table to {@code target/bench.md}. The last release creates the
- * demonstration, and every part starts from a copy of it. Servers run in separate processes.
+ * demonstration, and every comparison starts from a copy of it. Servers run in separate processes.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class HitoBench {
@@ -51,10 +51,9 @@ class HitoBench {
     private static final Table RESULTS = new Table(Path.of("target", "bench.md"));
 
     @BeforeAll
-    static void createDemonstration() throws Exception {
+    static void createFolder() throws Exception {
         removeData();
         Files.createDirectories(FOLDER);
-        release(DEMONSTRATION).close();
     }
 
     /** It runs last, so that a miss does not cut the measurements short. */
@@ -131,11 +130,24 @@ class HitoBench {
         }
     }
 
+    /** On today's demonstration, whose texts and map have a real size. */
+    @Test
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    void downloads() throws Exception {
+        assumeTrue(selected("downloads"));
+        try (Server server = Server.hito(FOLDER.resolve("downloads"))) {
+            new Downloads(server).measure(RESULTS);
+        }
+    }
+
     private static boolean selected(String part) {
         return SELECTED.matcher(part).find();
     }
 
-    private static Path copyOfDemonstration(String name) throws IOException {
+    private static Path copyOfDemonstration(String name) throws Exception {
+        if (!Files.exists(DEMONSTRATION)) {
+            release(DEMONSTRATION).close();
+        }
         Server.copyData(DEMONSTRATION, FOLDER.resolve(name));
         return FOLDER.resolve(name);
     }

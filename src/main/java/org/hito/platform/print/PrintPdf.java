@@ -13,7 +13,7 @@ public class PrintPdf {
 
     private final PdfPrinter printer;
 
-    PrintPdf(PdfPrinter printer) {
+    public PrintPdf(PdfPrinter printer) {
         this.printer = printer;
     }
 

@@ -1,5 +1,6 @@
 package org.hito.publication.document;
 
+import org.hito.creation.map.MapDrawings;
 import java.util.ArrayList;
 import java.util.Base64;
 import org.hito.platform.CommunityCalendar;

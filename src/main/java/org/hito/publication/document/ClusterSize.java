@@ -1,7 +1,7 @@
 package org.hito.publication.document;
 
 import java.math.BigDecimal;
-import org.hito.spreadsheet.table.Block;
+import org.hito.platform.print.Block;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,7 +1,8 @@
 package org.hito.publication.document;
 
+import org.hito.creation.map.MapDrawings;
 import java.util.ArrayList;
-import org.hito.spreadsheet.table.Block;
+import org.hito.platform.print.Block;
 import java.util.List;
 import java.util.stream.Stream;
 /** Puts the summary, the contents and the chapters that have content in order. */

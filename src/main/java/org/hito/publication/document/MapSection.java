@@ -1,6 +1,9 @@
 package org.hito.publication.document;
 
-import org.hito.spreadsheet.table.Block;
+import org.hito.creation.map.MapDrawing;
+import org.hito.creation.map.MapDrawings;
+import org.hito.creation.map.MapState;
+import org.hito.platform.print.Block;
 import java.util.stream.Collectors;
 import java.util.List;
 import java.util.Optional;

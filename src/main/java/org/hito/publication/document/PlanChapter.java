@@ -3,7 +3,7 @@ package org.hito.publication.document;
 import org.hito.operation.year.ApprovedPlan;
 import java.util.ArrayList;
 import java.math.BigDecimal;
-import org.hito.spreadsheet.table.Block;
+import org.hito.platform.print.Block;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,13 +1,15 @@
 package org.hito.publication.document;
 
+import org.hito.platform.print.Ink;
+import org.hito.platform.print.Lettering;
 import java.util.ArrayList;
-import org.hito.spreadsheet.table.Block;
+import org.hito.platform.print.Block;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import org.hito.platform.print.Drawing;
 import java.util.List;
 import java.time.LocalDate;
-import org.hito.modelling.comparison.Outline;
+import org.hito.platform.print.Outline;
 /** Draws the actions of a plan as bars over a calendar. A long plan gives several pictures, so that each fits a page. */
 final class ScheduleChart {
 

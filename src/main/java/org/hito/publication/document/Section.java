@@ -1,7 +1,7 @@
 package org.hito.publication.document;
 
 import java.util.ArrayList;
-import org.hito.spreadsheet.table.Block;
+import org.hito.platform.print.Block;
 import java.util.List;
 import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;

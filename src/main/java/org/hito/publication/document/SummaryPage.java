@@ -2,7 +2,7 @@ package org.hito.publication.document;
 
 import java.util.ArrayList;
 import java.math.BigDecimal;
-import org.hito.spreadsheet.table.Block;
+import org.hito.platform.print.Block;
 import org.hito.initiative.Initiative;
 import java.util.List;
 import org.hito.initiative.Milestone;
@@ -16,9 +16,9 @@ import static org.hito.publication.document.AllowedAnswers.REGISTER_INITIATIVE;
 record SummaryPage(ClusterFacts facts, DocumentText text) {
 
     /** With these lengths the summary fits one page. The chapters have the whole texts. */
-    private static final Excerpt OPPORTUNITY = new Excerpt(760);
+    private static final Excerpt OPPORTUNITY = new Excerpt(640);
 
-    private static final Excerpt VISION = new Excerpt(330);
+    private static final Excerpt VISION = new Excerpt(250);
     private static final int FIGURES = 6;
 
     private record Event(String name, String date) {}

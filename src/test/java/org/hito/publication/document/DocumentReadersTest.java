@@ -1,5 +1,6 @@
 package org.hito.publication.document;
 
+import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.Api;
 import org.hito.testing.As;
@@ -40,6 +41,9 @@ class DocumentReadersTest {
 
     @Autowired
     MockMvc mvc;
+
+@Autowired
+MovableClock clock;
 
     @Test
     void theCouncilReadsWhatWasSubmittedAndTheTeamAlsoWhatIsCompleted() throws IOException {
@@ -89,7 +93,7 @@ class DocumentReadersTest {
     void aPastDayHasWhatWasCompletedThen() throws IOException {
         CreationFixture.Stage stage = fixture.registered();
         LocalDate registered = TestClock.today();
-        TestClock.moveTo(TestClock.now().plus(Duration.ofDays(3)));
+        clock.advance(Duration.ofDays(3));
         fixture.workOn(stage, "formulate-hypothesis", it -> it.put("hypothesis", HYPOTHESIS));
         DocumentReader director = reader(stage, stage.director());
 

@@ -1,5 +1,6 @@
 package org.hito.publication.document.web;
 
+import org.hito.platform.print.word.WordFile;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.http.MediaType;
 import io.swagger.v3.oas.annotations.Operation;

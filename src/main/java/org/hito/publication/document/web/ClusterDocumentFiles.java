@@ -1,5 +1,6 @@
 package org.hito.publication.document.web;
 
+import org.hito.platform.print.word.WordFile;
 import org.hito.publication.document.ClusterDocuments;
 import org.springframework.stereotype.Component;
 import org.springframework.http.ContentDisposition;

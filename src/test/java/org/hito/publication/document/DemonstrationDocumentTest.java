@@ -1,0 +1,85 @@
+package org.hito.publication.document;
+
+import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
+import java.io.IOException;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import java.util.List;
+import org.springframework.test.web.servlet.MockMvc;
+import org.hito.publication.version.PageVersions;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.hito.organisation.register.ParticipantRegister;
+import org.hito.testing.PdfUa;
+import org.hito.operation.year.RunningYear;
+import org.hito.operation.year.RunningYears;
+import org.junit.jupiter.api.Test;
+import java.util.UUID;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.hito.operation.plan.YearAction;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Checks the cluster's documents of the demonstration, whose initiatives have records as well as answers. */
+@DemoTest
+@AtDepth(Depth.CI)
+class DemonstrationDocumentTest {
+
+    private static final String ENERGY = "SELECT id FROM initiative WHERE name = 'Energía Eléctrica'";
+
+    @Autowired
+    As as;
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    JdbcClient jdbc;
+
+    @Autowired
+    PageVersions pages;
+
+    @Autowired
+    ParticipantRegister participants;
+
+    @Autowired
+    RunningYears years;
+
+    @Test
+    void everyInitiativesPdfIsAccessible() throws IOException {
+        List<UUID> initiatives = jdbc.sql("SELECT id FROM initiative").query(UUID.class).list();
+
+        assertThat(initiatives).hasSizeGreaterThan(4);
+        for (UUID initiative : initiatives) {
+            PdfUa.assertConforms(reader("auditor", initiative).file(200, "pdf"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"director", "council1"})
+    void anOperatingClusterHasEveryChapterAndNamesOnlyWhomItsPublicPageNames(String user) throws IOException {
+        UUID energy = jdbc.sql(ENERGY).query(UUID.class).single();
+        RunningYear year = years.of(List.of(energy)).get(energy);
+        List<String> named = pages.published(energy).orElseThrow().page().organisations();
+        List<String> unnamed = participants.of(energy).stream()
+                .map(it -> it.actor().name())
+                .filter(it -> !named.contains(it))
+                .toList();
+        List<String> files = reader(user, energy).formats("").subList(1, 3);
+
+        assertThat(named).isNotEmpty();
+        assertThat(unnamed).isNotEmpty();
+        assertThat(files).hasSize(2).allSatisfy(it -> assertThat(it)
+                .containsSubsequence("Resumen", "Contenido", "El cluster", "La estrategia", "Participantes y gobernanza", "El plan")
+                .contains("Plan de acción de " + year.year().number(), "billones de pesos", "Aportes comprometidos", "inventad")
+                .contains(named)
+                .doesNotContain(unnamed)
+                .doesNotContain(year.actions().stream().map(YearAction::owner).toList())
+                .doesNotContain("Aún sin aprobación"));
+    }
+
+    private DocumentReader reader(String user, UUID initiative) {
+        return new DocumentReader(mvc, as, as.view(user).id(), initiative);
+    }
+}

@@ -1,0 +1,199 @@
+package org.hito.publication.document;
+
+import java.math.BigDecimal;
+import org.hito.platform.print.Block;
+import java.util.Collections;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.hito.platform.print.Drawing;
+import java.util.EnumMap;
+import org.hito.form.FormSchema;
+import java.io.IOException;
+import java.time.Instant;
+import tools.jackson.databind.json.JsonMapper;
+import java.util.List;
+import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.text.PDFTextStripper;
+import java.time.LocalDate;
+import java.util.Locale;
+import java.util.Map;
+import org.hito.creation.map.MapDrawings;
+import org.hito.platform.MessageBundles;
+import org.springframework.context.MessageSource;
+import tools.jackson.databind.node.ObjectNode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.hito.platform.print.PrintDocument;
+import org.hito.platform.print.PrintPdf;
+import org.hito.initiative.SampleInitiative;
+import java.util.stream.Stream;
+import org.hito.platform.TemplatePrinter;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.hito.publication.document.AllowedAnswers.CHARACTERISE_CLUSTER;
+import static org.hito.publication.document.AllowedAnswers.DEFINE_VISION;
+import static org.hito.publication.document.AllowedAnswers.DESCRIBE_BACKGROUND;
+import static org.hito.publication.document.AllowedAnswers.PLAN_ACTIONS;
+import static org.hito.publication.document.AllowedAnswers.REGISTER_INITIATIVE;
+import static org.hito.publication.document.AllowedAnswers.SECURE_RESOURCES;
+
+/** Checks which parts the cluster's document has for given answers, and how it writes them. */
+class DocumentOutlineTest {
+
+    private static final LocalDate TODAY = LocalDate.of(2027, 3, 12);
+    private static final Approval APPROVED = Approval.on(LocalDate.of(2026, 8, 4), false);
+    private static final MessageSource MESSAGES = MessageBundles.of(
+            "i18n/cluster-document", "i18n/creation", "i18n/form", "i18n/platform", "i18n/initiative", "i18n/organisation");
+    private static final DocumentText SPANISH = new DocumentText(MESSAGES, Locale.forLanguageTag("es-CO"));
+
+    private final Map<AllowedAnswers, Answers> steps = new EnumMap<>(AllowedAnswers.class);
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    5400000000000 | COP | 5,4 billones de pesos    | 5.4 trillion pesos
+                    1254900000    | COP | 1.254 millones de pesos  | 1.25 billion pesos
+                    85390000      | USD | 85,3 millones de dólares | 85.3 million dollars
+                    1000400       | EUR | 1 millón de euros        | 1 million euros
+                    850000        | COP | 850.000 pesos            | 850,000 pesos
+                    0             | COP | 0 pesos                  | 0 pesos
+                    20000000      | MXN | 20 millones de MXN       | 20 million MXN
+                    """)
+    void anAmountIsWrittenAsPeopleSayIt(BigDecimal amount, String currency, String spanish, String english) {
+        assertThat(SPANISH.money(amount, currency)).isEqualTo(spanish);
+        assertThat(new DocumentText(MESSAGES, Locale.ENGLISH).money(amount, currency)).isEqualTo(english);
+    }
+
+    @Test
+    void aSpanishListEndsWithTheRightConjunction() {
+        assertThat(SPANISH.list(List.of("Bello", "Envigado", "Itagüí"))).isEqualTo("Bello, Envigado e Itagüí");
+        assertThat(SPANISH.list(List.of("cobre", "hierro"))).isEqualTo("cobre y hierro");
+    }
+
+    @Test
+    void withoutAnswersThereIsOnlyTheSummary() {
+        assertThat(headings()).containsExactly("Resumen");
+        assertThat(blocks()).noneMatch(Block.Contents.class::isInstance).hasSize(3);
+    }
+
+    @Test
+    void aStudysSummaryStandsInForItsQuestionsAndKeepsItsBullets() {
+        answer(DESCRIBE_BACKGROUND, APPROVED, Map.of("currentSituation", "Dos hechos:\n\uF0B7\tUno\n- Dos\n\n-5 % de ventas"));
+
+        assertThat(headings()).containsExactly("Resumen", "El cluster", "Antecedentes");
+        assertThat(blocks())
+                .endsWith(
+                        new Block.Paragraph(Block.Style.BODY, "Dos hechos:"),
+                        new Block.Bullets(List.of("Uno", "Dos")),
+                        new Block.Paragraph(Block.Style.BODY, "-5 % de ventas"));
+    }
+
+    @Test
+    void aChapterNamesEachApprovalAndASectionItsLackOfOne() {
+        answer(REGISTER_INITIATIVE, Approval.on(LocalDate.of(2026, 2, 3), true), Map.of("otherObjective", "Exportar"));
+        answer(DESCRIBE_BACKGROUND, APPROVED, Map.of("currentSituation", "Hoy"));
+        answer(CHARACTERISE_CLUSTER, Approval.PENDING, Map.of("economicReading", "Crece"));
+        answer(DEFINE_VISION, Approval.PENDING, Map.of("vision", "Líderes", "horizonYear", 2036));
+
+        assertThat(all(Block.Heading.class).map(it -> it.text() + ": " + it.note()))
+                .containsExactly(
+                        "Resumen: ",
+                        "El cluster: Aprobado por el consejo el 3 de febrero de 2026 (con condiciones) y el 4 de agosto de 2026",
+                        "Propósito y territorio: ",
+                        "Antecedentes: ",
+                        "Tamaño y empresas: Aún sin aprobación del consejo",
+                        "La estrategia: Aún sin aprobación del consejo",
+                        "Visión a 2036: ");
+    }
+
+    @Test
+    void answersToAReleasedFormKeepTheirUnits() {
+        answer(CHARACTERISE_CLUSTER, APPROVED, Map.of("sales", 5_400_000, "exports", 320));
+
+        assertThat(all(Block.Figures.class).findFirst().orElseThrow().items())
+                .extracting(it -> it.value() + " " + it.unit())
+                .startsWith("5,4 billones de pesos", "320.000 dólares");
+    }
+
+    @Test
+    void aQuestionThatAChamberTurnedIntoANameIsLeftOut() {
+        ObjectNode form = AnswerFilter.shipped(DEFINE_VISION).json();
+        form.findParents("key").stream()
+                .filter(it -> it.path("key").asString().equals("meaning"))
+                .forEach(it -> ((ObjectNode) it).put("type", "textfield").putObject("properties").put("holds", "person"));
+        ObjectNode answers = JsonMapper.shared().valueToTree(Map.of("vision", "Líderes", "meaning", "Ana Ruiz"));
+
+        assertThat(AnswerFilter.allowed(DEFINE_VISION, FormSchema.read("forms/creation/define-vision.form", form.toString()), answers).propertyNames())
+                .containsExactly("vision");
+    }
+
+    @Test
+    void theSummaryOfTheLongestTextsFitsOnePageAndTheChaptersHaveThemWhole() throws IOException {
+        String opportunity = "Una oportunidad muy grande. ".repeat(70) + "Fin de la oportunidad.";
+        String vision = "Seremos mundialmente conocidos ".repeat(31) + "al final";
+        answer(REGISTER_INITIATIVE, Approval.PENDING, Map.of("opportunity", opportunity));
+        answer(DEFINE_VISION, Approval.PENDING, Map.of("vision", vision));
+        answer(SECURE_RESOURCES, Approval.PENDING, Map.of());
+        answer(
+                CHARACTERISE_CLUSTER,
+                Approval.PENDING,
+                Map.of("firmsMicro", 12, "jobs", 5, "yearlySales", 985_000_000_000L, "yearlyExports", 123_400_000_000L, "gdpShare", 2));
+
+        byte[] file = new PrintPdf(TemplatePrinter.create())
+                .of(new PrintDocument("Cacao", "", new PrintDocument.Cover("", "Cámara", "Documento", List.of()), blocks(), "Pie", "#0b5c62", SPANISH.locale(), Instant.EPOCH));
+
+        try (PDDocument pdf = Loader.loadPDF(file)) {
+            PDFTextStripper text = new PDFTextStripper();
+            text.setEndPage(2);
+            assertThat(text.getText(pdf)).contains("grande. […]", "IV. Implementación");
+            assertThat(new PDFTextStripper().getText(pdf).replaceAll("\\s+", " ")).contains("Fin de la oportunidad.", "al final");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2027-03-01,2027-03-01", "2026-12-20,2027-12-31", "2027-02-01,2029-06-30", "1900-01-01,9999-12-31"})
+    void theScheduleOfALongPlanStaysWithinItsPages(LocalDate start, LocalDate end) {
+        String name = "Certificar cuarenta fincas en buenas prácticas agrícolas y ambientales";
+        answer(
+                PLAN_ACTIONS,
+                APPROVED,
+                Map.of("actions", Collections.nCopies(40, Map.of("action", name, "start", start.toString(), "end", end.toString()))));
+
+        List<Drawing> charts = all(Block.Picture.class).map(Block.Picture::drawing).toList();
+
+        assertThat(charts).hasSizeGreaterThan(1).allSatisfy(chart -> {
+            assertThat(chart.height()).isLessThan(560);
+            assertThat(chart.labels()).isNotEmpty().allMatch(it -> it.x() >= 0 && it.x() + it.width() <= chart.width() + 0.1);
+        });
+        assertThat(charts.stream().flatMap(it -> it.labels().stream()))
+                .filteredOn(it -> it.text().endsWith("ambientales"))
+                .hasSize(40);
+    }
+
+    private void answer(AllowedAnswers form, Approval approval, Map<String, Object> answers) {
+        steps.put(form, Answers.of(form, AnswerFilter.shipped(form), JsonMapper.shared().valueToTree(answers), approval));
+    }
+
+    private List<Block> blocks() {
+        ClusterFacts facts = new ClusterFacts(
+                SampleInitiative.registered("Cacao", TODAY),
+                steps,
+                Map.of(),
+                List.of(),
+                List.of(),
+                null,
+                Approval.UNSTATED,
+                Map.of("COP", BigDecimal.valueOf(1_250_000_000)),
+                TODAY);
+        return new DocumentOutline(facts, SPANISH, new MapDrawings(MESSAGES)).blocks();
+    }
+
+    private <T> Stream<T> all(Class<T> kind) {
+        return blocks().stream().filter(kind::isInstance).map(kind::cast);
+    }
+
+    private List<String> headings() {
+        return all(Block.Heading.class).map(Block.Heading::text).toList();
+    }
+}
