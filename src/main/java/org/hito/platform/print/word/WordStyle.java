@@ -31,6 +31,7 @@ enum WordStyle {
     TABLE_HEADING("TableHeading"),
     TABLE_NUMBER_HEADING("TableNumberHeading"),
     TABLE_DETAIL("TableDetail"),
+    TABLE_BLANK_DETAIL("TableBlankDetail"),
     SEPARATOR("Separator"),
     STRONG("Strong"),
     FIGURE_UNIT("FigureUnit"),

@@ -1,15 +1,18 @@
 package org.hito.platform.print.word;
 
+import java.math.BigInteger;
 import java.util.List;
 import org.hito.platform.print.Block;
 import org.openxmlformats.schemas.wordprocessingml.x2006.main.CTBody;
+import org.openxmlformats.schemas.wordprocessingml.x2006.main.CTBorder;
 import org.openxmlformats.schemas.wordprocessingml.x2006.main.CTP;
 import org.openxmlformats.schemas.wordprocessingml.x2006.main.CTRow;
 import org.openxmlformats.schemas.wordprocessingml.x2006.main.CTTc;
+import org.openxmlformats.schemas.wordprocessingml.x2006.main.CTTcBorders;
 import org.openxmlformats.schemas.wordprocessingml.x2006.main.STBorder;
 import org.openxmlformats.schemas.wordprocessingml.x2006.main.STVerticalJc;
 
-/** Writes a table of data. A table whose columns have no headings has no header row. */
+/** Writes a table of data. A table whose columns have no headings has no header row. Empty rows have room to write in. */
 final class WordTable {
 
     /** Word cuts off a row that may not split and is taller than a page. So a row with more lines than this may split. */
@@ -20,6 +23,10 @@ final class WordTable {
 
     private static final int CELL_MARGINS = 10;
     private static final int HANDWRITING_HEIGHT = 22;
+
+    // as in the table style; the width is in eighths of a point
+    private static final BigInteger HAIRLINE_WIDTH = BigInteger.valueOf(4);
+    private static final String HAIRLINE_COLOUR = "C9C8C2";
 
     private final List<Block.Column> columns;
     private final WordGrid grid;
@@ -41,7 +48,9 @@ final class WordTable {
         if (hasHeadings) {
             writer.addHeader(colour);
         }
-        table.rows().forEach(writer::add);
+        for (int i = 0; i < table.rows().size(); i++) {
+            writer.add(table.rows().get(i), i == table.rows().size() - 1);
+        }
     }
 
     private void addHeader(String colour) {
@@ -60,7 +69,7 @@ final class WordTable {
         }
     }
 
-    private void add(Block.Row content) {
+    private void add(Block.Row content, boolean last) {
         CTRow row = grid.addRow();
         int lines = 0;
         for (int i = 0; i < columns.size(); i++) {
@@ -72,15 +81,33 @@ final class WordTable {
         if (keptTogether) {
             row.getTrPr().addNewCantSplit();
         }
-        if (!content.details().isEmpty()) {
+        boolean blank = lines == 0;
+        boolean hasDetails = !content.details().isEmpty();
+        if (blank) {
+            WordGrid.setMinimumHeight(row, HANDWRITING_HEIGHT);
+        }
+        if (blank && columns.size() > 1) {
+            row.getTcList().forEach(WordTable::drawBox);
+        } else if (hasDetails) {
             row.getTcList()
                     .forEach(it -> it.getTcPr().addNewTcBorders().addNewBottom().setVal(STBorder.NIL));
-            if (keptTogether) {
-                WordGrid.keepWithNext(row);
-            }
-            addDetails(content.details());
-        } else if (lines == 0) {
-            WordGrid.setMinimumHeight(row, HANDWRITING_HEIGHT);
+        }
+        boolean ruledLineFollows = blank && columns.size() == 1 && !last;
+        if (hasDetails ? keptTogether : ruledLineFollows) {
+            WordGrid.keepWithNext(row);
+        }
+        if (hasDetails) {
+            addDetails(content.details(), blank);
+        }
+    }
+
+    /** Shows where to write in an empty row. */
+    private static void drawBox(CTTc cell) {
+        CTTcBorders borders = cell.getTcPr().addNewTcBorders();
+        for (CTBorder side : List.of(borders.addNewLeft(), borders.addNewRight())) {
+            side.setVal(STBorder.SINGLE);
+            side.setSz(HAIRLINE_WIDTH);
+            side.setColor(HAIRLINE_COLOUR);
         }
     }
 
@@ -91,10 +118,14 @@ final class WordTable {
         return column == 0 && columns.size() > 1 ? WordStyle.TABLE_ROW_HEADING : WordStyle.TABLE_TEXT;
     }
 
-    private void addDetails(List<Block.Detail> details) {
+    private void addDetails(List<Block.Detail> details, boolean belowBlankCells) {
         CTRow row = grid.addRow();
         CTTc cell = grid.addCellAcrossAllColumns(row);
-        cell.getTcPr().addNewTcBorders().addNewTop().setVal(STBorder.NIL);
+        if (belowBlankCells && columns.size() > 1) {
+            drawBox(cell);
+        } else {
+            cell.getTcPr().addNewTcBorders().addNewTop().setVal(STBorder.NIL);
+        }
         int lines = 0;
         for (Block.Detail detail : details) {
             addDetail(cell, detail);
@@ -106,7 +137,8 @@ final class WordTable {
     }
 
     private static void addDetail(CTTc cell, Block.Detail detail) {
-        CTP first = WordText.styled(cell.addNewP(), WordStyle.TABLE_DETAIL);
+        CTP first = WordText.styled(
+                cell.addNewP(), detail.text().isBlank() ? WordStyle.TABLE_BLANK_DETAIL : WordStyle.TABLE_DETAIL);
         String label = WordText.oneLine(detail.label());
         if (!label.isEmpty()) {
             boolean punctuated = ":?.".indexOf(label.charAt(label.length() - 1)) >= 0;
