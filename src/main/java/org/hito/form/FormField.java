@@ -119,6 +119,17 @@ public record FormField(
         return validation.required();
     }
 
+    /** Whether it is labelled as optional. A checkbox never is, because it can always be left empty. */
+    public boolean optional() {
+        boolean applicable = type != FieldType.CHECKBOX && (type != FieldType.LIST || hasOwnRows());
+        return applicable && !required() && !readonly && !properties.containsKey(CONDITIONALLY_REQUIRED);
+    }
+
+    /** The currency or unit beside a number; empty if the form fixes none. */
+    public String unit() {
+        return currency().orElse(properties.getOrDefault(UNIT, ""));
+    }
+
     /** Whether it is optional as a whole and collapsed by default. */
     boolean folded() {
         return properties.containsKey(FOLDED);

@@ -162,13 +162,8 @@ public record ViewNode(
         return field.required();
     }
 
-    /** Whether it is labelled as optional. A checkbox never is, because it can always be left empty. */
     public boolean optional() {
-        boolean applicable = field.type() != FieldType.CHECKBOX && (field.type() != FieldType.LIST || canRemove());
-        return applicable
-                && !field.required()
-                && !field.readonly()
-                && !field.properties().containsKey(FormField.CONDITIONALLY_REQUIRED);
+        return field.optional();
     }
 
     public boolean canAdd() {
@@ -361,7 +356,7 @@ public record ViewNode(
 
     /** Returns the currency or unit shown beside a number; empty if the user selects it or there is none. */
     public String unit() {
-        return field.currency().orElse(field.properties().getOrDefault(FormField.UNIT, ""));
+        return field.unit();
     }
 
     /** Ids of hint, unit, amount in words and error for {@code aria-describedby}; empty if there are none. */

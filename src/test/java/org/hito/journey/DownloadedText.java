@@ -9,8 +9,9 @@ import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
+import org.springframework.web.util.HtmlUtils;
 
-/** The text of a response, including the text inside PDFs, workbooks and ZIP archives. */
+/** The text of a response, including the text inside PDFs, Word files, workbooks and ZIP archives. */
 public final class DownloadedText {
 
     private DownloadedText() {}
@@ -29,6 +30,13 @@ public final class DownloadedText {
         return plain;
     }
 
+    /** The text of a part of a Word file as it reads, with a line for each paragraph. */
+    private static String paragraphs(String xml) {
+        return HtmlUtils.htmlUnescape(xml.replace("</w:p>", "\n")
+                .replace("<w:tab/>", "\t")
+                .replaceAll("<!\\[CDATA\\[(.*?)]]>|<[^>]*>", "$1"));
+    }
+
     private static String unzipped(byte[] content) throws IOException {
         StringBuilder text = new StringBuilder();
         // reads the central directory, because streamed workbooks have no sizes in their local headers
@@ -36,9 +44,11 @@ public final class DownloadedText {
                 .setSeekableByteChannel(new SeekableInMemoryByteChannel(content))
                 .get()) {
             for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
-                text.append(entry.getName())
-                        .append('\n')
-                        .append(of(zip.getInputStream(entry).readAllBytes()));
+                String part = of(zip.getInputStream(entry).readAllBytes());
+                text.append(entry.getName()).append('\n').append(part);
+                if (entry.getName().matches("word/(document|footer\\d*)\\.xml")) {
+                    text.append('\n').append(paragraphs(part));
+                }
             }
         }
         return text.toString();

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param status whom the phase waits for, or why it cannot be written
  * @param next the reader's next thing to do
  * @param phases the pages of all four phases
+ * @param questions where its questions download as a Word file; null outside the team
  */
 public record PhaseView(
         Milestone milestone,
@@ -29,6 +30,7 @@ public record PhaseView(
         List<StepRow> rows,
         List<Check> checks,
         Map<Phase, String> phases,
+        @Nullable String questions,
         LocalDate today) {
 
     public record Link(String label, String url) {}
@@ -73,6 +75,10 @@ public record PhaseView(
     public boolean lists(TaskRow task) {
         return rows.stream().flatMap(it -> it.step().open().stream()).anyMatch(it -> it.id()
                 .equals(task.id()));
+    }
+
+    static String questionsPath(Initiative initiative, Phase phase) {
+        return "/initiatives/" + initiative.id() + "/phases/" + phase + "/questions.docx";
     }
 
     /** The current phase is on the initiative's overview. */

@@ -53,7 +53,8 @@ public class PhaseViews {
 
     public PhaseView of(Initiative initiative, Phase phase) {
         PhaseProgress progress = reader.of(initiative, phase);
-        if (access.sight(initiative).submittedOnly()) {
+        InitiativeAccess.Sight sight = access.sight(initiative);
+        if (sight.submittedOnly()) {
             return new PhaseView(
                     progress.milestone(),
                     progress.count(),
@@ -62,6 +63,7 @@ public class PhaseViews {
                     List.of(),
                     List.of(),
                     Map.of(),
+                    null,
                     calendar.today());
         }
         List<StepRow> rows = stepRows.of(progress);
@@ -80,7 +82,13 @@ public class PhaseViews {
                         .map(it -> check(initiative, it, rows))
                         .toList(),
                 phases,
+                sight == InitiativeAccess.Sight.TEAM ? PhaseView.questionsPath(initiative, phase) : null,
                 calendar.today());
+    }
+
+    /** Only the rows of the page. The caller checks that the user is in the team. */
+    public List<StepRow> rows(Initiative initiative, Phase phase) {
+        return stepRows.of(reader.of(initiative, phase));
     }
 
     private Link button(StepRow row) {

@@ -65,6 +65,15 @@ public class TeamSteps implements SubjectLoader<TeamStep> {
         return initiative;
     }
 
+    /** For what holds drafts, and so does not exist for auditors either. */
+    public Initiative initiativeOfTeam(String id) {
+        Initiative initiative = access.visible(Ids.ofInitiative(id));
+        if (access.sight(initiative) != InitiativeAccess.Sight.TEAM) {
+            throw notFound();
+        }
+        return initiative;
+    }
+
     /** @param name the id of the step's form, or else its name */
     public TeamStep get(String id, String name) {
         return lookUp(initiative(id), name).orElseThrow(TeamSteps::notFound);

@@ -70,8 +70,7 @@ final class ChapterBlocks {
 
     /** A group that starts with its only list is the heading of that list. */
     private static boolean isNamedByItsGroup(List<FormValue> inside) {
-        return inside.get(0).kind() == Kind.TABLE
-                && inside.stream().skip(1).noneMatch(it -> it.kind() == Kind.TABLE);
+        return inside.get(0).kind() == Kind.TABLE && inside.stream().skip(1).noneMatch(it -> it.kind() == Kind.TABLE);
     }
 
     /** A list whose rows are all empty has no columns. */

@@ -62,10 +62,11 @@ public class DossierLayouts {
     }
 
     public DossierLayout of(DossierView dossier, Locale locale) {
-        List<Chapter> chapters = new ArrayList<>(IntStream.range(0, dossier.sections().size())
-                .mapToObj(index -> chapter(dossier, index, locale))
-                .sorted(Comparator.comparingInt(DossierLayouts::rank))
-                .toList());
+        List<Chapter> chapters =
+                new ArrayList<>(IntStream.range(0, dossier.sections().size())
+                        .mapToObj(index -> chapter(dossier, index, locale))
+                        .sorted(Comparator.comparingInt(DossierLayouts::rank))
+                        .toList());
         Chapter summary = chapters.stream()
                 .filter(it -> it.section().form().equals(SUMMARY))
                 .findFirst()
@@ -112,7 +113,8 @@ public class DossierLayouts {
             entries.add(entry("waived-steps", "migration.waivers", locale));
         }
         chapters.forEach(it -> entries.add(new Entry(it.anchor(), it.title())));
-        dossier.opinions().forEach(it -> entries.add(entry("opinions-" + it.request(), "creation.dossier.opinions", locale)));
+        dossier.opinions()
+                .forEach(it -> entries.add(entry("opinions-" + it.request(), "creation.dossier.opinions", locale)));
         if (dossier.submitted() != null) {
             entries.add(entry("seal-title", "creation.dossier.seal", locale));
         }

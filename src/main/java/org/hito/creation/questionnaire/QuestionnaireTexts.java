@@ -1,0 +1,28 @@
+package org.hito.creation.questionnaire;
+
+import java.util.List;
+import java.util.Locale;
+import org.hito.form.FieldType;
+import org.hito.form.FormField;
+import org.hito.form.FormOption;
+import org.springframework.context.MessageSource;
+
+/** The messages of a questionnaire in one language. */
+record QuestionnaireTexts(MessageSource messages, Locale language) {
+
+    String of(String key, Object... args) {
+        return messages.getMessage(key, args, language);
+    }
+
+    /** The label of a question, which says if it is optional. */
+    String label(FormField field) {
+        return field.optional() ? field.label() + " " + of("form.optional") : field.label();
+    }
+
+    /** The labels of a question's choices. A checkbox is answered with yes or no. */
+    List<String> choices(FormField field) {
+        return field.type() == FieldType.CHECKBOX
+                ? List.of(of("form.yes"), of("form.no"))
+                : field.options().stream().map(FormOption::label).toList();
+    }
+}
