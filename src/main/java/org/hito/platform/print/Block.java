@@ -1,5 +1,6 @@
 package org.hito.platform.print;
 
+import java.util.stream.Stream;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -39,12 +40,13 @@ public sealed interface Block {
 
     record Bullets(List<String> items) implements Block {}
 
-    /** Large figures, three in a row. */
+    /** Large figures, usually three in a row. */
     record Figures(List<Figure> items) implements Block {
 
-        /** Two in each row if there are four, so that none stands alone. */
+        /** Up to five figures without units share a row. Four others get two rows of two, so that none stands alone. */
         public List<List<Figure>> rows() {
-            int size = items.size() == 4 ? 2 : 3;
+            boolean narrow = items.size() <= 5 && items.stream().allMatch(it -> it.unit().isEmpty());
+            int size = narrow ? 5 : items.size() == 4 ? 2 : 3;
             return IntStream.iterate(0, it -> it < items.size(), it -> it + size)
                     .mapToObj(it -> items.subList(it, Math.min(items.size(), it + size)))
                     .toList();
@@ -55,7 +57,20 @@ public sealed interface Block {
     record Figure(String value, String unit, String label) {}
 
     /** The first cell of a row is its heading. */
-    record Table(List<Column> columns, List<Row> rows) implements Block {}
+    record Table(List<Column> columns, List<Row> rows) implements Block {
+
+        private static final int SHORT_ROWS = 6;
+        private static final int SHORT_CHARACTERS = 1000;
+
+        /** Whether it is small enough to be kept on one page. */
+        public boolean isShort() {
+            int characters = rows.stream()
+                    .flatMap(row -> Stream.concat(row.cells().stream(), row.details().stream().map(Detail::text)))
+                    .mapToInt(String::length)
+                    .sum();
+            return rows.size() <= SHORT_ROWS && characters <= SHORT_CHARACTERS;
+        }
+    }
 
     /** @param width a percentage; those of a table add up to 100 */
     record Column(String heading, int width, boolean numeric) {}

@@ -1,5 +1,9 @@
 package org.hito.platform.print;
 
+import java.util.Base64;
+import org.springframework.core.io.ClassPathResource;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.UUID;
@@ -11,6 +15,9 @@ import org.springframework.stereotype.Component;
 @Component
 public class PrintPdf {
 
+    /** White circles and lines for the cover, in Base64. They are translucent, so they take the document's colour. */
+    private static final String PATTERN = pattern();
+
     private final PdfPrinter printer;
 
     public PrintPdf(PdfPrinter printer) {
@@ -21,9 +28,17 @@ public class PrintPdf {
         String identity = document.footer() + document.language() + document.at();
         return printer.print(new PdfSheet(
                 "print/paper",
-                Map.of("document", document),
+                Map.of("document", document, "pattern", PATTERN),
                 document.language(),
                 UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8)),
                 document.at()));
+    }
+
+    private static String pattern() {
+        try {
+            return Base64.getEncoder().encodeToString(new ClassPathResource("pdf/cover.png").getContentAsByteArray());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 /** Puts the summary, the contents and the chapters that have content in order. */
 record DocumentOutline(ClusterFacts facts, DocumentText text, MapDrawings maps) {
 
-    /** In a document with fewer sections, a page for each chapter would leave most pages nearly empty. */
-    private static final int SECTIONS_OF_A_LONG_DOCUMENT = 10;
+    /** With this many sections, the contents get a page of their own. */
+    private static final int LONG_CONTENTS = 10;
 
     List<Block> blocks() {
         List<Chapter> chapters = Stream.of(
@@ -24,7 +24,9 @@ record DocumentOutline(ClusterFacts facts, DocumentText text, MapDrawings maps) 
         if (!chapters.isEmpty()) {
             blocks.add(new Block.Contents(text.get("contents")));
         }
-        chapters.forEach(it -> blocks.addAll(it.blocks(text, sections >= SECTIONS_OF_A_LONG_DOCUMENT)));
+        for (Chapter chapter : chapters) {
+            blocks.addAll(chapter.blocks(text, chapter.equals(chapters.get(0)) && sections >= LONG_CONTENTS));
+        }
         return blocks;
     }
 }

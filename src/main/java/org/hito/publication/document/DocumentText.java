@@ -33,14 +33,21 @@ record DocumentText(MessageSource messages, Locale locale) {
         return format.format(value);
     }
 
+    /** "900 personas", or "74 millones de dólares" if the unit is the code of a currency. */
+    String measure(BigDecimal value, String unit) {
+        if (!currency(unit).equals(unit)) {
+            return money(value, unit);
+        }
+        return unit.equals("%") ? percent(value) : (number(value) + " " + unit).strip();
+    }
+
     String percent(BigDecimal value) {
         return get("percent", number(value));
     }
 
     /** "5,4" and "billones de pesos". From a million on, the digits after the third are cut off, but no whole ones. */
     Block.Figure money(BigDecimal amount, String currency, String label) {
-        String unit = Objects.requireNonNullElse(
-                messages.getMessage(PREFIX + "currency." + currency, null, currency, locale), currency);
+        String unit = currency(currency);
         String scales = shared("form.amount.scales");
         return LargeAmountFormatter.scaled(amount, scales, 0)
                 .filter(whole -> amount.compareTo(MILLION) >= 0)
@@ -53,6 +60,11 @@ record DocumentText(MessageSource messages, Locale locale) {
     String money(BigDecimal amount, String currency) {
         Block.Figure figure = money(amount, currency, "");
         return figure.value() + " " + figure.unit();
+    }
+
+    /** The name of a currency, or else the code as it is. */
+    private String currency(String code) {
+        return Objects.requireNonNullElse(messages.getMessage(PREFIX + "currency." + code, null, code, locale), code);
     }
 
     /** "12 de marzo de 2027" */

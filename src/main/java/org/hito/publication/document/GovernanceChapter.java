@@ -16,13 +16,17 @@ record GovernanceChapter(ClusterFacts facts, DocumentText text) {
     private Section participants() {
         List<Block.Figure> counts = facts.participants().stream()
                 .map(it -> new Block.Figure(
-                        text.number(BigDecimal.valueOf(it.count())), "", text.shared("KindGroup." + it.kind())))
+                        text.number(BigDecimal.valueOf(it.count())), "", text.get("kind." + it.kind(), it.count())))
                 .toList();
         return Section.of(text, "participants", Approval.UNSTATED)
                 .figures(counts)
                 .note(counts.isEmpty() ? "" : text.get("participants.on", text.day(facts.today())))
-                .label(text.get("participants.named"))
-                .bullets(facts.named());
+                .prose(facts.named().isEmpty() ? "" : sentence(facts.named()));
+    }
+
+    /** The full stop of a name such as "Cables S.A." also ends the sentence. */
+    private String sentence(List<String> names) {
+        return text.get("participants.named", text.list(names).replaceFirst("\\.$", ""));
     }
 
     private Section bodies() {

@@ -17,17 +17,16 @@ record MapSection(ClusterFacts facts, DocumentText text, MapDrawings maps) {
     Section section() {
         Answers answers = facts.of(MAP_CLUSTER);
         List<Answers> links = answers.rows("links");
-        boolean hasGaps = answers.rows("components").stream().anyMatch(MapSection::planned)
-                || links.stream().anyMatch(it -> it.text("strength").equals("NONE"));
+        
         Optional<MapDrawing> today = maps.of(answers.data(), MapState.AS_IS);
         return Section.of(text, "map", answers.approval())
-                .add(picture(today))
+                .label(text.get("map.today"))
+.add(picture(today))
                 .note(String.join("\n", today.map(MapDrawing::undrawn).orElse(List.of())))
                 .prose(answers.text("asIs"))
-                .add(picture(hasGaps ? maps.of(answers.data(), MapState.SHOULD_BE) : Optional.empty()))
-                .prose(answers.text("shouldBe"))
-                .label(text.shared("creation.map.components"))
                 .add(components(answers.rows("components")))
+                .label(text.get("map.desired"))
+                .add(desired(answers))
                 .label(text.get("map.critical"))
                 .add(new TableBuilder<>(text, links.stream().filter(it -> it.text("critical").equals("true")).toList())
                         .column("from", 34, it -> it.text("from"))
@@ -35,6 +34,16 @@ record MapSection(ClusterFacts facts, DocumentText text, MapDrawings maps) {
                         .column("flow", 18, it -> it.choice("nature"))
                         .column("strength", 14, it -> it.choice("strength"))
                         .build());
+    }
+
+    /** The picture is left out if nothing is missing today, because it would be the same. */
+    private List<Block> desired(Answers answers) {
+        boolean hasGaps = answers.rows("components").stream().anyMatch(MapSection::planned)
+                || answers.rows("links").stream().anyMatch(it -> it.text("strength").equals("NONE"));
+        return Section.of(text, "map", answers.approval())
+                .add(picture(hasGaps ? maps.of(answers.data(), MapState.SHOULD_BE) : Optional.empty()))
+                .prose(answers.text("shouldBe"))
+                .blocks();
     }
 
     private List<Block> components(List<Answers> components) {

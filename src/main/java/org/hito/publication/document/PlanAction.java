@@ -35,7 +35,7 @@ record PlanAction(
     /** From a row of the action plan or of the schedule, which differ in the key of the name. */
     static PlanAction of(Answers row, String name, DocumentText text) {
         UnaryOperator<String> measured = key -> row.number(key)
-                .map(it -> (text.number(it) + " " + row.text("unit")).strip())
+                .map(it -> text.measure(it, row.text("unit")))
                 .orElse("");
         return new PlanAction(
                 row.text(name),

@@ -28,8 +28,8 @@ record StrategyChapter(ClusterFacts facts, DocumentText text) {
         return Section.of(text, "challenges", answers.approval())
                 .add(new TableBuilder<>(text, answers.rows("challenges"))
                         .column("axis", 24, it -> it.choice("axis"))
-                        .column("challenge", 56, it -> it.text("challenge"))
-                        .column("horizon", 20, it -> it.choice("horizon"))
+                        .column("challenge", 50, it -> it.text("challenge"))
+                        .column("horizon", 26, it -> it.choice("horizon"))
                         .build());
     }
 
@@ -50,7 +50,7 @@ record StrategyChapter(ClusterFacts facts, DocumentText text) {
                         .column("segment", 38, it -> it.text("segment"))
                         .column("market", 31, it -> it.text("market"))
                         .numbers("growth-goal", 20, it -> it.number("growthGoal").map(text::percent))
-                        .column("priority", 11, it -> it.choice("priority"))
+                        .column("priority", 12, it -> it.choice("priority"))
                         .build());
     }
 
