@@ -73,10 +73,10 @@ record ClusterChapter(ClusterFacts facts, DocumentText text) {
                 .flatMap(key -> answers.number(key).stream().map(it -> text.get("size." + key, it)))
                 .toList();
         return Section.of(text, "size", answers.data().isEmpty() ? size.approval() : answers.approval())
-                .prose(answers.text("economicReading"))
                 .figures(size.figures())
                 .note(((sizes.isEmpty() ? "" : text.get("size.firms", text.list(sizes))) + " " + size.source()).strip())
-                .label(text.get("size.business"))
+                .prose(answers.text("economicReading"))
+.label(text.get("size.business"))
                 .prose(answers.text("businessReading"))
                 .label(text.get("size.linked"))
                 .add(new TableBuilder<>(text, answers.rows("linkedActivities"))

@@ -80,8 +80,7 @@ MovableClock clock;
     void aDraftIsInNoCopy() throws IOException {
         CreationFixture.Stage stage = fixture.registered();
         new Api(mvc, as)
-                .call(
-                        200,
+                .call(204,
                         stage.director(),
                         "PATCH /api/initiatives/" + stage.initiative() + "/steps/formulate-hypothesis/draft",
                         Map.of("data", Map.of("hypothesis", HYPOTHESIS)));
