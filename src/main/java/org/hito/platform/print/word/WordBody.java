@@ -5,6 +5,7 @@ import org.apache.poi.xwpf.usermodel.XWPFDocument;
 import org.apache.xmlbeans.XmlCursor;
 import org.hito.platform.print.Block;
 import org.hito.platform.print.Drawing;
+import org.hito.platform.print.DrawingPng;
 import org.hito.platform.print.PrintDocument;
 import org.openxmlformats.schemas.wordprocessingml.x2006.main.CTBody;
 import org.openxmlformats.schemas.wordprocessingml.x2006.main.CTP;
@@ -15,6 +16,7 @@ final class WordBody {
 
     private static final List<WordStyle> HEADINGS =
             List.of(WordStyle.HEADING_1, WordStyle.HEADING_2, WordStyle.HEADING_3);
+    private static final int PICTURE_HEIGHT = 560;
 
     private final XWPFDocument file;
     private final CTBody body;
@@ -49,7 +51,7 @@ final class WordBody {
             bullets.items().forEach(this::writeBullet);
         } else if (block instanceof Block.Figures figures) {
             separateFromTable();
-            WordFigures.write(body, figures.items());
+            WordFigures.write(body, figures.rows());
         } else if (block instanceof Block.Table table) {
             separateFromTable();
             WordTable.write(body, table, WordStyles.colour(document));
@@ -93,7 +95,9 @@ final class WordBody {
     }
 
     private void writePicture(Drawing drawing) {
-        WordText.addParagraphs(body::addNewP, WordStyle.PICTURE, drawing.description());
+        new WordPicture(DrawingPng.of(drawing), drawing.width(), drawing.height(), drawing.description())
+                .shrunkTo(WordPage.TEXT_WIDTH, PICTURE_HEIGHT)
+                .addTo(file, WordText.styled(body.addNewP(), WordStyle.PICTURE));
     }
 
     /** Word joins two tables that have no paragraph between them, and a document cannot end with a table. */

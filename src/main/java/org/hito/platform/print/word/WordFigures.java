@@ -8,29 +8,25 @@ import org.openxmlformats.schemas.wordprocessingml.x2006.main.CTP;
 import org.openxmlformats.schemas.wordprocessingml.x2006.main.CTRow;
 import org.openxmlformats.schemas.wordprocessingml.x2006.main.CTTc;
 
-/** Writes large figures as tiles, three in a row. */
+/** Writes large figures as tiles. */
 final class WordFigures {
 
-    private static final int PER_ROW = 3;
     private static final String TILE_COLOUR = "F3F2ED";
 
     private WordFigures() {}
 
-    static void write(CTBody body, List<Block.Figure> figures) {
-        if (figures.isEmpty()) {
+    static void write(CTBody body, List<List<Block.Figure>> rows) {
+        if (rows.isEmpty()) {
             return;
         }
-        WordGrid grid = new WordGrid(body, WordStyle.FIGURE_TABLE, Collections.nCopies(PER_ROW, 1), false);
-        for (int first = 0; first < figures.size(); first += PER_ROW) {
+        int columns = rows.get(0).size();
+        WordGrid grid = new WordGrid(body, WordStyle.FIGURE_TABLE, Collections.nCopies(columns, 1), false);
+        for (List<Block.Figure> figures : rows) {
             CTRow row = grid.addRow();
             row.getTrPr().addNewCantSplit();
-            for (int i = first; i < first + PER_ROW; i++) {
-                CTTc cell = grid.addCell(row);
-                if (i < figures.size()) {
-                    writeTile(cell, figures.get(i));
-                } else {
-                    WordGrid.write(cell, WordStyle.FIGURE_LABEL, "");
-                }
+            figures.forEach(it -> writeTile(grid.addCell(row), it));
+            for (int i = figures.size(); i < columns; i++) {
+                WordGrid.write(grid.addCell(row), WordStyle.FIGURE_LABEL, "");
             }
         }
     }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.ZipInputStream;
 import javax.imageio.ImageIO;
@@ -26,6 +27,7 @@ import org.apache.xmlbeans.XmlError;
 import org.apache.xmlbeans.XmlObject;
 import org.apache.xmlbeans.XmlOptions;
 import org.hito.platform.print.Block;
+import org.hito.platform.print.Drawing;
 import org.hito.platform.print.PrintDocument;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -218,6 +220,26 @@ class WordFileTest {
         assertThat(file.getParagraphs().get(0).getCTP().getPPr().getSectPr().getFooterReferenceList())
                 .isEmpty();
         assertThat(file.getFooterList().get(0)._getHdrFtr().xmlText()).contains("Cacao · 2027", " PAGE ");
+    }
+
+    @Test
+    void picturesFitTheTextAndHaveAnAlternative() throws IOException {
+        List<Block> pictures = List.of(
+                new Block.Picture(new Drawing(625, 100, "Un mapa ancho", List.of())),
+                new Block.Picture(new Drawing(100, 700, "Un mapa alto", List.of())));
+
+        XWPFDocument file = read(document(cover(), pictures));
+
+        assertThat(file.getParagraphs().stream()
+                        .flatMap(it -> it.getRuns().stream())
+                        .flatMap(it -> it.getEmbeddedPictures().stream())
+                        .map(it -> it.getWidth() + " x " + it.getDepth()))
+                .containsExactly("500.0 x 80.0", "80.0 x 560.0");
+        String xml = file.getDocument().xmlText();
+        assertThat(xml).contains("descr=\"Un mapa ancho\"", "descr=\"Un mapa alto\"");
+        assertThat(Pattern.compile("docPr id=\"\\d+").matcher(xml).results().map(it -> it.group()))
+                .hasSize(3)
+                .doesNotHaveDuplicates();
     }
 
     @Test
