@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.apache.poi.xwpf.extractor.XWPFWordExtractor;
 import org.apache.poi.xwpf.usermodel.XWPFDocument;
 import org.apache.poi.xwpf.usermodel.XWPFParagraph;
@@ -23,6 +24,7 @@ import org.hito.testing.Answer;
 import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.Statements;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -125,6 +127,19 @@ class PhaseQuestionnaireTest {
         assertThat(DownloadedText.of(response.getContentAsByteArray()))
                 .contains("Questions of phase II", "Identify the markets", "en-US")
                 .doesNotContain("opcional");
+    }
+
+    @Test
+    void noStatementRunsOnceForEachStep() throws Exception {
+        creation.workUntil(stage, "identify-actors");
+        team.draft(LATER, Map.of("adopt", "La marca"));
+        bytes(200, stage.director(), MOBILISATION);
+
+        List<Statements.Statement> statements = Statements.of(() -> bytes(200, stage.director(), MOBILISATION));
+
+        assertThat(statements.stream().collect(Collectors.groupingBy(Statements.Statement::sql, Collectors.counting())))
+                .isNotEmpty()
+                .allSatisfy((sql, count) -> assertThat(count).as(sql).isLessThan(3));
     }
 
     @Test

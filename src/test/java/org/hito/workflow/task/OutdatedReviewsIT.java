@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
+import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -12,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationFixture.Stage;
+import org.hito.journey.DownloadedText;
 import org.hito.modelling.editor.GuidedEditor;
 import org.hito.testing.Answer;
 import org.hito.testing.AtDepth;
@@ -89,6 +91,20 @@ class OutdatedReviewsIT extends ReleaseTestBase {
         Answer.bytes(
                 mvc, 200, get(home + "/dossier.pdf?phase=MOBILISATION&round=1").with(as.visitor(chair)));
         send(409, stage.director(), "/api/tasks/" + review().path("task").asString() + "/ask-again");
+    }
+
+    @Test
+    void theQuestionsOfThePhaseHaveTheReviewWithoutItsAnswers() throws IOException {
+        creation.workUntil(stage, "submit-milestone");
+
+        String text = DownloadedText.of(Answer.bytes(
+                mvc, 200, get(home + "/phases/MOBILISATION/questions.docx").with(as.visitor(stage.director()))));
+
+        String review =
+                text.substring(text.lastIndexOf("\n2. Fiscal\n"), text.lastIndexOf("\n3. Valorar el entorno\n"));
+        assertThat(review)
+                .contains("Hecho", "Sus respuestas no aparecen aquí", "☐")
+                .doesNotContain("☒");
     }
 
     @Test

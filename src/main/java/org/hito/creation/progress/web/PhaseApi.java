@@ -19,12 +19,9 @@ import org.hito.creation.progress.TeamSteps;
 import org.hito.form.FormDefinition;
 import org.hito.identity.PersonView;
 import org.hito.platform.past.Timeless;
-import org.hito.platform.past.TodayOnly;
-import org.hito.platform.print.word.WordFile;
 import org.hito.workflow.step.StepDraft;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PatchMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -79,14 +76,12 @@ class PhaseApi {
     private final PhaseViews views;
     private final DraftStep drafts;
     private final EntityTags tags;
-    private final QuestionsDownload questions;
 
-    PhaseApi(TeamSteps steps, PhaseViews views, DraftStep drafts, EntityTags tags, QuestionsDownload questions) {
+    PhaseApi(TeamSteps steps, PhaseViews views, DraftStep drafts, EntityTags tags) {
         this.steps = steps;
         this.views = views;
         this.drafts = drafts;
         this.tags = tags;
-        this.questions = questions;
     }
 
     @GetMapping("/phases/{phase}")
@@ -103,13 +98,6 @@ class PhaseApi {
                 view.checks().stream()
                         .map(it -> new CheckJson(it.text(), it.state(), it.step()))
                         .toList());
-    }
-
-    @GetMapping(value = "/phases/{phase}/questions.docx", produces = WordFile.MEDIA_TYPE)
-    @TodayOnly
-    @Operation(summary = "Download the questions of a phase with its answers and drafts as a Word file; for the team")
-    ResponseEntity<byte[]> phaseQuestions(@PathVariable String id, @PathVariable String phase) {
-        return questions.of(id, phase);
     }
 
     @GetMapping("/steps/{step}/form")

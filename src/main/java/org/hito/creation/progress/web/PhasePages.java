@@ -13,7 +13,6 @@ import org.hito.platform.past.TodayOnly;
 import org.hito.workflow.task.TaskCorrections;
 import org.hito.workflow.teamwork.StepTodos;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -32,7 +31,6 @@ class PhasePages {
     private final InitiativeFrames frames;
     private final ObjectProvider<TaskCorrections> corrections;
     private final StepTodos todos;
-    private final QuestionsDownload questions;
 
     PhasePages(
             TeamSteps steps,
@@ -40,15 +38,13 @@ class PhasePages {
             StepPageView view,
             InitiativeFrames frames,
             ObjectProvider<TaskCorrections> corrections,
-            StepTodos todos,
-            QuestionsDownload questions) {
+            StepTodos todos) {
         this.steps = steps;
         this.views = views;
         this.view = view;
         this.frames = frames;
         this.corrections = corrections;
         this.todos = todos;
-        this.questions = questions;
     }
 
     @GetMapping("/phases/{phase}")
@@ -57,12 +53,6 @@ class PhasePages {
         model.addAttribute("phaseView", views.of(initiative, phase(phase)));
         model.addAttribute("initiative", frames.of(initiative));
         return "creation/phase";
-    }
-
-    @GetMapping("/phases/{phase}/questions.docx")
-    @TodayOnly
-    ResponseEntity<byte[]> questions(@PathVariable String id, @PathVariable String phase) {
-        return questions.of(id, phase);
     }
 
     /** @param correct whether a completed step opens for a correction, where that is allowed */

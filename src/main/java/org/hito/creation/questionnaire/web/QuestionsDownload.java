@@ -1,11 +1,13 @@
-package org.hito.creation.progress.web;
+package org.hito.creation.questionnaire.web;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.hito.creation.progress.TeamSteps;
 import org.hito.creation.questionnaire.PhaseQuestionnaire;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
+import org.hito.platform.NotFound;
 import org.hito.platform.print.word.WordFile;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -31,7 +33,10 @@ class QuestionsDownload {
 
     ResponseEntity<byte[]> of(String id, String phaseName) {
         Initiative initiative = steps.initiativeOfTeam(id);
-        Phase phase = PhasePages.phase(phaseName);
+        Phase phase = Stream.of(Phase.values())
+                .filter(it -> it.name().equals(phaseName))
+                .findFirst()
+                .orElseThrow(() -> new NotFound("problem.phase.unknown"));
         Locale language = LocaleContextHolder.getLocale();
         String name = messages.getMessage(
                 "phase.questions.file", new Object[] {initiative.reference(), phase.numeral()}, language);
