@@ -61,7 +61,7 @@ function followNumbers(list, before) {
   }
 }
 
-function renumber(list, moved) {
+export function renumber(list, moved) {
   // Radio buttons that share a name for a moment would clear each other.
   const checked = [...list.querySelectorAll("[type=radio]:checked")];
   const name = new RegExp(`(${list.dataset.list}\\[)\\d+`, "g");

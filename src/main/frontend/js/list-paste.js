@@ -7,7 +7,7 @@ document.addEventListener("paste", (event) => {
   }
   event.preventDefault();
   const { form } = cell;
-  const text = tableWithParagraphs(event.clipboardData) ?? event.clipboardData.getData("text/plain");
+  const text = wordTables(event.clipboardData) ?? event.clipboardData.getData("text/plain");
   const send = () => sendPasted(cell, text);
   if (form.ariaBusy) {
     form.addEventListener("hito:rows", send, { once: true });
@@ -29,19 +29,58 @@ function sendPasted(cell, text) {
   panel.closest("form").requestSubmit(panel.querySelector("button"));
 }
 
-/** Word's plain text does not tell a cell's paragraphs from rows, so they are taken from its HTML and quoted. */
-function tableWithParagraphs(clipboard) {
+/**
+ * Word's plain text does not tell the lines of a cell from rows, so its HTML is read instead and such cells are quoted.
+ * The text around the tables is kept, so that the server takes it or names it.
+ */
+function wordTables(clipboard) {
   const html = clipboard.getData("text/html");
-  const table = /<\/p>\s*<p[\s>]/i.test(html) ? new DOMParser().parseFromString(html, "text/html").querySelector("table") : null;
-  if (!table?.querySelector("p + p")) {
+  const body = /<p[\s>]/i.test(html) ? new DOMParser().parseFromString(html, "text/html").body : null;
+  if (!body?.querySelector("table :is(p + p, p br)")) {
     return undefined;
   }
-  const written = (cell) => {
-    const paragraphs = cell.querySelector("p") ? [...cell.querySelectorAll("p")] : [cell];
-    const text = paragraphs.map((it) => it.textContent.replace(/\s+/g, " ").trim()).filter(Boolean).join("\n");
-    return (text.includes("\n") ? `"${text.replaceAll('"', '""')}"` : text) + "\t".repeat(cell.colSpan - 1);
-  };
-  return [...table.rows].map((row) => [...row.cells].map(written).join("\t")).join("\n");
+  const parts = [];
+  const outside = body.ownerDocument.createRange();
+  outside.selectNodeContents(body);
+  for (const table of body.querySelectorAll("table:not(table table)")) {
+    outside.setEndBefore(table);
+    parts.push(linesOf(outside.cloneContents()), table.caption ? linesOf(table.caption) : [], rowsOf(table));
+    outside.setStartAfter(table);
+  }
+  outside.setEnd(body, body.childNodes.length);
+  return [...parts.flat(), ...linesOf(outside.cloneContents())].join("\n");
+}
+
+/** The rows as tab-separated values. A merged cell has its text in the first place that it covers. */
+function rowsOf(table) {
+  const grid = [...table.rows].map(() => []);
+  [...table.rows].forEach((row, top) => {
+    let left = 0;
+    for (const cell of row.cells) {
+      while (grid[top][left] !== undefined) {
+        left++;
+      }
+      for (const covered of grid.slice(top, top + cell.rowSpan)) {
+        covered.length = Math.max(covered.length, left + cell.colSpan);
+        covered.fill("", left, left + cell.colSpan);
+      }
+      const text = linesOf(cell).join("\n");
+      grid[top][left] = text.includes("\n") ? `"${text.replaceAll('"', '""')}"` : text;
+    }
+  });
+  return grid.map((cells) => cells.join("\t"));
+}
+
+function linesOf(node) {
+  return textOf(node).split("\n").map((line) => line.replace(/\s+/g, " ").trim()).filter(Boolean);
+}
+
+function textOf(node) {
+  if (node.nodeType === Node.TEXT_NODE) {
+    return node.data.replace(/\s+/g, " ");
+  }
+  const text = node.matches?.("style, script, title") ? "" : [...node.childNodes].map(textOf).join("");
+  return node.matches?.("p, br, div, li, td, th, h1, h2, h3, h4, h5, h6") ? `\n${text}\n` : text;
 }
 
 /** Paragraphs and Word's bullets stay in a field for longer texts. A table's column goes down the rows. */

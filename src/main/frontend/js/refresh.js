@@ -1,5 +1,6 @@
 import htmx from "htmx.org";
 import { csrf } from "./csrf.js";
+import { keepRow, nameAfter } from "./list-row-ids.js";
 
 let running = 0;
 const plain = new WeakSet();
@@ -47,8 +48,8 @@ document.addEventListener("submit", async (event) => {
   for (const opened of fields.querySelectorAll("details[open][id]")) {
     fresh.querySelector(`#${opened.id}`)?.setAttribute("open", "");
   }
-  const since = typedSince(form, data, act);
-  const hand = /^(import|carry|settle|reread|undo):/.test(act) ? undefined : inHand(fields, act);
+  const since = typedSince(form, data, act, fresh);
+  const hand = /^(import|carry|settle|reread|undo):/.test(act) ? undefined : inHand(fields, fresh);
   fields.replaceWith(document.importNode(fresh, true));
   for (const [name, values] of since) {
     fill(form, name, values);
@@ -75,16 +76,17 @@ async function fieldsAfter(form, data) {
   return answer.redirected || !answer.ok ? null : parsed(await answer.text()).querySelector("#form-fields");
 }
 
-/** What was typed while the answer was on its way, by the names that its fields have now: rows behind one that went move up. */
-function typedSince(form, sent, act) {
+/** What was typed while the answer was on its way, by the names that its fields have in that answer. */
+function typedSince(form, sent, act, fresh) {
   const typed = new FormData(form);
   const since = new Map();
   for (const name of new Set([...typed.keys(), ...sent.keys()])) {
     const values = typed.getAll(name).filter((value) => !(value instanceof File));
-    if (name.startsWith("_") || String(values) === String(sent.getAll(name).filter((value) => !(value instanceof File)))) {
+    if (/^_(?!pasted\.|tick\.|carry\.)/.test(name) || String(values) === String(sent.getAll(name).filter((value) => !(value instanceof File)))) {
       continue;
     }
-    const now = nameAfter(name, act);
+    keepRow(name, form, fresh, act);
+    const now = nameAfter(name, form, fresh);
     if (now) {
       since.set(now, values);
     }
@@ -92,20 +94,10 @@ function typedSince(form, sent, act) {
   return since;
 }
 
-/** What a field is called once the act is done; nothing for one whose row is gone. */
-function nameAfter(name, act) {
-  const [, list, gone] = /^remove:(.+)\[(\d+)\]$/.exec(act) ?? [];
-  const row = list && name.startsWith(`${list}[`) ? Number.parseInt(name.slice(list.length + 1), 10) : -1;
-  if (row === Number(gone)) {
-    return undefined;
-  }
-  return row > Number(gone) ? name.replace(`${list}[${row}]`, `${list}[${row - 1}]`) : name;
-}
-
 /** Whoever went on to a field meanwhile stays in it, at the same letter; gives what puts them there again. */
-function inHand(fields, act) {
+function inHand(fields, fresh) {
   const field = document.activeElement;
-  const name = fields.contains(field) && field.name && field.type !== "submit" ? nameAfter(field.name, act) : undefined;
+  const name = fields.contains(field) && field.name && field.type !== "submit" ? nameAfter(field.name, fields, fresh) : undefined;
   if (!name) {
     return undefined;
   }
@@ -123,6 +115,7 @@ function inHand(fields, act) {
 
 function fill(form, name, values) {
   form.querySelectorAll(`[name="${CSS.escape(name)}"]`).forEach((field, at) => {
+    field.closest(".hf-addition")?.setAttribute("open", "");
     if (field.type === "checkbox" || field.type === "radio") {
       field.checked = values.includes(field.value);
     } else if (field.type !== "file") {
