@@ -46,7 +46,7 @@ public record FormField(
      * The property that marks a number as money. Its value is a code such as {@code COP}, the key of the field that selects
      * the currency, or {@link #GIVEN}.
      */
-    static final String CURRENCY = "currency";
+    public static final String CURRENCY = "currency";
 
     private static final String TOTAL = "total";
 
@@ -194,7 +194,8 @@ public record FormField(
         return obvious.map(it -> JsonNodeFactory.instance.stringNode(it.value()));
     }
 
-    boolean money() {
+    /** Whether it holds an amount of money. */
+    public boolean money() {
         return properties.containsKey(CURRENCY);
     }
 

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
@@ -54,20 +55,19 @@ public class ListViews {
         Map<String, FormListView> lists = new HashMap<>();
         for (FormField list : schema.lists()) {
             JsonNode rows = list.valueIn(data);
-            Map<Integer, String> origins = new HashMap<>();
-            List<FormListView.Offers> offers = CarriedList.of(list)
-                    .filter(it -> list.hasOwnRows())
-                    .map(it -> earlier == null ? null : offers(it, RowIds.rows(rows), earlier, origins))
-                    .orElse(List.of());
+            Optional<CarriedList> carriedList = CarriedList.of(list);
+            Carried carried = earlier == null || carriedList.isEmpty() || !list.hasOwnRows()
+                    ? Carried.NONE
+                    : carried(carriedList.get(), RowIds.rows(rows), earlier);
             lists.put(
                     list.path(),
                     new FormListView(
                             initiative != null && list.listsParticipants()
                                     ? verdicts.of(initiative, list, rows)
                                     : Map.of(),
-                            origins,
-                            offers,
-                            CarriedList.of(list)
+                            carried.origins(),
+                            carried.offers(),
+                            carriedList
                                     .filter(it -> it.mode() == CarriedList.Mode.ALL)
                                     .isPresent(),
                             additions.report(list)));
@@ -75,18 +75,23 @@ public class ListViews {
         return view.withLists(lists, earlier == null ? Map.of() : suggestions(schema, data, earlier));
     }
 
-    /** @param origins receives the source of each row that the list already has */
-    private static List<FormListView.Offers> offers(
-            CarriedList list, List<ObjectNode> own, EarlierAnswers.Reader earlier, Map<Integer, String> origins) {
+    /** The sources of the rows that a list has, by row index, and the rows of those sources that it lacks. */
+    private record Carried(Map<Integer, String> origins, List<FormListView.Offers> offers) {
+
+        static final Carried NONE = new Carried(Map.of(), List.of());
+    }
+
+    private static Carried carried(CarriedList list, List<ObjectNode> own, EarlierAnswers.Reader earlier) {
         List<CarriedList.Row> carried = earlier.rows(list);
         Map<Integer, Integer> matches = list.match(own, carried);
         Map<String, String> titles = new HashMap<>();
         carried.forEach(it -> titles.computeIfAbsent(it.source(), earlier::title));
+        Map<Integer, String> origins = new HashMap<>();
         matches.forEach((row, source) ->
                 origins.put(row, titles.getOrDefault(carried.get(source).source(), "")));
 
         Set<Integer> taken = Set.copyOf(matches.values());
-        return IntStream.range(0, carried.size())
+        List<FormListView.Offers> offers = IntStream.range(0, carried.size())
                 .filter(it -> !taken.contains(it))
                 .mapToObj(carried::get)
                 .collect(Collectors.groupingBy(
@@ -102,6 +107,7 @@ public class ListViews {
                                 .toList(),
                         Math.max(0, rows.size() - MOST_OFFERS)))
                 .toList();
+        return new Carried(origins, offers);
     }
 
     private static FormListView.Offer offer(CarriedList list, ObjectNode row) {

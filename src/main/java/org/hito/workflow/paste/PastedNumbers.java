@@ -30,10 +30,11 @@ final class PastedNumbers {
         this.column = column;
         this.report = report;
         String heading = sheet.header().get(column);
-        numbers = NumberColumn.of(sheet.column(column), null).stated(0, isMoney() ? NamedCurrency.in(heading) : null);
+        numbers =
+                NumberColumn.of(sheet.column(column), null).stated(0, field.money() ? NamedCurrency.in(heading) : null);
         ColumnFormat<DecimalSign> decimal = numbers.decimal();
         // An amount or a count cannot have three decimals, so its separator is not in doubt.
-        if (decimal.assumed() && !isMoney() && field.validation().decimalDigits() > 0) {
+        if (decimal.assumed() && !field.money() && field.validation().decimalDigits() > 0) {
             report.add("paste.thousands", decimal.example(), field.label());
         }
         if (StatedScale.in(heading).isPresent() && !StatedScale.in(heading).equals(StatedScale.in(field.label()))) {
@@ -44,7 +45,7 @@ final class PastedNumbers {
     /** The field of the same row that selects the currency of an amount. */
     static Optional<FormField> currencyField(FormField list, FormField amount) {
         return FormField.flatten(list.children()).stream()
-                .filter(it -> it.key().equals(amount.properties().get("currency")))
+                .filter(it -> it.key().equals(amount.properties().get(FormField.CURRENCY)))
                 .findFirst();
     }
 
@@ -54,7 +55,7 @@ final class PastedNumbers {
             return;
         }
         Cell cell = line.typed(column);
-        NamedCurrency named = isMoney() ? numbers.currency(cell) : null;
+        NamedCurrency named = field.money() ? numbers.currency(cell) : null;
         if (named != null && !takeCurrency(named, row)) {
             // With its currency, the text cannot pass for an amount in the field's currency.
             String text = NamedCurrency.in(cell.text().replaceAll("\\d", " ")) == null
@@ -66,7 +67,7 @@ final class PastedNumbers {
         }
         String unit = named != null
                 ? named.name()
-                : isMoney() ? "$" : field.properties().getOrDefault("unit", "");
+                : field.money() ? "$" : field.properties().getOrDefault("unit", "");
         Reading<BigDecimal> reading = numbers.read(cell, unit);
         BigDecimal value = reading.value();
         if (value == null) {
@@ -88,7 +89,7 @@ final class PastedNumbers {
     private Optional<BigDecimal> unrounded(Cell cell) {
         return Optional.ofNullable(cell.number())
                 .or(() -> TypedNumberParser.read(cell.text(), numbers.decimal().value()))
-                .filter(it -> !isMoney() && it.scale() <= field.validation().decimalDigits());
+                .filter(it -> !field.money() && it.scale() <= field.validation().decimalDigits());
     }
 
     /** Whether the amount can be in this currency. If the row has not chosen one, this does. */
@@ -97,9 +98,5 @@ final class PastedNumbers {
             row.put(currencyField.key(), named.name());
         }
         return NamedCurrency.in(field.currencyIn(row)) == named;
-    }
-
-    private boolean isMoney() {
-        return field.properties().containsKey("currency");
     }
 }

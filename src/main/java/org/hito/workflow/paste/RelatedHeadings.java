@@ -43,7 +43,7 @@ final class RelatedHeadings {
     static boolean fit(FormField field, String heading) {
         String label = NameNormaliser.of(field.label());
         return (field.holdsOrganisation() && isOrganisation(heading))
-                || (field.properties().containsKey("currency") && AMOUNT.contains(heading))
+                || (field.money() && AMOUNT.contains(heading))
                 || (ACTION.contains(label) && ACTION.contains(heading))
                 || (isKind(label) && isKind(heading))
                 || BY_KEY.entrySet().stream()

@@ -1,14 +1,11 @@
 package org.hito.workflow.prefill;
 
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.hito.form.FieldType;
 import org.hito.form.FormField;
 import org.hito.form.FormSchema;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -28,11 +25,14 @@ public final class AttachmentReuse {
                 .filter(it -> it.type() == FieldType.FILES && it.properties().containsKey(GIVEN))
                 .filter(it -> isEmpty(sent.path(it.key())))
                 .forEach(it -> {
-                    Set<String> files = new LinkedHashSet<>();
-                    gather(sent, List.of(it.properties().getOrDefault(GIVEN, "").split("\\.")), files);
+                    List<String> path =
+                            List.of(it.properties().getOrDefault(GIVEN, "").split("\\."));
+                    List<JsonNode> files = EarlierAnswers.all(sent, path)
+                            .filter(JsonNode::isString)
+                            .distinct()
+                            .toList();
                     if (!files.isEmpty()) {
-                        ArrayNode given = all.putArray(it.key());
-                        files.forEach(given::add);
+                        all.putArray(it.key()).addAll(files);
                     }
                 });
         return all;
@@ -45,15 +45,5 @@ public final class AttachmentReuse {
 
     private static boolean isEmpty(JsonNode answer) {
         return answer.isMissingNode() || answer.isNull() || answer.isArray() && answer.isEmpty();
-    }
-
-    private static void gather(JsonNode answers, List<String> path, Set<String> files) {
-        if (answers.isArray()) {
-            answers.forEach(it -> gather(it, path, files));
-        } else if (!path.isEmpty()) {
-            gather(answers.path(path.get(0)), path.subList(1, path.size()), files);
-        } else if (answers.isString()) {
-            files.add(answers.stringValue());
-        }
     }
 }

@@ -126,8 +126,11 @@ public class EarlierAnswers {
                     .map(it -> source.answers(initiative)));
         }
 
+        /** Records have no drafts. */
         private Optional<ObjectNode> drafted(String from) {
-            return drafted.computeIfAbsent(form(from), form -> drafts.drafted(initiative, form));
+            return records.containsKey(form(from))
+                    ? Optional.empty()
+                    : drafted.computeIfAbsent(form(from), form -> drafts.drafted(initiative, form));
         }
     }
 
@@ -142,7 +145,8 @@ public class EarlierAnswers {
         return Stream.of(from.split("\\.")).skip(1).toList();
     }
 
-    private static Stream<JsonNode> all(JsonNode answers, List<String> keys) {
+    /** The values at a path, in all the rows of the lists on its way. */
+    static Stream<JsonNode> all(JsonNode answers, List<String> keys) {
         if (answers.isArray()) {
             return answers.valueStream().flatMap(it -> all(it, keys));
         }
