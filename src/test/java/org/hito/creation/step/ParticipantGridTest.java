@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.security.test.web.servlet.request.SecurityMockMvcRequestPostProcessors.csrf;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.multipart;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.poi.xssf.usermodel.XSSFRow;
+import org.apache.poi.xssf.usermodel.XSSFSheet;
+import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.organisation.register.OrganisationFacts;
@@ -128,6 +133,29 @@ class ParticipantGridTest {
                         "No se tomó: «Bello»",
                         "Filas completadas: 1")
                 .contains("Elegible: 1 · Faltan datos: 2 · No elegible: 1");
+    }
+
+    @Test
+    void anExcelWorkbookIsAppended() throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (XSSFWorkbook book = new XSSFWorkbook()) {
+            XSSFSheet sheet = book.createSheet("Afiliados");
+            for (List<String> cells : List.of(
+                    List.of("Municipio", "Razón social", "Eslabón", "Constituida"),
+                    List.of("Itagüí", firm + " A", "Infraestructura", "sí"))) {
+                XSSFRow line = sheet.createRow(sheet.getPhysicalNumberOfRows());
+                IntStream.range(0, cells.size())
+                        .forEach(it -> line.createCell(it).setCellValue(cells.get(it)));
+            }
+            book.write(bytes);
+        }
+        MockMultipartFile file = new MockMultipartFile("_sheet.actors", "empresas.xlsx", null, bytes.toByteArray());
+
+        assertThat(Answer.of(
+                        mvc,
+                        200,
+                        row("import:actors", firm, "Cali", "MACHINERY", "true").file(file)))
+                .contains("Filas agregadas: 1", "value=\"" + firm + " A\"", "Elegible: 1 · No elegible: 1");
     }
 
     @Test
