@@ -2,6 +2,7 @@ package org.hito.form;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -48,19 +49,10 @@ public record FormListView(
      * How a paste was read. The page sends it back with its user's corrections.
      *
      * @param cell the name of the cell into which it was pasted, or empty
+     * @param ticked the keys of the checkboxes that were ticked in its new rows
+     * @param carried the ids of the rows of earlier forms that were added with it
      */
-    public record Reading(String text, String cell, boolean headed, boolean replaces, List<Column> columns) {
-
-        public boolean hasUnusedColumns() {
-            return columns.stream().anyMatch(it -> !it.name.isEmpty() && it.key.isEmpty());
-        }
-    }
-
-    /**
-     * @param name empty if it has no data
-     * @param key of its field; empty if it was not used
-     */
-    public record Column(String name, String key) {}
+    public record Reading(PasteSource source, String cell, boolean replaces, Set<String> ticked, Set<String> carried) {}
 
     public @Nullable Verdict verdict(int row) {
         return verdicts.get(row);

@@ -201,6 +201,38 @@ class CarriedRowsTest {
     }
 
     @Test
+    void readingAPasteAgainKeepsTheRowsThatWereTickedWithIt() {
+        reach("identify-markets");
+        complete(task("identify-markets").type("markets[0].market", "Corea").answer());
+        FormTab narrative = tab(stage.director(), home() + "/steps/write-narrative/draft");
+        narrative
+                .type("_carry.segments", narrative.option("_carry.segments", "Corea"))
+                .type("_pasted.segments", "Tostadores\tNoruega")
+                .press("import:segments");
+
+        narrative.press("reread:segments");
+        narrative.press("reread:segments");
+
+        assertThat(List.of(narrative.value("segments[0].market"), narrative.value("segments[1].market")))
+                .containsExactly("Corea", "Noruega");
+    }
+
+    @Test
+    void readingAPasteAgainTicksTheSameBoxes() {
+        reach("identify-actors");
+        FormTab actors = task("identify-actors");
+        actors.type("_pasted.actors", "Mieles del Sur")
+                .type("_tick.actors", "constituted")
+                .press("import:actors");
+        assertThat(actors.value("actors[0].constituted")).isEqualTo("true");
+
+        actors.press("reread:actors");
+        actors.press("reread:actors");
+
+        assertThat(actors.value("actors[0].constituted")).isEqualTo("true");
+    }
+
+    @Test
     void aConnectionFollowsItsComponentAndThePageRefusesTwoOfOneName() {
         reach(MAP);
         FormTab map = task(MAP);

@@ -14,6 +14,7 @@ import org.hito.form.FormSchema;
 import org.hito.form.HiddenFields;
 import org.hito.form.HtmlFormDecoder;
 import org.hito.form.HtmlFormEncoder;
+import org.hito.form.PasteSource;
 import org.hito.platform.BadInput;
 import org.hito.platform.ProblemException;
 import org.hito.spreadsheet.upload.UploadedFile;
@@ -137,17 +138,11 @@ public class ListAdditions {
         HtmlFormEncoder.replace(asked.list(), rows, asked.params(), LocaleContextHolder.getLocale());
     }
 
-    private static FormListView.@Nullable Reading reading(ListRequest asked, PastedRows.@Nullable Source source) {
+    private static FormListView.@Nullable Reading reading(ListRequest asked, @Nullable PasteSource source) {
         return source == null
                 ? null
                 : new FormListView.Reading(
-                        source.text(),
-                        asked.cell(),
-                        source.headed(),
-                        asked.reading().replaces(),
-                        source.columns().stream()
-                                .map(it -> new FormListView.Column(it.name(), it.key()))
-                                .toList());
+                        source, asked.cell(), asked.reading().replaces(), asked.ticked(), asked.carriedIds());
     }
 
     /** The answer about an unknown choice can hide fields that have pasted values. Null if it hides none. */

@@ -36,7 +36,7 @@ record ListRequest(FormField list, MultiValueMap<String, String> params, @Nullab
     }
 
     boolean carries() {
-        return !all("_carry.").isEmpty() || pressed("carry");
+        return !carriedIds().isEmpty() || pressed("carry");
     }
 
     boolean pastes() {
@@ -51,11 +51,11 @@ record ListRequest(FormField list, MultiValueMap<String, String> params, @Nullab
     }
 
     Set<String> carriedIds() {
-        return new HashSet<>(all("_carry."));
+        return chosen("_carry.", "_carried.");
     }
 
     Set<String> ticked() {
-        return Set.copyOf(all("_tick."));
+        return chosen("_tick.", "_ticked.");
     }
 
     String text() {
@@ -98,6 +98,15 @@ record ListRequest(FormField list, MultiValueMap<String, String> params, @Nullab
             throw new BadInput("problem.list-undo");
         }
         throw new BadInput("problem.list-undo");
+    }
+
+    /** Reading a paste again starts from the earlier rows, so it repeats the choices that were sent with the paste. */
+    private Set<String> chosen(String now, String withPaste) {
+        Set<String> chosen = new HashSet<>(all(now));
+        if (pressed("reread")) {
+            chosen.addAll(all(withPaste));
+        }
+        return chosen;
     }
 
     private List<String> all(String prefix) {

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.hito.form.FieldType;
 import org.hito.form.FormField;
+import org.hito.form.PasteSource;
 import org.hito.platform.BadInput;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.Sheet;
@@ -54,11 +55,12 @@ final class PastedColumns {
     }
 
     /** Every column that has data, for the user to check. */
-    List<PastedRows.Column> describe(Map<FormField, Integer> assigned) {
+    List<PasteSource.Column> describe(Map<FormField, Integer> assigned) {
         Map<Integer, String> keys = new HashMap<>();
         assigned.forEach((field, column) -> keys.put(column, field.key()));
         return IntStream.range(0, sheet.header().size())
-                .mapToObj(it -> new PastedRows.Column(hasData(it) ? names(List.of(it)) : "", keys.getOrDefault(it, "")))
+                .mapToObj(
+                        it -> new PasteSource.Column(hasData(it) ? names(List.of(it)) : "", keys.getOrDefault(it, "")))
                 .toList();
     }
 

@@ -6,6 +6,7 @@ import java.util.Set;
 import org.hito.form.FieldType;
 import org.hito.form.FormField;
 import org.hito.form.ListLayout;
+import org.hito.form.PasteSource;
 import org.hito.form.RowRule;
 import org.hito.platform.BadInput;
 import org.hito.spreadsheet.file.SheetReader;
@@ -33,16 +34,7 @@ public class PastedRows {
     public record Anchor(int row, String key) {}
 
     /** @param messages the numbers of added and completed rows, and then everything that was not taken or was assumed */
-    public record Result(ArrayNode rows, List<String> messages, @Nullable Source source) {}
-
-    /** What was read, and how, so that the user can have it read in another way. */
-    public record Source(String text, boolean headed, List<Column> columns) {}
-
-    /**
-     * @param name empty if it has no data
-     * @param key of its field; empty if it was not used
-     */
-    public record Column(String name, String key) {}
+    public record Result(ArrayNode rows, List<String> messages, @Nullable PasteSource source) {}
 
     /**
      * How the user wants a paste to be read.
@@ -118,9 +110,9 @@ public class PastedRows {
         }
         PastedColumns found = new PastedColumns(rows, sheet, report);
         Map<FormField, Integer> columns = found.assign(headings, order, reading.keys());
-        Source source = sheet.header().size() > MAX_COLUMNS
+        PasteSource source = sheet.header().size() > MAX_COLUMNS
                 ? null
-                : new Source(
+                : new PasteSource(
                         text == null ? ClipboardText.of(sheet) : text, sheet.headingRow() > 0, found.describe(columns));
         if (columns.isEmpty()) {
             report.add("paste.no-columns");

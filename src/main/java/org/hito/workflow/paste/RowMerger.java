@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.hito.form.FormField;
 import org.hito.form.HiddenFields;
+import org.hito.form.PasteSource;
 import org.hito.form.RowRule;
 import org.hito.platform.BadInput;
 import org.hito.spreadsheet.table.Sheet;
@@ -87,7 +88,7 @@ final class RowMerger {
     }
 
     /** @param replacesBlankRows whether added rows take the place of the blank ones */
-    PastedRows.Result result(boolean replacesBlankRows, PastedRows.@Nullable Source source) {
+    PastedRows.Result result(boolean replacesBlankRows, @Nullable PasteSource source) {
         // If most rows were known, the others may be old wordings of them.
         if (matched.size() > newNames.size() && list.list().hasOwnRows()) {
             newNames.forEach((line, name) -> report.addRow("paste.new-name", line, name));

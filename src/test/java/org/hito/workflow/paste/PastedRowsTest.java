@@ -22,6 +22,7 @@ import org.apache.poi.ss.usermodel.Row;
 import org.hito.form.FormField;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
+import org.hito.form.PasteSource;
 import org.hito.organisation.sheet.TestVocabularies;
 import org.hito.platform.BadInput;
 import org.hito.platform.MessageBundles;
@@ -366,7 +367,7 @@ class PastedRowsTest {
                         "2027-03-31");
         assertThat(values(components, "name")).containsExactly("Curtiembres");
         assertThat(components.source().columns())
-                .extracting(PastedRows.Column::key)
+                .extracting(PasteSource.Column::key)
                 .containsExactly("role", "name", "");
     }
 
