@@ -257,6 +257,7 @@
     <w:name w:val="Table Number"/>
     <w:basedOn w:val="TableText"/>
     <w:pPr>
+      <w:ind w:right="120"/>
       <w:jc w:val="right"/>
     </w:pPr>
   </w:style>
@@ -277,6 +278,7 @@
     <w:name w:val="Table Number Heading"/>
     <w:basedOn w:val="TableHeading"/>
     <w:pPr>
+      <w:ind w:right="120"/>
       <w:jc w:val="right"/>
     </w:pPr>
   </w:style>

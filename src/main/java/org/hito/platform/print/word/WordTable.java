@@ -49,7 +49,8 @@ final class WordTable {
             writer.addHeader(colour);
         }
         for (int i = 0; i < table.rows().size(); i++) {
-            writer.add(table.rows().get(i), i == table.rows().size() - 1);
+            boolean last = i == table.rows().size() - 1;
+            writer.add(table.rows().get(i), last, !last && table.isShort());
         }
     }
 
@@ -69,7 +70,8 @@ final class WordTable {
         }
     }
 
-    private void add(Block.Row content, boolean last) {
+    /** @param keptWithNext whether the next row must start on the same page */
+    private void add(Block.Row content, boolean last, boolean keptWithNext) {
         CTRow row = grid.addRow();
         int lines = 0;
         for (int i = 0; i < columns.size(); i++) {
@@ -93,11 +95,11 @@ final class WordTable {
                     .forEach(it -> it.getTcPr().addNewTcBorders().addNewBottom().setVal(STBorder.NIL));
         }
         boolean ruledLineFollows = blank && columns.size() == 1 && !last;
-        if (hasDetails ? keptTogether : ruledLineFollows) {
+        if (keptWithNext || (hasDetails ? keptTogether : ruledLineFollows)) {
             WordGrid.keepWithNext(row);
         }
         if (hasDetails) {
-            addDetails(content.details(), blank);
+            addDetails(content.details(), blank, keptWithNext);
         }
     }
 
@@ -118,7 +120,7 @@ final class WordTable {
         return column == 0 && columns.size() > 1 ? WordStyle.TABLE_ROW_HEADING : WordStyle.TABLE_TEXT;
     }
 
-    private void addDetails(List<Block.Detail> details, boolean belowBlankCells) {
+    private void addDetails(List<Block.Detail> details, boolean belowBlankCells, boolean keptWithNext) {
         CTRow row = grid.addRow();
         CTTc cell = grid.addCellAcrossAllColumns(row);
         if (belowBlankCells && columns.size() > 1) {
@@ -133,6 +135,9 @@ final class WordTable {
         }
         if (lines <= MOST_LINES_KEPT_TOGETHER) {
             row.getTrPr().addNewCantSplit();
+        }
+        if (keptWithNext) {
+            WordGrid.keepWithNext(row);
         }
     }
 
