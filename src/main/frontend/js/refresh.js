@@ -157,7 +157,9 @@ function swapParts(form, page) {
   swapWithin(form, form, page);
   for (const part of form.querySelectorAll("[data-live][id]")) {
     const fresh = page.getElementById(part.id);
-    if (fresh && fresh.textContent !== part.textContent) {
+    // A part that can change while its text stays the same has a version as the value of data-live.
+    if (fresh && (fresh.textContent !== part.textContent || fresh.dataset.live !== part.dataset.live)) {
+      part.dataset.live = fresh.dataset.live ?? "";
       part.replaceChildren(...fresh.childNodes);
     }
   }

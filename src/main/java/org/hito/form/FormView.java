@@ -14,6 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
  * A form ready for {@code templates/form/fields.html}: values, errors beside their fields, and a summary of errors that
  * links to them.
  *
+ * @param answers the values that it shows
  * @param known answers that were given in another form, by path of the field
  * @param lists by path; empty on a page that takes no pasted rows
  * @param suggestions the texts that a field offers, by its path
@@ -21,6 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 public record FormView(
         String id,
         String title,
+        JsonNode answers,
         List<ViewNode> nodes,
         List<ErrorLine> summary,
         Map<String, PrefilledAnswer> known,
@@ -47,11 +49,11 @@ public record FormView(
 
     /** Returns a copy that shows where prefilled answers come from. */
     public FormView withPrefillSources(Map<String, PrefilledAnswer> prefilled) {
-        return new FormView(id, title, nodes, summary, prefilled, lists, suggestions);
+        return new FormView(id, title, answers, nodes, summary, prefilled, lists, suggestions);
     }
 
     public FormView withLists(Map<String, FormListView> views, Map<String, List<String>> texts) {
-        return new FormView(id, title, nodes, summary, known, views, texts);
+        return new FormView(id, title, answers, nodes, summary, known, views, texts);
     }
 
     /** Null if the list takes no pasted rows. */
@@ -164,6 +166,6 @@ public record FormView(
                 new FormViewBuilder(schema, data, new FormValueFormatter(messages, locale, documents), index);
         List<ViewNode> nodes = builder.nodes();
         return new FormView(
-                schema.id(), schema.title(), nodes, index.lines(nodes, schema), Map.of(), Map.of(), Map.of());
+                schema.id(), schema.title(), data, nodes, index.lines(nodes, schema), Map.of(), Map.of(), Map.of());
     }
 }

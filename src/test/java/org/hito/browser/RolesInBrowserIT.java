@@ -48,14 +48,16 @@ class RolesInBrowserIT {
                 + "/map";
         try (Visitor director = Visitor.withSession(port, Screen.DESK, as.session("director"))) {
             director.open(map);
-            var laboratory = director.page.locator("a.map-box:has-text('Laboratorio de ensayos')");
+            var laboratory = director.page.locator(".drawing a[aria-label='Laboratorio de ensayos']");
             laboratory.focus();
             laboratory.press("Enter");
             assertThat(director.page.locator("#component-title")).hasText("Laboratorio de ensayos");
-            assertThat(director.page.locator("svg .map-line:not(.is-faded)")).hasCount(1);
+            assertThat(director.page.locator(".drawing g:not(.is-faded) > .fill-none"))
+                    .hasCount(1);
             assertThat(director.path()).startsWith(map).contains("component=");
             director.page.locator("a:has-text('Situación deseada')").click();
-            assertThat(director.page.locator("figure.is-target")).hasCount(1);
+            assertThat(director.page.locator(".drawing text:text-is('Situación deseada')"))
+                    .hasCount(1);
             assertThat(director.page.locator("#component-title")).hasText("Laboratorio de ensayos");
             director.assertNoPageProblems();
         }

@@ -35,6 +35,8 @@ class AsOfViewTest {
     /** Excluded paths: files, and results computed over all data. */
     private static final Set<String> APART = Set.of(
             "/api/initiatives/{id}/dossier.pdf",
+            "/api/initiatives/{id}/map.png",
+            "/api/initiatives/{id}/map.svg",
             "/api/initiatives/{id}/proof.zip",
             "/api/initiatives/{id}/newsletter-contacts.csv",
             "/api/initiatives/{id}/history/verification");

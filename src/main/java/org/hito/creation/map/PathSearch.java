@@ -6,7 +6,6 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.Optional;
-import java.util.PriorityQueue;
 
 /** Finds the cheapest free path between two boxes with A*. A state is a node with the direction in which it was entered. */
 final class PathSearch {
@@ -17,6 +16,7 @@ final class PathSearch {
     private static final int CROWDED_PORT = 40;
 
     private final RoutingGrid grid;
+    private final double haste;
 
     /** Right, down, left and up, as differences between nodes. */
     private final int[] steps;
@@ -24,18 +24,22 @@ final class PathSearch {
     private final int[] costs;
     private final int[] previous;
 
-    /** Holds a state in its low bits, and the estimated total cost in its high bits. */
-    private final PriorityQueue<Long> open = new PriorityQueue<>();
+    private final boolean[] expanded;
+    private final StateQueue open = new StateQueue();
 
-    PathSearch(RoutingGrid grid) {
+    /** @param haste 1 finds the cheapest path; a higher weight of the remaining distance finds a good one sooner */
+    PathSearch(RoutingGrid grid, double haste) {
+        this.haste = haste;
         this.grid = grid;
         steps = new int[] {1, grid.columns(), -1, -grid.columns()};
         costs = new int[grid.size() * DIRECTIONS];
         previous = new int[costs.length];
+        expanded = new boolean[costs.length];
     }
 
     Optional<int[]> find(Area from, Area to) {
         Arrays.fill(costs, Integer.MAX_VALUE);
+        Arrays.fill(expanded, false);
         open.clear();
         for (int x = from.x() + PITCH; x < from.right(); x += PITCH) {
             start(grid.node(x, from.bottom()), 1, from, to);
@@ -46,13 +50,13 @@ final class PathSearch {
             start(grid.node(from.x(), y), 2, from, to);
         }
         while (!open.isEmpty()) {
-            long next = open.remove();
-            int state = (int) next;
-            int distance = distance(state / DIRECTIONS, to);
-            if (distance == 0) {
+            int state = open.remove();
+            if (!grid.isFree(state / DIRECTIONS, RoutingGrid.axis(steps[state % DIRECTIONS]))) {
+                // Only a port of the second box is entered although it is closed.
                 return Optional.of(path(state));
             }
-            if (next >> Integer.SIZE == costs[state] + distance) {
+            if (!expanded[state]) {
+                expanded[state] = true;
                 expand(state, to);
             }
         }
@@ -97,10 +101,10 @@ final class PathSearch {
     }
 
     private void reach(int state, int before, int cost, Area to) {
-        if (cost < costs[state]) {
+        if (cost < costs[state] && !expanded[state]) {
             costs[state] = cost;
             previous[state] = before;
-            open.add((long) (cost + distance(state / DIRECTIONS, to)) << Integer.SIZE | state);
+            open.add(state, cost + (int) (haste * distance(state / DIRECTIONS, to)));
         }
     }
 

@@ -16,27 +16,36 @@ import org.hito.creation.map.MapContent.Connection;
  */
 final class Router {
 
-    /** Bounds the time for a crowded map, where few crossings can be avoided. */
-    private static final int MOST_RETRIES = 30;
+    /** Divided by the number of connections, it limits the retries. In a crowded map they are slow and gain little. */
+    private static final int EFFORT = 300;
+
+    /** With more connections than this, a good path is enough, and the search does not insist on the best. */
+    private static final int CROWDED = 24;
+
+    private static final double HASTE = 1.7;
 
     private final Placement placement;
     private final RoutingGrid grid;
     private final PathSearch search;
     private final Map<Connection, int[]> paths = new LinkedHashMap<>();
 
-    private Router(Placement placement) {
+    private Router(Placement placement, boolean crowded) {
         this.placement = placement;
         grid = new RoutingGrid(placement);
-        search = new PathSearch(grid);
+        search = new PathSearch(grid, crowded ? HASTE : 1);
     }
 
-    /** Leaves out the connections for which the gutters have no room. */
+    /** Stops at the first connection for which the gutters have no room, and returns those that it has routed. */
     static List<Route> route(Placement placement, List<Connection> connections) {
-        Router router = new Router(placement);
+        Router router = new Router(placement, connections.size() > CROWDED);
         for (Connection connection : connections.stream()
                 .sorted(Comparator.comparingInt(router::span))
                 .toList()) {
-            router.find(connection).ifPresent(path -> router.lay(connection, path));
+            Optional<int[]> path = router.find(connection);
+            if (path.isEmpty()) {
+                break;
+            }
+            router.lay(connection, path.get());
         }
         if (router.paths.size() == connections.size()) {
             router.untangle();
@@ -58,7 +67,7 @@ final class Router {
         List<Connection> all = List.copyOf(paths.keySet());
         int retries = 0;
         for (int later = 1; later < all.size(); later++) {
-            for (int earlier = 0; earlier < later && retries < MOST_RETRIES; earlier++) {
+            for (int earlier = 0; earlier < later && retries * all.size() < EFFORT; earlier++) {
                 if (cross(path(all.get(later)), path(all.get(earlier)))) {
                     retry(all.get(later), all.get(earlier));
                     retries++;

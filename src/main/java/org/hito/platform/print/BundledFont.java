@@ -29,12 +29,10 @@ enum BundledFont {
     private static final List<BundledFont> FALLBACKS = List.of(NOTO_SANS, SYMBOLS, EMOJI, DROID);
 
     private static final Map<BundledFont, TrueTypeFont> PARSED = new EnumMap<>(BundledFont.class);
-    private static final Map<Key, Glyph> GLYPHS = new ConcurrentHashMap<>();
+    private static final Map<BundledFont, Map<Integer, Glyph>> GLYPHS = new ConcurrentHashMap<>();
 
     /** A character at a size of one point, with its origin on the baseline. */
     record Glyph(BundledFont font, java.awt.Shape shape, double advance) {}
-
-    private record Key(BundledFont font, int character) {}
 
     private final String file;
 
@@ -44,7 +42,7 @@ enum BundledFont {
 
     /** Takes a character from this font or from a fallback. One that no font has becomes U+FFFD. */
     Glyph glyph(int character) {
-        Glyph known = GLYPHS.get(new Key(this, character));
+        Glyph known = known().get(character);
         return known == null ? find(this, character) : known;
     }
 
@@ -64,7 +62,7 @@ enum BundledFont {
                 int id = font.parsed().getUnicodeCmapLookup().getGlyphId(character);
                 if (id > 0) {
                     Glyph glyph = font.read(id);
-                    GLYPHS.put(new Key(preferred, character), glyph);
+                    preferred.known().put(character, glyph);
                     return glyph;
                 }
             }
@@ -72,6 +70,10 @@ enum BundledFont {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private Map<Integer, Glyph> known() {
+        return GLYPHS.computeIfAbsent(this, font -> new ConcurrentHashMap<>());
     }
 
     private Glyph read(int id) throws IOException {

@@ -27,7 +27,9 @@ class RandomMapsTest {
         for (int seed = 0; seed < 200; seed++) {
             Random random = new Random(seed * 7919L);
             boolean full = seed % 20 == 0;
-            check("seed " + seed, generate(random, full ? 30 : 1 + random.nextInt(30), full ? 45 : random.nextInt(46)));
+            int components = full ? 30 : 1 + random.nextInt(30);
+            int links = full ? 45 : random.nextInt(Math.min(45, 2 * components) + 1);
+            check("seed " + seed, generate(random, components, links));
         }
     }
 

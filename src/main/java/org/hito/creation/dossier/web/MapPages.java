@@ -11,9 +11,9 @@ import org.hito.creation.map.MapState;
 import org.hito.initiative.ClusterMapLink;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeFrames;
-import org.hito.platform.EnumParser;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -28,12 +28,19 @@ class MapPages {
     private final List<ClusterMapLink> links;
     private final InitiativeFrames frames;
     private final MapDrawings drawings;
+    private final MapDownloads downloads;
 
-    MapPages(VisibleDossiers dossiers, List<ClusterMapLink> links, InitiativeFrames frames, MapDrawings drawings) {
-        this.drawings = drawings;
+    MapPages(
+            VisibleDossiers dossiers,
+            List<ClusterMapLink> links,
+            InitiativeFrames frames,
+            MapDrawings drawings,
+            MapDownloads downloads) {
         this.dossiers = dossiers;
         this.links = links;
         this.frames = frames;
+        this.drawings = drawings;
+        this.downloads = downloads;
     }
 
     @GetMapping("/initiatives/{id}/map")
@@ -45,14 +52,23 @@ class MapPages {
         Initiative initiative = dossiers.initiative(Ids.ofInitiative(id));
         model.addAttribute("shown", frames.of(initiative));
         model.addAttribute("views", MapState.values());
-        MapState wanted = EnumParser.ofNullable(MapState.values(), view);
-        MapState shown = wanted == null ? MapState.AS_IS : wanted;
+        MapState shown = MapDownloads.state(view);
         model.addAttribute("view", shown);
         model.addAttribute(
                 "links",
                 links.stream().flatMap(it -> it.of(initiative.id()).stream()).toList());
         dossiers.map(initiative).ifPresent(step -> addMap(model, initiative, step, shown, component));
         return "creation/map";
+    }
+
+    @GetMapping("/initiatives/{id}/map.svg")
+    ResponseEntity<byte[]> svg(@PathVariable String id, @RequestParam(required = false) @Nullable String view) {
+        return downloads.svg(id, view);
+    }
+
+    @GetMapping("/initiatives/{id}/map.png")
+    ResponseEntity<byte[]> png(@PathVariable String id, @RequestParam(required = false) @Nullable String view) {
+        return downloads.png(id, view);
     }
 
     private void addMap(
@@ -64,7 +80,7 @@ class MapPages {
         ClusterMapView reading = ClusterMapView.of(map, step.values(), component);
         MapFocus focus = new MapFocus(
                 reading.chosen() == null ? null : component,
-                number -> "/initiatives/" + initiative.id() + "/map?view=" + state + "&component=" + number);
+                number -> "/initiatives/" + initiative.id() + "/map?view=" + state + "&component=" + number + "#map");
         model.addAttribute("reading", reading);
         model.addAttribute("drawn", drawings.of(step.data(), state, focus).orElseThrow());
     }
