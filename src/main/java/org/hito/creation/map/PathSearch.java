@@ -120,7 +120,7 @@ final class PathSearch {
         double share = axis == RoutingGrid.HORIZONTAL
                 ? (grid.y(port) - box.y()) / (double) box.height()
                 : (grid.x(port) - box.x()) / (double) box.width();
-        return (int) Math.round(Math.pow(2 * share - 1, 2) * OFF_CENTRE)
+        return (int) Math.ceil(Math.pow(2 * share - 1, 2) * OFF_CENTRE)
                 + (grid.isCrowded(port, axis) ? CROWDED_PORT : 0);
     }
 

@@ -47,7 +47,7 @@ class MapPagesTest {
     void theMapDownloadsForThoseWhoMayOpenItsPage() throws IOException {
         Stage stage = inPhaseTwo();
         String map = "/initiatives/" + stage.initiative() + "/map";
-        assertThat(text(api(404, stage.director(), map + ".svg"))).contains("urn:hito:problem:map-not-found");
+        assertThat(text(api(404, stage.director(), map + ".svg"))).contains("El mapa del cluster aún no está dibujado");
         String before = clock.instant().toString();
         clock.advance(Duration.ofMinutes(1));
         fixture.completeAllSteps(stage);
@@ -69,7 +69,7 @@ class MapPagesTest {
     @Test
     void thePreviewFollowsWhatIsTypedAndSavesNothing() {
         Stage stage = inPhaseTwo();
-        String draft = "/initiatives/" + stage.initiative() + "/steps/UserTask_MapCluster/draft";
+        String draft = "/initiatives/" + stage.initiative() + "/steps/map-cluster/draft";
         assertThat(page(stage.director(), get(draft)))
                 .contains("id=\"map-preview\"")
                 .doesNotContain("class=\"drawing\"");

@@ -1,4 +1,4 @@
-package org.hito.creation.map.web;
+package org.hito.creation.dossier.web;
 
 import io.swagger.v3.oas.annotations.Operation;
 import org.jspecify.annotations.Nullable;

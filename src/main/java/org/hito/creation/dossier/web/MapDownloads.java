@@ -1,4 +1,4 @@
-package org.hito.creation.map.web;
+package org.hito.creation.dossier.web;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;

@@ -1,4 +1,4 @@
-package org.hito.creation.map.web;
+package org.hito.creation.dossier.web;
 
 import java.util.List;
 import org.hito.creation.dossier.DossierView;
