@@ -52,7 +52,7 @@ class RolesInBrowserIT {
             laboratory.focus();
             laboratory.press("Enter");
             assertThat(director.page.locator("#component-title")).hasText("Laboratorio de ensayos");
-            assertThat(director.page.locator(".drawing g:not(.is-faded) > .fill-none"))
+            assertThat(director.page.locator(".drawing g:not(.is-faded, :has(text)) > .fill-none"))
                     .hasCount(1);
             assertThat(director.path()).startsWith(map).contains("component=");
             director.page.locator("a:has-text('Situación deseada')").click();

@@ -1,5 +1,6 @@
 package org.hito.creation.map;
 
+import java.util.Objects;
 import java.util.function.IntFunction;
 import org.hito.platform.print.Drawing;
 import org.jspecify.annotations.Nullable;
@@ -14,10 +15,10 @@ public record MapFocus(@Nullable Integer chosen, IntFunction<String> path) {
 
     Drawing.Group component(Drawing.Group group, MapContent.Component component, MapContent content) {
         int number = component.number();
-        boolean current = chosen != null && chosen == number;
-        boolean faded = chosen != null
-                && !current
-                && content.connections().stream().noneMatch(it -> it.joins(chosen) && it.joins(number));
+        int focused = Objects.requireNonNullElse(chosen, number);
+        boolean current = chosen != null && focused == number;
+        boolean faded = focused != number
+                && content.connections().stream().noneMatch(it -> it.joins(focused) && it.joins(number));
         Drawing.Link link = new Drawing.Link("component-" + number, path.apply(number), component.name(), current);
         return new Drawing.Group(group.shapes(), group.labels(), link, faded);
     }

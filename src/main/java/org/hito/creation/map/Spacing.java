@@ -35,7 +35,7 @@ record Spacing(int boxWidth, int slack) {
     }
 
     int supportWidth(int columns, boolean severalRows) {
-        int room = width() - 2 * (severalRows ? margin() : 2 * PITCH) - (columns - 1) * supportGap(severalRows);
+        int room = width() - 2 * margin() - (columns - 1) * supportGap(severalRows);
         return Math.min(boxWidth, RoutingGrid.roundDown(room / columns));
     }
 

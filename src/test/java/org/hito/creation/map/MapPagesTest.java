@@ -77,6 +77,19 @@ class MapPagesTest {
         assertThat(page(stage.director(), typed(draft + "/fields")))
                 .contains(">Viveros &lt;b&gt;</text>", "«Sin papel» no se dibuja");
         assertThat(page(stage.director(), get(draft))).doesNotContain("Viveros");
+
+        while (!fixture.openSteps(stage).contains("map-cluster")) {
+            fixture.work(stage);
+        }
+        String task = fixture.open(stage)
+                .get(fixture.openSteps(stage).indexOf("map-cluster"))
+                .id();
+        assertThat(page(stage.director(), typed("/tasks/" + task + "/fields"))).contains(">Viveros &lt;b&gt;</text>");
+
+        fixture.workOn(stage, "map-cluster");
+        String correction = "/initiatives/" + stage.initiative() + "/dossier/map-cluster/correction";
+        assertThat(page(stage.director(), get(correction))).contains("id=\"map-preview\"", "class=\"drawing\"");
+        assertThat(page(stage.director(), typed(correction + "/fields"))).contains(">Viveros &lt;b&gt;</text>");
     }
 
     private static MockHttpServletRequestBuilder typed(String path) {
