@@ -1,17 +1,18 @@
 package org.hito.bench;
 
-import java.util.stream.Collectors;
-import java.time.Duration;
 import java.io.IOException;
-import java.util.stream.IntStream;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.hito.initiative.Phase;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.hito.initiative.Phase;
 import org.hito.testing.TestClock;
+
 /** Times the files of the demonstration's largest initiative on a warm server. The slowest download of each kind counts. */
 final class Downloads {
 
@@ -31,7 +32,8 @@ final class Downloads {
         Map<String, List<String>> files = files(measured);
         for (String other : initiatives("")) {
             if (!other.equals(measured)) {
-                director.openOf(files(other).values().stream().flatMap(List::stream).collect(Collectors.toSet()));
+                director.openOf(
+                        files(other).values().stream().flatMap(List::stream).collect(Collectors.toSet()));
             }
         }
         for (var kind : files.entrySet()) {
@@ -50,15 +52,29 @@ final class Downloads {
             files.put(
                     file,
                     IntStream.range(0, DAYS)
-                            .mapToObj(it -> initiative + "/" + file + (it == 0 ? "" : "?at=" + TestClock.today().minusDays(it)))
+                            .mapToObj(it -> initiative + "/" + file
+                                    + (it == 0 ? "" : "?at=" + TestClock.today().minusDays(it)))
                             .toList());
         }
-        files.put("questions.docx", Stream.of(Phase.values()).map(it -> initiative + "/phases/" + it + "/questions.docx").toList());
-        files.put("dossier.pdf", Stream.of(Phase.values()).map(it -> initiative + "/dossier.pdf?phase=" + it).toList());
+        files.put(
+                "questions.docx",
+                Stream.of(Phase.values())
+                        .map(it -> initiative + "/phases/" + it + "/questions.docx")
+                        .toList());
+        files.put(
+                "dossier.pdf",
+                Stream.of(Phase.values())
+                        .map(it -> initiative + "/dossier.pdf?phase=" + it)
+                        .toList());
         return files;
     }
 
     private List<String> initiatives(String filter) throws IOException, InterruptedException {
-        return INITIATIVE.matcher(director.body("/initiatives" + filter)).results().map(MatchResult::group).distinct().toList();
+        return INITIATIVE
+                .matcher(director.body("/initiatives" + filter))
+                .results()
+                .map(MatchResult::group)
+                .distinct()
+                .toList();
     }
 }

@@ -1,10 +1,11 @@
 package org.hito.initiative;
 
-import java.util.List;
 import java.time.LocalDate;
-import java.util.stream.Stream;
-import java.util.UUID;
 import java.time.ZoneOffset;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+
 /** Creates an initiative without a database. */
 public final class SampleInitiative {
 

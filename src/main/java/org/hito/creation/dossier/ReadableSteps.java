@@ -1,20 +1,21 @@
 package org.hito.creation.dossier;
 
-import org.springframework.stereotype.Component;
 import java.util.EnumMap;
-import org.hito.workflow.task.FormEntries;
-import org.hito.initiative.Initiative;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
-import org.hito.initiative.Phase;
-import org.hito.creation.phase.Registrations;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.creation.phase.Registrations;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.Phase;
+import org.hito.workflow.task.FormEntries;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
 /** Loads the answers to an initiative's completed steps that the current user may read. Drafts are never among them. */
 @Component
 public class ReadableSteps {
@@ -49,7 +50,8 @@ public class ReadableSteps {
                 registrations.of(initiative).stream()
                         .map(it -> new Step(Registrations.FORM, it.deployment(), Phase.MOBILISATION, it.data())),
                 entries.newestOfEach(initiative, forms).stream()
-                        .map(it -> new Step(it.form(), it.deployment(), Dossiers.phaseOf(it).orElse(null), it.data())));
+                        .map(it -> new Step(
+                                it.form(), it.deployment(), Dossiers.phaseOf(it).orElse(null), it.data())));
     }
 
     private Stream<Step> submitted(Initiative initiative) {
@@ -61,7 +63,9 @@ public class ReadableSteps {
 
     private Stream<Step> steps(FrozenDossier dossier) {
         JsonNode content = json.readTree(dossier.content());
-        return Stream.concat(Stream.of(content.path("registration")), content.path("entries").valueStream())
+        return Stream.concat(
+                        Stream.of(content.path("registration")),
+                        content.path("entries").valueStream())
                 .filter(it -> it.path("data").isObject())
                 .map(it -> new Step(
                         it.path("form").asString(Registrations.FORM),

@@ -1,17 +1,17 @@
 package org.hito.finance.totals;
 
-import java.math.BigDecimal;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toMap;
 
+import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.Contributions;
@@ -56,7 +56,11 @@ public class FundingSummaries {
                 .filter(it -> it.pledged().signum() > 0)
                 .collect(groupingBy(Contribution::currency))
                 .forEach((currency, pledges) -> {
-                    if (pledges.stream().map(Contribution::organisation).distinct().count() > 1) {
+                    if (pledges.stream()
+                                    .map(Contribution::organisation)
+                                    .distinct()
+                                    .count()
+                            > 1) {
                         totals.put(currency, ContributionSum.of(pledges).promised());
                     }
                 });

@@ -2,8 +2,9 @@ package org.hito.operation.year;
 
 import java.time.Instant;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.hito.operation.plan.YearAction;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A year's plan as the council last approved it, without the changes that were made since.
  *

@@ -1,15 +1,16 @@
 package org.hito.operation.year;
 
-import org.hito.platform.CommunityCalendar;
-import org.springframework.stereotype.Component;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.hito.council.rule.Outcome;
-import org.hito.council.round.RoundAccess;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.council.round.RoundAccess;
+import org.hito.council.rule.Outcome;
 import org.hito.operation.plan.YearActions;
+import org.hito.platform.CommunityCalendar;
+import org.springframework.stereotype.Component;
+
 /** Loads the approved annual plan by which an initiative works, or last worked, if the current user may read it. */
 @Component
 public class PlanInForce {
@@ -35,8 +36,9 @@ public class PlanInForce {
 
     /** A year that was planned ahead counts only if no year that has begun has an approved plan. */
     public Optional<ApprovedPlan> of(UUID initiative) {
-        List<OperatingYear> approved =
-                years.of(initiative).stream().filter(it -> it.approvedAt() != null).toList();
+        List<OperatingYear> approved = years.of(initiative).stream()
+                .filter(it -> it.approvedAt() != null)
+                .toList();
         int thisYear = calendar.today().getYear();
         return approved.stream()
                 .filter(it -> it.number() <= thisYear)

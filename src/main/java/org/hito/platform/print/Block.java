@@ -1,8 +1,8 @@
 package org.hito.platform.print;
 
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** One part of a {@link PrintDocument}. All its texts are plain text, in which a line break starts a new paragraph. */
 public sealed interface Block {
@@ -45,7 +45,8 @@ public sealed interface Block {
 
         /** Up to five figures without units share a row. Four others get two rows of two, so that none stands alone. */
         public List<List<Figure>> rows() {
-            boolean narrow = items.size() <= 5 && items.stream().allMatch(it -> it.unit().isEmpty());
+            boolean narrow =
+                    items.size() <= 5 && items.stream().allMatch(it -> it.unit().isEmpty());
             int size = narrow ? 5 : items.size() == 4 ? 2 : 3;
             return IntStream.iterate(0, it -> it < items.size(), it -> it + size)
                     .mapToObj(it -> items.subList(it, Math.min(items.size(), it + size)))
@@ -65,7 +66,8 @@ public sealed interface Block {
         /** Whether it is small enough to be kept on one page. */
         public boolean isShort() {
             int characters = rows.stream()
-                    .flatMap(row -> Stream.concat(row.cells().stream(), row.details().stream().map(Detail::text)))
+                    .flatMap(row -> Stream.concat(
+                            row.cells().stream(), row.details().stream().map(Detail::text)))
                     .mapToInt(String::length)
                     .sum();
             return rows.size() <= SHORT_ROWS && characters <= SHORT_CHARACTERS;

@@ -1,14 +1,14 @@
 package org.hito.platform.print;
 
-import java.util.Base64;
-import org.springframework.core.io.ClassPathResource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.platform.PdfPrinter;
 import org.hito.platform.PdfSheet;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.stereotype.Component;
 
 /** Writes a {@link PrintDocument} as a tagged PDF. */

@@ -1,10 +1,10 @@
 package org.hito.platform.web;
 
-import java.util.Optional;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.text.NumberFormat;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Writes a large amount as people say it, such as "4,5 millones". {@code amounts.js} does the same while the user types. */
 public final class LargeAmountFormatter {

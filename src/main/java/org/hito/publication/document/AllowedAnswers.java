@@ -2,18 +2,17 @@ package org.hito.publication.document;
 
 import java.util.Locale;
 import java.util.Optional;
-import org.hito.initiative.Phase;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.hito.initiative.Phase;
+
 /**
  * The only answers that may appear in the cluster's document, which is meant to leave the chamber. Never add contact data,
  * files, a field that holds a person or an organisation, commitments, resources, needs, bottlenecks, conflicts, opinions on
  * the activity or the institutions, ballots, remarks or justifications.
  */
 enum AllowedAnswers {
-    REGISTER_INITIATIVE(
-            Phase.MOBILISATION,
-            "opportunity objectives otherObjective municipalities.municipality"),
+    REGISTER_INITIATIVE(Phase.MOBILISATION, "opportunity objectives otherObjective municipalities.municipality"),
     FORMULATE_HYPOTHESIS(Phase.MOBILISATION, "hypothesis whyHere advantages products.product"),
     ASSESS_ENVIRONMENT(Phase.MOBILISATION, "firmCount jobCount yearlySales figuresYear figuresSource"),
     DESCRIBE_BACKGROUND(

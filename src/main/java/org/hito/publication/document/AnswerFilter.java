@@ -1,19 +1,20 @@
 package org.hito.publication.document;
 
+import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
 import org.hito.form.FieldType;
 import org.hito.form.FormDataValidator;
 import org.hito.form.FormField;
 import org.hito.form.FormSchema;
+import org.hito.form.typed.TypedText;
+import org.hito.workflow.engine.ShippedModels;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
-import java.util.Map;
 import tools.jackson.databind.node.ObjectNode;
-import java.util.Objects;
-import java.util.function.Predicate;
-import org.hito.workflow.engine.ShippedModels;
-import java.nio.charset.StandardCharsets;
-import org.hito.form.typed.TypedText;
+
 /** Copies the {@link AllowedAnswers} of a step, so that the chapters never hold any other answer. */
 final class AnswerFilter {
 

@@ -1,16 +1,17 @@
 package org.hito.publication.document;
 
 import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.hito.form.FormField;
 import org.hito.form.FormSchema;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
-import java.util.List;
-import java.time.LocalDate;
 import tools.jackson.databind.node.ObjectNode;
-import java.util.Optional;
-import java.util.stream.Stream;
+
 /**
  * The allowed answers of a step, or of one row in it. Whatever was not answered is empty.
  *
@@ -49,7 +50,10 @@ record Answers(AllowedAnswers form, FormSchema schema, JsonNode data, String pre
     }
 
     List<String> choices(String key) {
-        return data.path(key).valueStream().map(it -> label(key, it.asString(""))).toList();
+        return data.path(key)
+                .valueStream()
+                .map(it -> label(key, it.asString("")))
+                .toList();
     }
 
     /** A chamber's copy of the form can ask for another currency. */
@@ -69,7 +73,10 @@ record Answers(AllowedAnswers form, FormSchema schema, JsonNode data, String pre
 
     /** The texts of one column of a list. */
     List<String> column(String list, String key) {
-        return rows(list).stream().map(it -> it.text(key)).filter(it -> !it.isEmpty()).toList();
+        return rows(list).stream()
+                .map(it -> it.text(key))
+                .filter(it -> !it.isEmpty())
+                .toList();
     }
 
     private String label(String key, String value) {

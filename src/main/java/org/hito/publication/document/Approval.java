@@ -2,6 +2,7 @@ package org.hito.publication.document;
 
 import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Whether the council has approved a part of the document.
  *

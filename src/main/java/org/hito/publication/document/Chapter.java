@@ -1,9 +1,10 @@
 package org.hito.publication.document;
 
 import java.util.ArrayList;
-import org.hito.platform.print.Block;
 import java.util.List;
 import java.util.stream.Stream;
+import org.hito.platform.print.Block;
+
 /**
  * A chapter with those of its sections that have content.
  *
@@ -22,7 +23,8 @@ record Chapter(String key, List<Section> sections) {
         List<Block> blocks = new ArrayList<>();
         blocks.add(new Block.Heading(1, key, text.get(key), text.approval(approvals), newPage));
         for (Section section : sections) {
-            blocks.add(section.heading(2, mixed && section.approval().pending() ? text.get("not-approved") : "", false));
+            blocks.add(
+                    section.heading(2, mixed && section.approval().pending() ? text.get("not-approved") : "", false));
             blocks.addAll(section.blocks());
         }
         return blocks;

@@ -1,13 +1,14 @@
 package org.hito.publication.document;
 
-import java.util.ArrayList;
-import java.util.List;
 import static org.hito.publication.document.AllowedAnswers.CHARACTERISE_CLUSTER;
 import static org.hito.publication.document.AllowedAnswers.DESCRIBE_BACKGROUND;
 import static org.hito.publication.document.AllowedAnswers.FORMULATE_HYPOTHESIS;
 import static org.hito.publication.document.AllowedAnswers.IDENTIFY_CRITICAL_ACTIVITIES;
 import static org.hito.publication.document.AllowedAnswers.IDENTIFY_MARKETS;
 import static org.hito.publication.document.AllowedAnswers.REGISTER_INITIATIVE;
+
+import java.util.ArrayList;
+import java.util.List;
 
 /** What the cluster is: the bet on it, its background, size, markets and critical activities, and its map. */
 record ClusterChapter(ClusterFacts facts, DocumentText text) {
@@ -48,18 +49,19 @@ record ClusterChapter(ClusterFacts facts, DocumentText text) {
     private Section background() {
         Answers answers = facts.of(DESCRIBE_BACKGROUND);
         List<Answers> figures = answers.rows("regionalFigures");
-        Section section = Section.of(text, "background", answers.approval())
-                .prose(answers.text("regionHistory"));
+        Section section = Section.of(text, "background", answers.approval()).prose(answers.text("regionHistory"));
         if (!section.isEmpty()) {
             section.label(text.get("background.today"));
         }
-        List<String> sources = answers.column("regionalFigures", "source").stream().distinct().toList();
+        List<String> sources =
+                answers.column("regionalFigures", "source").stream().distinct().toList();
         boolean oneSource = sources.size() == 1;
         return section.prose(answers.text("currentSituation"))
                 .label(text.get("background.figures"))
                 .add(new TableBuilder<>(text, figures)
                         .column("figure", 48, it -> it.text("figure"))
-                        .numbers("value", 28, it -> it.number("value").map(value -> text.measure(value, it.text("unit"))))
+                        .numbers("value", 28, it -> it.number("value")
+                                .map(value -> text.measure(value, it.text("unit"))))
                         .column("year", 9, it -> it.text("year"))
                         .column("source", 26, it -> oneSource ? "" : it.text("source"))
                         .build())
@@ -76,7 +78,7 @@ record ClusterChapter(ClusterFacts facts, DocumentText text) {
                 .figures(size.figures())
                 .note(((sizes.isEmpty() ? "" : text.get("size.firms", text.list(sizes))) + " " + size.source()).strip())
                 .prose(answers.text("economicReading"))
-.label(text.get("size.business"))
+                .label(text.get("size.business"))
                 .prose(answers.text("businessReading"))
                 .label(text.get("size.linked"))
                 .add(new TableBuilder<>(text, answers.rows("linkedActivities"))

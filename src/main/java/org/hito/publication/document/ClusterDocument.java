@@ -1,6 +1,7 @@
 package org.hito.publication.document;
 
 import org.hito.platform.print.PrintDocument;
+
 /**
  * The document of one initiative for one reader.
  *

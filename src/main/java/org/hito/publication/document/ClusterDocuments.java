@@ -1,18 +1,19 @@
 package org.hito.publication.document;
 
-import org.hito.creation.map.MapDrawings;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
+import org.hito.creation.map.MapDrawings;
+import org.hito.identity.community.Logos;
+import org.hito.initiative.Initiative;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CommunityProfile;
-import org.springframework.stereotype.Component;
-import org.hito.initiative.Initiative;
-import java.util.List;
-import java.time.LocalDate;
-import org.springframework.context.i18n.LocaleContextHolder;
-import org.hito.identity.community.Logos;
-import org.springframework.context.MessageSource;
 import org.hito.platform.print.PrintDocument;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
 /** Builds the cluster's document from what the current user may read. */
 @Component
 public class ClusterDocuments {
@@ -65,7 +66,9 @@ public class ClusterDocuments {
         if (initiative.closedAt() != null) {
             lines.add(text.get("closed", text.day(calendar.dayOf(initiative.closedAt()))));
         }
-        String logo = logos.find(community.logo()).map(Base64.getEncoder()::encodeToString).orElse("");
+        String logo = logos.find(community.logo())
+                .map(Base64.getEncoder()::encodeToString)
+                .orElse("");
         return new PrintDocument.Cover(logo, community.name(), text.get("title"), lines);
     }
 }

@@ -1,15 +1,16 @@
 package org.hito.publication.document;
 
-import org.hito.operation.year.ApprovedPlan;
 import java.math.BigDecimal;
-import java.util.HashMap;
-import org.hito.initiative.Initiative;
-import java.util.List;
 import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
+import org.hito.operation.year.ApprovedPlan;
 import org.hito.publication.page.PublicMetrics;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Everything that the document of one initiative is made from, for one reader.
  *
@@ -36,12 +37,17 @@ record ClusterFacts(
 
     /** Whether the reader can choose between a copy with and without the steps that await approval. */
     boolean partlyApproved() {
-        return steps.values().stream().map(it -> it.approval().pending()).distinct().count() > 1;
+        return steps.values().stream()
+                        .map(it -> it.approval().pending())
+                        .distinct()
+                        .count()
+                > 1;
     }
 
     ClusterFacts approvedOnly() {
         Map<AllowedAnswers, Answers> approved = new HashMap<>(steps);
         approved.values().removeIf(it -> it.approval().pending());
-        return new ClusterFacts(initiative, approved, milestones, participants, named, plan, planApproval, pledged, today);
+        return new ClusterFacts(
+                initiative, approved, milestones, participants, named, plan, planApproval, pledged, today);
     }
 }

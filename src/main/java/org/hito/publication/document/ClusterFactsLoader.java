@@ -1,26 +1,27 @@
 package org.hito.publication.document;
 
-import org.hito.operation.year.ApprovedPlan;
-import java.util.stream.Collectors;
-import org.hito.platform.CommunityCalendar;
-import org.springframework.stereotype.Component;
 import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.creation.dossier.ReadableSteps;
 import org.hito.creation.phase.FormTitles;
 import org.hito.finance.totals.FundingSummaries;
 import org.hito.initiative.Initiative;
-import java.util.List;
-import java.util.Map;
 import org.hito.initiative.Milestone;
 import org.hito.initiative.MilestoneStatus;
-import java.util.Objects;
-import org.hito.publication.version.PageVersions;
 import org.hito.initiative.Phase;
+import org.hito.operation.year.ApprovedPlan;
 import org.hito.operation.year.PlanInForce;
+import org.hito.platform.CommunityCalendar;
 import org.hito.publication.page.PublicMetricsCalculator;
-import org.hito.creation.dossier.ReadableSteps;
-import java.util.Set;
-import java.util.stream.Stream;
-import java.util.UUID;
+import org.hito.publication.version.PageVersions;
+import org.springframework.stereotype.Component;
+
 /** Loads the {@link ClusterFacts} that the current user may read. The caller checks that they may read the dossiers. */
 @Component
 class ClusterFactsLoader {

@@ -1,12 +1,13 @@
 package org.hito.publication.document;
 
+import static org.hito.publication.document.AllowedAnswers.ASSESS_ENVIRONMENT;
+import static org.hito.publication.document.AllowedAnswers.CHARACTERISE_CLUSTER;
+
 import java.math.BigDecimal;
-import org.hito.platform.print.Block;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import static org.hito.publication.document.AllowedAnswers.ASSESS_ENVIRONMENT;
-import static org.hito.publication.document.AllowedAnswers.CHARACTERISE_CLUSTER;
+import org.hito.platform.print.Block;
 
 /**
  * The figures that say how large a cluster is: those of its study in phase II, or else the first estimates of phase I.
@@ -29,7 +30,8 @@ record ClusterSize(List<Block.Figure> figures, String source, Approval approval)
                 study.number("gdpShare").map(it -> new Block.Figure(text.percent(it), "", text.get("figure.gdpShare"))),
                 money(text, study, "addedValue")));
         if (!studied.isEmpty()) {
-            return new ClusterSize(studied, source(text, study.text("dataSource"), study.text("dataYear")), study.approval());
+            return new ClusterSize(
+                    studied, source(text, study.text("dataSource"), study.text("dataYear")), study.approval());
         }
         Answers first = facts.of(ASSESS_ENVIRONMENT);
         List<Block.Figure> estimated = present(Stream.of(
@@ -59,7 +61,8 @@ record ClusterSize(List<Block.Figure> figures, String source, Approval approval)
     }
 
     private static String source(DocumentText text, String source, String year) {
-        return ((year.isEmpty() ? "" : text.get("size.year", year)) + " " + (source.isEmpty() ? "" : text.get("source", source)))
+        return ((year.isEmpty() ? "" : text.get("size.year", year)) + " "
+                        + (source.isEmpty() ? "" : text.get("source", source)))
                 .strip();
     }
 }

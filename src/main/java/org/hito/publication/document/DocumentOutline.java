@@ -1,10 +1,11 @@
 package org.hito.publication.document;
 
-import org.hito.creation.map.MapDrawings;
 import java.util.ArrayList;
-import org.hito.platform.print.Block;
 import java.util.List;
 import java.util.stream.Stream;
+import org.hito.creation.map.MapDrawings;
+import org.hito.platform.print.Block;
+
 /** Puts the summary, the contents and the chapters that have content in order. */
 record DocumentOutline(ClusterFacts facts, DocumentText text, MapDrawings maps) {
 

@@ -1,16 +1,17 @@
 package org.hito.publication.document;
 
 import java.math.BigDecimal;
-import org.hito.platform.print.Block;
-import java.util.Comparator;
-import java.time.format.DateTimeFormatter;
-import org.hito.platform.web.LargeAmountFormatter;
-import java.util.List;
-import java.time.LocalDate;
-import java.util.Locale;
-import org.springframework.context.MessageSource;
 import java.text.NumberFormat;
+import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
+import org.hito.platform.print.Block;
+import org.hito.platform.web.LargeAmountFormatter;
+import org.springframework.context.MessageSource;
+
 /** Writes the document's own words, and its numbers and dates as people say them. */
 record DocumentText(MessageSource messages, Locale locale) {
 
@@ -52,8 +53,11 @@ record DocumentText(MessageSource messages, Locale locale) {
         return LargeAmountFormatter.scaled(amount, scales, 0)
                 .filter(whole -> amount.compareTo(MILLION) >= 0)
                 .flatMap(whole -> LargeAmountFormatter.scaled(
-                        amount, scales, Math.max(0, SIGNIFICANT_DIGITS - whole.count().precision())))
-                .map(it -> new Block.Figure(number(it.count().stripTrailingZeros()), get("scaled", it.word(), unit), label))
+                        amount,
+                        scales,
+                        Math.max(0, SIGNIFICANT_DIGITS - whole.count().precision())))
+                .map(it -> new Block.Figure(
+                        number(it.count().stripTrailingZeros()), get("scaled", it.word(), unit), label))
                 .orElseGet(() -> new Block.Figure(number(amount.stripTrailingZeros()), unit, label));
     }
 

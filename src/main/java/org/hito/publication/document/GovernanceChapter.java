@@ -1,10 +1,11 @@
 package org.hito.publication.document;
 
-import java.math.BigDecimal;
-import org.hito.platform.print.Block;
-import java.util.List;
 import static org.hito.publication.document.AllowedAnswers.DEFINE_GOVERNANCE;
 import static org.hito.publication.document.AllowedAnswers.DESIGN_ORGANISATION;
+
+import java.math.BigDecimal;
+import java.util.List;
+import org.hito.platform.print.Block;
 
 /** Who takes part, as counts by kind, and how the initiative is governed. */
 record GovernanceChapter(ClusterFacts facts, DocumentText text) {

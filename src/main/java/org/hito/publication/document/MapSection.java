@@ -1,13 +1,14 @@
 package org.hito.publication.document;
 
+import static org.hito.publication.document.AllowedAnswers.MAP_CLUSTER;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import org.hito.creation.map.MapDrawing;
 import org.hito.creation.map.MapDrawings;
 import org.hito.creation.map.MapState;
 import org.hito.platform.print.Block;
-import java.util.stream.Collectors;
-import java.util.List;
-import java.util.Optional;
-import static org.hito.publication.document.AllowedAnswers.MAP_CLUSTER;
 
 /** The cluster as it is and as it should be, each with the team's reading of it, and the same as tables. */
 record MapSection(ClusterFacts facts, DocumentText text, MapDrawings maps) {
@@ -17,18 +18,22 @@ record MapSection(ClusterFacts facts, DocumentText text, MapDrawings maps) {
     Section section() {
         Answers answers = facts.of(MAP_CLUSTER);
         List<Answers> links = answers.rows("links");
-        
+
         Optional<MapDrawing> today = maps.of(answers.data(), MapState.AS_IS);
         return Section.of(text, "map", answers.approval())
                 .label(text.get("map.today"))
-.add(picture(today))
+                .add(picture(today))
                 .note(String.join("\n", today.map(MapDrawing::undrawn).orElse(List.of())))
                 .prose(answers.text("asIs"))
                 .add(components(answers.rows("components")))
                 .label(text.get("map.desired"))
                 .add(desired(answers))
                 .label(text.get("map.critical"))
-                .add(new TableBuilder<>(text, links.stream().filter(it -> it.text("critical").equals("true")).toList())
+                .add(new TableBuilder<>(
+                                text,
+                                links.stream()
+                                        .filter(it -> it.text("critical").equals("true"))
+                                        .toList())
                         .column("from", 34, it -> it.text("from"))
                         .column("to", 34, it -> it.text("to"))
                         .column("flow", 18, it -> it.choice("nature"))
@@ -39,7 +44,8 @@ record MapSection(ClusterFacts facts, DocumentText text, MapDrawings maps) {
     /** The picture is left out if nothing is missing today, because it would be the same. */
     private List<Block> desired(Answers answers) {
         boolean hasGaps = answers.rows("components").stream().anyMatch(MapSection::planned)
-                || answers.rows("links").stream().anyMatch(it -> it.text("strength").equals("NONE"));
+                || answers.rows("links").stream()
+                        .anyMatch(it -> it.text("strength").equals("NONE"));
         return Section.of(text, "map", answers.approval())
                 .add(picture(hasGaps ? maps.of(answers.data(), MapState.SHOULD_BE) : Optional.empty()))
                 .prose(answers.text("shouldBe"))
@@ -48,7 +54,8 @@ record MapSection(ClusterFacts facts, DocumentText text, MapDrawings maps) {
 
     private List<Block> components(List<Answers> components) {
         List<String> zones = ZONES.stream()
-                .filter(zone -> components.stream().anyMatch(it -> it.text("role").equals(zone)))
+                .filter(zone ->
+                        components.stream().anyMatch(it -> it.text("role").equals(zone)))
                 .toList();
         return new TableBuilder<>(text, zones)
                 .column("zone", 16, it -> text.shared("creation.map." + it))

@@ -1,12 +1,13 @@
 package org.hito.publication.document;
 
-import java.util.stream.Collectors;
 import java.time.LocalDate;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import java.util.stream.Stream;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.operation.plan.YearAction;
+import org.jspecify.annotations.Nullable;
+
 /**
  * An action as the document shows it, without its owner or its cost. A text that was not given is empty.
  *
@@ -34,9 +35,8 @@ record PlanAction(
 
     /** From a row of the action plan or of the schedule, which differ in the key of the name. */
     static PlanAction of(Answers row, String name, DocumentText text) {
-        UnaryOperator<String> measured = key -> row.number(key)
-                .map(it -> text.measure(it, row.text("unit")))
-                .orElse("");
+        UnaryOperator<String> measured = key ->
+                row.number(key).map(it -> text.measure(it, row.text("unit"))).orElse("");
         return new PlanAction(
                 row.text(name),
                 row.text("deliverable"),

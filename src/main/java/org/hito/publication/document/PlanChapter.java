@@ -1,15 +1,16 @@
 package org.hito.publication.document;
 
-import org.hito.operation.year.ApprovedPlan;
-import java.util.ArrayList;
-import java.math.BigDecimal;
-import org.hito.platform.print.Block;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import static org.hito.publication.document.AllowedAnswers.PLAN_ACTIONS;
 import static org.hito.publication.document.AllowedAnswers.SCHEDULE_ACTIVITIES;
 import static org.hito.publication.document.AllowedAnswers.SECURE_RESOURCES;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.hito.operation.year.ApprovedPlan;
+import org.hito.platform.print.Block;
 
 /** The actions, their schedule and indicators, and the total resources. An approved annual plan replaces the plan of the phases. */
 record PlanChapter(ClusterFacts facts, DocumentText text) {
@@ -64,13 +65,16 @@ record PlanChapter(ClusterFacts facts, DocumentText text) {
     }
 
     private Plan plan(Answers answers, String list, String name) {
-        List<PlanAction> actions =
-                answers.rows(list).stream().map(it -> PlanAction.of(it, name, text)).toList();
+        List<PlanAction> actions = answers.rows(list).stream()
+                .map(it -> PlanAction.of(it, name, text))
+                .toList();
         return new Plan(text.get("actions"), "", actions, answers.approval());
     }
 
     private List<Block> indicators(List<PlanAction> actions) {
-        return new TableBuilder<>(text, actions.stream().filter(it -> !it.indicator().isEmpty()).toList())
+        return new TableBuilder<>(
+                        text,
+                        actions.stream().filter(it -> !it.indicator().isEmpty()).toList())
                 .column("indicator", 32, PlanAction::indicator)
                 .column("action", 36, PlanAction::name)
                 .numbers("baseline", 16, it -> Optional.of(it.baseline()))
@@ -84,13 +88,15 @@ record PlanChapter(ClusterFacts facts, DocumentText text) {
         List<Block.Figure> figures = new ArrayList<>();
         if (year == null) {
             answers.number("yearlyBudget")
-                    .ifPresent(it -> figures.add(text.money(it, answers.currency("yearlyBudget"), text.get("figure.yearlyBudget"))));
+                    .ifPresent(it -> figures.add(
+                            text.money(it, answers.currency("yearlyBudget"), text.get("figure.yearlyBudget"))));
         } else {
             year.actions().stream()
                     .flatMap(it -> Stream.ofNullable(it.money()))
                     .reduce(BigDecimal::add)
                     .filter(it -> it.signum() > 0)
-                    .ifPresent(it -> figures.add(text.money(it, PLAN_CURRENCY, text.get("figure.budget", String.valueOf(year.year())))));
+                    .ifPresent(it -> figures.add(
+                            text.money(it, PLAN_CURRENCY, text.get("figure.budget", String.valueOf(year.year())))));
         }
         List<Block.Figure> pledged = pledged();
         figures.addAll(pledged);

@@ -1,15 +1,16 @@
 package org.hito.publication.document;
 
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.hito.platform.print.Block;
+import org.hito.platform.print.Drawing;
 import org.hito.platform.print.Ink;
 import org.hito.platform.print.Lettering;
-import java.util.ArrayList;
-import org.hito.platform.print.Block;
-import java.time.temporal.ChronoUnit;
-import java.util.Collections;
-import org.hito.platform.print.Drawing;
-import java.util.List;
-import java.time.LocalDate;
 import org.hito.platform.print.Outline;
+
 /** Draws the actions of a plan as bars over a calendar. A long plan gives several pictures, so that each fits a page. */
 final class ScheduleChart {
 
@@ -51,7 +52,10 @@ final class ScheduleChart {
         }
 
         double x(LocalDate day) {
-            return NAMES + (WIDTH - NAMES) * ChronoUnit.DAYS.between(first, day) / ChronoUnit.DAYS.between(first, start(columns));
+            return NAMES
+                    + (WIDTH - NAMES)
+                            * ChronoUnit.DAYS.between(first, day)
+                            / ChronoUnit.DAYS.between(first, start(columns));
         }
     }
 
@@ -114,7 +118,8 @@ final class ScheduleChart {
             double left = axis.x(day);
             double width = axis.x(axis.start(column + 1)) - left;
             if (column % 2 == 0) {
-                shapes.add(Drawing.Shape.filled(Outline.box(left, HEADER / 2, width, height - HEADER / 2, 0), Ink.PANEL));
+                shapes.add(
+                        Drawing.Shape.filled(Outline.box(left, HEADER / 2, width, height - HEADER / 2, 0), Ink.PANEL));
             }
             if (column == 0 || day.getYear() != axis.start(column - 1).getYear()) {
                 String year = String.valueOf(day.getYear());
@@ -124,7 +129,8 @@ final class ScheduleChart {
             }
             if (axis.months() < 12) {
                 String month = text.pattern("axis", day).replace(".", "");
-                labels.add(new Drawing.Label(left + (width - MONTH.width(month)) / 2, HEADER - 4, month, MONTH, Ink.MUTED));
+                labels.add(new Drawing.Label(
+                        left + (width - MONTH.width(month)) / 2, HEADER - 4, month, MONTH, Ink.MUTED));
             }
         }
         shapes.add(rule(HEADER, Ink.MUTED));
@@ -137,7 +143,8 @@ final class ScheduleChart {
             labels.add(new Drawing.Label(0, top + PADDING + NAME.size() + labels.size() * LINE, line, NAME, Ink.TEXT));
         }
         double width = Math.max(BAR / 2, axis.x(bar.end().plusDays(1)) - axis.x(bar.start()));
-        Outline outline = Outline.box(Math.min(axis.x(bar.start()), WIDTH - width), top + (bar.height() - BAR) / 2, width, BAR, 2);
+        Outline outline = Outline.box(
+                Math.min(axis.x(bar.start()), WIDTH - width), top + (bar.height() - BAR) / 2, width, BAR, 2);
         return new Drawing.Group(
                 List.of(Drawing.Shape.filled(outline, Ink.BRAND), rule(top + bar.height(), Ink.FAINT)), labels);
     }

@@ -1,12 +1,13 @@
 package org.hito.publication.document;
 
 import java.util.ArrayList;
-import org.hito.platform.print.Block;
 import java.util.List;
 import java.util.regex.Matcher;
-import org.jspecify.annotations.Nullable;
 import java.util.regex.Pattern;
 import org.hito.platform.WordSymbols;
+import org.hito.platform.print.Block;
+import org.jspecify.annotations.Nullable;
+
 /** Collects the blocks below one heading of the document. Whatever is empty is left out, and so is its label. */
 final class Section {
 
@@ -49,7 +50,8 @@ final class Section {
     Section prose(String text) {
         List<Block> parts = new ArrayList<>();
         List<String> items = new ArrayList<>();
-        for (String line : WordSymbols.toStandard(text).lines().map(String::strip).toList()) {
+        for (String line :
+                WordSymbols.toStandard(text).lines().map(String::strip).toList()) {
             Matcher bullet = BULLET.matcher(line);
             if (bullet.matches()) {
                 items.add(bullet.group(1));

@@ -49,7 +49,8 @@ record StrategyChapter(ClusterFacts facts, DocumentText text) {
                 .add(new TableBuilder<>(text, answers.rows("segments"))
                         .column("segment", 38, it -> it.text("segment"))
                         .column("market", 31, it -> it.text("market"))
-                        .numbers("growth-goal", 20, it -> it.number("growthGoal").map(text::percent))
+                        .numbers(
+                                "growth-goal", 20, it -> it.number("growthGoal").map(text::percent))
                         .column("priority", 12, it -> it.choice("priority"))
                         .build());
     }

@@ -1,16 +1,17 @@
 package org.hito.publication.document;
 
-import java.util.ArrayList;
-import java.math.BigDecimal;
-import org.hito.platform.print.Block;
-import org.hito.initiative.Initiative;
-import java.util.List;
-import org.hito.initiative.Milestone;
-import org.hito.initiative.Phase;
-import org.hito.publication.page.PublicMetrics;
-import java.util.stream.Stream;
 import static org.hito.publication.document.AllowedAnswers.DEFINE_VISION;
 import static org.hito.publication.document.AllowedAnswers.REGISTER_INITIATIVE;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.Milestone;
+import org.hito.initiative.Phase;
+import org.hito.platform.print.Block;
+import org.hito.publication.page.PublicMetrics;
 
 /** The page for a reader who reads no other: the opportunity, the vision, a few figures and the milestones. */
 record SummaryPage(ClusterFacts facts, DocumentText text) {
@@ -37,7 +38,8 @@ record SummaryPage(ClusterFacts facts, DocumentText text) {
                 .prose(OPPORTUNITY.of(registration.text("opportunity")))
                 .label(marked(StrategyChapter.visionTitle(vision, text), vision.approval()))
                 .quote(VISION.of(vision.text("vision")))
-                .label(marked(text.get("summary.figures"), size.figures().isEmpty() ? Approval.UNSTATED : size.approval()))
+                .label(marked(
+                        text.get("summary.figures"), size.figures().isEmpty() ? Approval.UNSTATED : size.approval()))
                 .figures(figures(size))
                 .label(text.get("summary.milestones"))
                 .add(milestones());
@@ -56,7 +58,8 @@ record SummaryPage(ClusterFacts facts, DocumentText text) {
                 .mapToInt(PublicMetrics.Participants::count)
                 .sum();
         if (participants > 0) {
-            own.add(new Block.Figure(text.number(BigDecimal.valueOf(participants)), "", text.get("figure.participants")));
+            own.add(new Block.Figure(
+                    text.number(BigDecimal.valueOf(participants)), "", text.get("figure.participants")));
         }
         own.addAll(new PlanChapter(facts, text).pledged().stream().limit(1).toList());
         return Stream.concat(size.figures().stream().limit(FIGURES - own.size()), own.stream())
@@ -68,8 +71,12 @@ record SummaryPage(ClusterFacts facts, DocumentText text) {
         List<Event> events = new ArrayList<>();
         for (Milestone milestone : initiative.milestones()) {
             Phase phase = milestone.phase();
-            if (phase == Phase.IMPLEMENTATION && initiative.launchedOn() != null && !initiative.milestone(Phase.STRUCTURING).undocumented()) {
-                events.add(new Event(text.get("milestone.launch"), text.get("milestone.launched", text.day(initiative.launchedOn()))));
+            if (phase == Phase.IMPLEMENTATION
+                    && initiative.launchedOn() != null
+                    && !initiative.milestone(Phase.STRUCTURING).undocumented()) {
+                events.add(new Event(
+                        text.get("milestone.launch"),
+                        text.get("milestone.launched", text.day(initiative.launchedOn()))));
             }
             events.add(new Event(phase.numeral() + ". " + text.shared("Phase." + phase), state(milestone)));
         }

@@ -1,10 +1,11 @@
 package org.hito.publication.document;
 
 import java.util.ArrayList;
-import org.hito.platform.print.Block;
-import java.util.function.Function;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import org.hito.platform.print.Block;
+
 /** Builds a table of the document. A column without any value is left out, and the others share its width. */
 final class TableBuilder<R> {
 
@@ -26,7 +27,8 @@ final class TableBuilder<R> {
     }
 
     TableBuilder<R> numbers(String key, int weight, Function<R, Optional<String>> value) {
-        return add(new Field<>(text.get("column." + key), weight, true, row -> value.apply(row).orElse("")));
+        return add(new Field<>(
+                text.get("column." + key), weight, true, row -> value.apply(row).orElse("")));
     }
 
     /** A text below the row, after its label. */
@@ -45,7 +47,8 @@ final class TableBuilder<R> {
     List<Block> build() {
         return columns.isEmpty()
                 ? List.of()
-                : List.of(new Block.Table(headings(), rows.stream().map(this::row).toList()));
+                : List.of(
+                        new Block.Table(headings(), rows.stream().map(this::row).toList()));
     }
 
     private TableBuilder<R> add(Field<R> column) {
@@ -57,7 +60,8 @@ final class TableBuilder<R> {
 
     private List<Block.Column> headings() {
         int total = columns.stream().mapToInt(Field::weight).sum();
-        int spare = 100 - columns.stream().mapToInt(it -> 100 * it.weight() / total).sum();
+        int spare =
+                100 - columns.stream().mapToInt(it -> 100 * it.weight() / total).sum();
         List<Block.Column> headings = new ArrayList<>();
         for (Field<R> column : columns) {
             int width = 100 * column.weight() / total + (headings.isEmpty() ? spare : 0);

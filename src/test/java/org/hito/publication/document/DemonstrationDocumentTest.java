@@ -1,25 +1,26 @@
 package org.hito.publication.document;
 
-import org.hito.testing.As;
-import org.hito.testing.AtDepth;
-import org.springframework.beans.factory.annotation.Autowired;
-import org.hito.testing.DemoTest;
-import org.hito.testing.Depth;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import java.util.List;
-import org.springframework.test.web.servlet.MockMvc;
-import org.hito.publication.version.PageVersions;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.hito.organisation.register.ParticipantRegister;
-import org.hito.testing.PdfUa;
+import java.util.UUID;
+import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.RunningYear;
 import org.hito.operation.year.RunningYears;
+import org.hito.organisation.register.ParticipantRegister;
+import org.hito.publication.version.PageVersions;
+import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
+import org.hito.testing.PdfUa;
 import org.junit.jupiter.api.Test;
-import java.util.UUID;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.hito.operation.plan.YearAction;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.web.servlet.MockMvc;
 
 /** Checks the cluster's documents of the demonstration, whose initiatives have records as well as answers. */
 @DemoTest
@@ -48,7 +49,8 @@ class DemonstrationDocumentTest {
 
     @Test
     void everyInitiativesPdfIsAccessible() throws IOException {
-        List<UUID> initiatives = jdbc.sql("SELECT id FROM initiative").query(UUID.class).list();
+        List<UUID> initiatives =
+                jdbc.sql("SELECT id FROM initiative").query(UUID.class).list();
 
         assertThat(initiatives).hasSizeGreaterThan(4);
         for (UUID initiative : initiatives) {
@@ -71,8 +73,13 @@ class DemonstrationDocumentTest {
         assertThat(named).isNotEmpty();
         assertThat(unnamed).isNotEmpty();
         assertThat(files).hasSize(2).allSatisfy(it -> assertThat(it)
-                .containsSubsequence("Resumen", "Contenido", "El cluster", "La estrategia", "Participantes y gobernanza", "El plan")
-                .contains("Plan de acción de " + year.year().number(), "billones de pesos", "Aportes comprometidos", "inventad")
+                .containsSubsequence(
+                        "Resumen", "Contenido", "El cluster", "La estrategia", "Participantes y gobernanza", "El plan")
+                .contains(
+                        "Plan de acción de " + year.year().number(),
+                        "billones de pesos",
+                        "Aportes comprometidos",
+                        "inventad")
                 .contains(named)
                 .doesNotContain(unnamed)
                 .doesNotContain(year.actions().stream().map(YearAction::owner).toList())

@@ -1,33 +1,5 @@
 package org.hito.publication.document;
 
-import java.math.BigDecimal;
-import org.hito.platform.print.Block;
-import java.util.Collections;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.hito.platform.print.Drawing;
-import java.util.EnumMap;
-import org.hito.form.FormSchema;
-import java.io.IOException;
-import java.time.Instant;
-import tools.jackson.databind.json.JsonMapper;
-import java.util.List;
-import org.apache.pdfbox.Loader;
-import org.apache.pdfbox.pdmodel.PDDocument;
-import org.apache.pdfbox.text.PDFTextStripper;
-import java.time.LocalDate;
-import java.util.Locale;
-import java.util.Map;
-import org.hito.creation.map.MapDrawings;
-import org.hito.platform.MessageBundles;
-import org.springframework.context.MessageSource;
-import tools.jackson.databind.node.ObjectNode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.hito.platform.print.PrintDocument;
-import org.hito.platform.print.PrintPdf;
-import org.hito.initiative.SampleInitiative;
-import java.util.stream.Stream;
-import org.hito.platform.TemplatePrinter;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hito.publication.document.AllowedAnswers.CHARACTERISE_CLUSTER;
 import static org.hito.publication.document.AllowedAnswers.DEFINE_VISION;
@@ -36,13 +8,47 @@ import static org.hito.publication.document.AllowedAnswers.PLAN_ACTIONS;
 import static org.hito.publication.document.AllowedAnswers.REGISTER_INITIATIVE;
 import static org.hito.publication.document.AllowedAnswers.SECURE_RESOURCES;
 
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.text.PDFTextStripper;
+import org.hito.creation.map.MapDrawings;
+import org.hito.form.FormSchema;
+import org.hito.initiative.SampleInitiative;
+import org.hito.platform.MessageBundles;
+import org.hito.platform.TemplatePrinter;
+import org.hito.platform.print.Block;
+import org.hito.platform.print.Drawing;
+import org.hito.platform.print.PrintDocument;
+import org.hito.platform.print.PrintPdf;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.context.MessageSource;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
 /** Checks which parts the cluster's document has for given answers, and how it writes them. */
 class DocumentOutlineTest {
 
     private static final LocalDate TODAY = LocalDate.of(2027, 3, 12);
     private static final Approval APPROVED = Approval.on(LocalDate.of(2026, 8, 4), false);
     private static final MessageSource MESSAGES = MessageBundles.of(
-            "i18n/cluster-document", "i18n/creation", "i18n/form", "i18n/platform", "i18n/initiative", "i18n/organisation");
+            "i18n/cluster-document",
+            "i18n/creation",
+            "i18n/form",
+            "i18n/platform",
+            "i18n/initiative",
+            "i18n/organisation");
     private static final DocumentText SPANISH = new DocumentText(MESSAGES, Locale.forLanguageTag("es-CO"));
 
     private final Map<AllowedAnswers, Answers> steps = new EnumMap<>(AllowedAnswers.class);
@@ -62,7 +68,8 @@ class DocumentOutlineTest {
                     """)
     void anAmountIsWrittenAsPeopleSayIt(BigDecimal amount, String currency, String spanish, String english) {
         assertThat(SPANISH.money(amount, currency)).isEqualTo(spanish);
-        assertThat(new DocumentText(MESSAGES, Locale.ENGLISH).money(amount, currency)).isEqualTo(english);
+        assertThat(new DocumentText(MESSAGES, Locale.ENGLISH).money(amount, currency))
+                .isEqualTo(english);
     }
 
     @Test
@@ -79,7 +86,10 @@ class DocumentOutlineTest {
 
     @Test
     void aStudysSummaryStandsInForItsQuestionsAndKeepsItsBullets() {
-        answer(DESCRIBE_BACKGROUND, APPROVED, Map.of("currentSituation", "Dos hechos:\n\uF0B7\tUno\n- Dos\n\n-5 % de ventas"));
+        answer(
+                DESCRIBE_BACKGROUND,
+                APPROVED,
+                Map.of("currentSituation", "Dos hechos:\n\uF0B7\tUno\n- Dos\n\n-5 % de ventas"));
 
         assertThat(headings()).containsExactly("Resumen", "El cluster", "Antecedentes");
         assertThat(blocks())
@@ -121,10 +131,17 @@ class DocumentOutlineTest {
         ObjectNode form = AnswerFilter.shipped(DEFINE_VISION).json();
         form.findParents("key").stream()
                 .filter(it -> it.path("key").asString().equals("meaning"))
-                .forEach(it -> ((ObjectNode) it).put("type", "textfield").putObject("properties").put("holds", "person"));
+                .forEach(it -> ((ObjectNode) it)
+                        .put("type", "textfield")
+                        .putObject("properties")
+                        .put("holds", "person"));
         ObjectNode answers = JsonMapper.shared().valueToTree(Map.of("vision", "Líderes", "meaning", "Ana Ruiz"));
 
-        assertThat(AnswerFilter.allowed(DEFINE_VISION, FormSchema.read("forms/creation/define-vision.form", form.toString()), answers).propertyNames())
+        assertThat(AnswerFilter.allowed(
+                                DEFINE_VISION,
+                                FormSchema.read("forms/creation/define-vision.form", form.toString()),
+                                answers)
+                        .propertyNames())
                 .containsExactly("vision");
     }
 
@@ -138,16 +155,35 @@ class DocumentOutlineTest {
         answer(
                 CHARACTERISE_CLUSTER,
                 Approval.PENDING,
-                Map.of("firmsMicro", 12, "jobs", 5, "yearlySales", 985_000_000_000L, "yearlyExports", 123_400_000_000L, "gdpShare", 2));
+                Map.of(
+                        "firmsMicro",
+                        12,
+                        "jobs",
+                        5,
+                        "yearlySales",
+                        985_000_000_000L,
+                        "yearlyExports",
+                        123_400_000_000L,
+                        "gdpShare",
+                        2));
 
         byte[] file = new PrintPdf(TemplatePrinter.create())
-                .of(new PrintDocument("Cacao", "", new PrintDocument.Cover("", "Cámara", "Documento", List.of()), blocks(), "Pie", "#0b5c62", SPANISH.locale(), Instant.EPOCH));
+                .of(new PrintDocument(
+                        "Cacao",
+                        "",
+                        new PrintDocument.Cover("", "Cámara", "Documento", List.of()),
+                        blocks(),
+                        "Pie",
+                        "#0b5c62",
+                        SPANISH.locale(),
+                        Instant.EPOCH));
 
         try (PDDocument pdf = Loader.loadPDF(file)) {
             PDFTextStripper text = new PDFTextStripper();
             text.setEndPage(2);
             assertThat(text.getText(pdf)).contains("grande. […]", "IV. Implementación");
-            assertThat(new PDFTextStripper().getText(pdf).replaceAll("\\s+", " ")).contains("Fin de la oportunidad.", "al final");
+            assertThat(new PDFTextStripper().getText(pdf).replaceAll("\\s+", " "))
+                    .contains("Fin de la oportunidad.", "al final");
         }
     }
 
@@ -158,13 +194,19 @@ class DocumentOutlineTest {
         answer(
                 PLAN_ACTIONS,
                 APPROVED,
-                Map.of("actions", Collections.nCopies(40, Map.of("action", name, "start", start.toString(), "end", end.toString()))));
+                Map.of(
+                        "actions",
+                        Collections.nCopies(
+                                40, Map.of("action", name, "start", start.toString(), "end", end.toString()))));
 
-        List<Drawing> charts = all(Block.Picture.class).map(Block.Picture::drawing).toList();
+        List<Drawing> charts =
+                all(Block.Picture.class).map(Block.Picture::drawing).toList();
 
         assertThat(charts).hasSizeGreaterThan(1).allSatisfy(chart -> {
             assertThat(chart.height()).isLessThan(560);
-            assertThat(chart.labels()).isNotEmpty().allMatch(it -> it.x() >= 0 && it.x() + it.width() <= chart.width() + 0.1);
+            assertThat(chart.labels())
+                    .isNotEmpty()
+                    .allMatch(it -> it.x() >= 0 && it.x() + it.width() <= chart.width() + 0.1);
         });
         assertThat(charts.stream().flatMap(it -> it.labels().stream()))
                 .filteredOn(it -> it.text().endsWith("ambientales"))
@@ -172,7 +214,9 @@ class DocumentOutlineTest {
     }
 
     private void answer(AllowedAnswers form, Approval approval, Map<String, Object> answers) {
-        steps.put(form, Answers.of(form, AnswerFilter.shipped(form), JsonMapper.shared().valueToTree(answers), approval));
+        steps.put(
+                form,
+                Answers.of(form, AnswerFilter.shipped(form), JsonMapper.shared().valueToTree(answers), approval));
     }
 
     private List<Block> blocks() {

@@ -1,15 +1,16 @@
 package org.hito.publication.document;
 
-import org.hito.testing.Answer;
-import java.util.ArrayList;
-import org.hito.testing.As;
-import org.hito.journey.DownloadedText;
-import org.springframework.web.util.HtmlUtils;
-import java.io.IOException;
-import java.util.List;
-import org.springframework.test.web.servlet.MockMvc;
-import java.util.UUID;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.hito.journey.DownloadedText;
+import org.hito.testing.Answer;
+import org.hito.testing.As;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.web.util.HtmlUtils;
 
 /** Opens the cluster's document of an initiative as one person. */
 record DocumentReader(MockMvc mvc, As as, UUID person, UUID initiative) {

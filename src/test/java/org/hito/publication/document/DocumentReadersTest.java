@@ -1,28 +1,29 @@
 package org.hito.publication.document;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.council.rule.Vote;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
-import org.springframework.beans.factory.annotation.Autowired;
-import org.hito.creation.phase.CreationFixture;
-import java.time.format.DateTimeFormatter;
 import org.hito.testing.Depth;
-import java.time.Duration;
 import org.hito.testing.HitoTest;
-import java.io.IOException;
-import java.util.List;
-import java.time.LocalDate;
-import java.util.Locale;
-import java.util.Map;
-import org.springframework.test.web.servlet.MockMvc;
-import org.junit.jupiter.api.Test;
 import org.hito.testing.TestClock;
-import java.util.UUID;
-import org.hito.council.rule.Vote;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.web.servlet.MockMvc;
 
 /** Checks what each reader finds in the cluster's document while an initiative goes through its phases. */
 @HitoTest
@@ -42,8 +43,8 @@ class DocumentReadersTest {
     @Autowired
     MockMvc mvc;
 
-@Autowired
-MovableClock clock;
+    @Autowired
+    MovableClock clock;
 
     @Test
     void theCouncilReadsWhatWasSubmittedAndTheTeamAlsoWhatIsCompleted() throws IOException {
@@ -80,7 +81,8 @@ MovableClock clock;
     void aDraftIsInNoCopy() throws IOException {
         CreationFixture.Stage stage = fixture.registered();
         new Api(mvc, as)
-                .call(204,
+                .call(
+                        204,
                         stage.director(),
                         "PATCH /api/initiatives/" + stage.initiative() + "/steps/formulate-hypothesis/draft",
                         Map.of("data", Map.of("hypothesis", HYPOTHESIS)));
@@ -96,9 +98,9 @@ MovableClock clock;
         fixture.workOn(stage, "formulate-hypothesis", it -> it.put("hypothesis", HYPOTHESIS));
         DocumentReader director = reader(stage, stage.director());
 
-        assertThat(director.formats("?at=" + registered)).hasSize(3).allSatisfy(it -> assertThat(it)
-                .contains("La oportunidad")
-                .doesNotContain(HYPOTHESIS));
+        assertThat(director.formats("?at=" + registered))
+                .hasSize(3)
+                .allSatisfy(it -> assertThat(it).contains("La oportunidad").doesNotContain(HYPOTHESIS));
         assertThat(director.formats("")).hasSize(3).allMatch(it -> it.contains(HYPOTHESIS));
     }
 

@@ -1,26 +1,27 @@
 package org.hito.publication.document;
 
-import java.util.ArrayList;
-import org.hito.testing.As;
-import org.springframework.beans.factory.annotation.Autowired;
-import java.util.stream.Collectors;
-import org.hito.creation.phase.CreationFixture;
-import org.hito.workflow.engine.DeployedForms;
-import org.hito.workflow.task.FormEntries;
-import org.hito.form.FormSchema;
-import org.hito.testing.HitoTest;
-import java.io.IOException;
-import java.util.List;
-import org.springframework.test.web.servlet.MockMvc;
-import tools.jackson.databind.node.ObjectNode;
-import org.hito.creation.phase.Registrations;
-import java.util.Set;
-import org.hito.workflow.engine.ShippedModels;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import org.hito.testing.TestClock;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.Registrations;
+import org.hito.form.FormSchema;
+import org.hito.testing.As;
+import org.hito.testing.HitoTest;
+import org.hito.testing.TestClock;
+import org.hito.workflow.engine.DeployedForms;
+import org.hito.workflow.engine.ShippedModels;
+import org.hito.workflow.task.FormEntries;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.web.servlet.MockMvc;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Checks that the cluster's document has the allowed answers and no others, in each of its formats. */
 @HitoTest
@@ -68,7 +69,10 @@ class DocumentSafetyTest {
                 .filter(marks.all()::contains)
                 .collect(Collectors.toSet());
         assertThat(marks.all()).hasSizeGreaterThan(700).contains("define-vision challenges." + MarkedAnswers.ADDED);
-        assertThat(marks.foundIn(director.page(""))).as("with attributes").isNotEmpty().isSubsetOf(allowed);
+        assertThat(marks.foundIn(director.page("")))
+                .as("with attributes")
+                .isNotEmpty()
+                .isSubsetOf(allowed);
         for (int format = 0; format < early.size(); format++) {
             Set<String> found = marks.foundIn(early.get(format) + " " + late.get(format));
             // The Word file has this number only inside the picture of the map.
@@ -82,7 +86,10 @@ class DocumentSafetyTest {
         List<String> allowed = new ArrayList<>();
         for (AllowedAnswers form : AllowedAnswers.values()) {
             for (String path : form.paths()) {
-                assertThat(AnswerFilter.shipped(form).field(path)).as(path).get().matches(it -> !AnswerFilter.identifies(it));
+                assertThat(AnswerFilter.shipped(form).field(path))
+                        .as(path)
+                        .get()
+                        .matches(it -> !AnswerFilter.identifies(it));
                 allowed.add(form.form() + " " + path);
             }
         }
@@ -91,7 +98,8 @@ class DocumentSafetyTest {
                 .isNotEmpty()
                 .noneMatch(it -> it.matches("(validate-activity|assess-institutions|align-interests|record-commitments"
                         + "|justify-gaps|answer-remarks|submit-milestone|link-beneficiaries|identify-actors) .*"))
-                .noneMatch(it -> it.matches(".*[ .](cash|inKind|need|improvement|disputes|members|agreedBy|ledBy)\\b.*"));
+                .noneMatch(
+                        it -> it.matches(".*[ .](cash|inKind|need|improvement|disputes|members|agreedBy|ledBy)\\b.*"));
     }
 
     private void store(CreationFixture.Stage stage, FormSchema form, ObjectNode answers) {
@@ -99,7 +107,8 @@ class DocumentSafetyTest {
             if (form.id().equals(Registrations.FORM)) {
                 registrations.correct(stage.initiative(), answers, stage.director(), TestClock.now());
             } else {
-                entries.addImported(stage.initiative(), forms.latest(form.id()), answers, stage.director(), TestClock.now());
+                entries.addImported(
+                        stage.initiative(), forms.latest(form.id()), answers, stage.director(), TestClock.now());
             }
             return form;
         });

@@ -1,19 +1,20 @@
 package org.hito.publication.document;
 
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.hito.form.FormField;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
-import java.util.HashMap;
 import tools.jackson.databind.node.JsonNodeFactory;
-import java.util.List;
-import java.util.Map;
 import tools.jackson.databind.node.ObjectNode;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.Set;
-import java.util.TreeSet;
+
 /** Answers forms with a different mark in every text and number, and remembers which question each mark answers. */
 final class MarkedAnswers {
 
@@ -50,7 +51,8 @@ final class MarkedAnswers {
         for (FormField field : FormField.flatten(fields)) {
             String key = field.key();
             String question = form + field.path();
-            Optional<String> option = field.options().stream().map(FormOption::value).findFirst();
+            Optional<String> option =
+                    field.options().stream().map(FormOption::value).findFirst();
             switch (field.type()) {
                 case LIST -> answers.putArray(key).add(level(form, field.path() + ".", field.children()));
                 case GROUP -> answers.set(key, level(form, field.path() + ".", field.children()));

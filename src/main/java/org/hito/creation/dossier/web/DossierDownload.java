@@ -1,16 +1,13 @@
 package org.hito.creation.dossier.web;
 
-import java.nio.charset.StandardCharsets;
 import org.hito.creation.dossier.DossierPdf;
 import org.hito.creation.dossier.FrozenDossier;
 import org.hito.creation.dossier.VisibleDossiers;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
 import org.hito.platform.Ids;
+import org.hito.platform.web.GeneratedFile;
 import org.jspecify.annotations.Nullable;
-import org.springframework.context.i18n.LocaleContextHolder;
-import org.springframework.http.ContentDisposition;
-import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
@@ -31,23 +28,8 @@ class DossierDownload {
         Initiative initiative = dossiers.initiative(Ids.ofInitiative(id));
         Phase requestedPhase = phase == null || phase.isEmpty() ? null : DossierApi.phase(phase);
         FrozenDossier dossier = dossiers.frozen(initiative, requestedPhase, round);
-        return ResponseEntity.ok()
-                .contentType(MediaType.APPLICATION_PDF)
-                .header(
-                        HttpHeaders.CONTENT_LANGUAGE,
-                        LocaleContextHolder.getLocale().getLanguage())
-                .header(
-                        HttpHeaders.CONTENT_DISPOSITION,
-                        ContentDisposition.inline()
-                                .filename(
-                                        "%s - %s - %d.pdf"
-                                                .formatted(
-                                                        initiative.reference(),
-                                                        dossier.phase().numeral(),
-                                                        dossier.round()),
-                                        StandardCharsets.UTF_8)
-                                .build()
-                                .toString())
-                .body(dossierPdf.print(initiative, dossier));
+        String name = "%s - %s - %d.pdf"
+                .formatted(initiative.reference(), dossier.phase().numeral(), dossier.round());
+        return new GeneratedFile(name, MediaType.APPLICATION_PDF_VALUE).inline(dossierPdf.print(initiative, dossier));
     }
 }

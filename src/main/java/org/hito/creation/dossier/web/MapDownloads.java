@@ -14,11 +14,10 @@ import org.hito.platform.NotFound;
 import org.hito.platform.print.Drawing;
 import org.hito.platform.print.DrawingPng;
 import org.hito.platform.print.DrawingSvg;
+import org.hito.platform.web.GeneratedFile;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
-import org.springframework.http.ContentDisposition;
-import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
@@ -64,18 +63,7 @@ class MapDownloads {
                         message("creation.map.title"),
                         message("creation.map.view." + state),
                         extension);
-        return ResponseEntity.ok()
-                .contentType(MediaType.parseMediaType(type))
-                .header(
-                        HttpHeaders.CONTENT_LANGUAGE,
-                        LocaleContextHolder.getLocale().getLanguage())
-                .header(
-                        HttpHeaders.CONTENT_DISPOSITION,
-                        ContentDisposition.attachment()
-                                .filename(name, StandardCharsets.UTF_8)
-                                .build()
-                                .toString())
-                .body(writer.apply(map.drawing()));
+        return new GeneratedFile(name, type).download(writer.apply(map.drawing()));
     }
 
     private String message(String key) {

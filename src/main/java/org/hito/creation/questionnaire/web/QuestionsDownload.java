@@ -1,6 +1,5 @@
 package org.hito.creation.questionnaire.web;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.hito.creation.progress.TeamSteps;
@@ -9,11 +8,9 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
 import org.hito.platform.NotFound;
 import org.hito.platform.print.word.WordFile;
+import org.hito.platform.web.GeneratedFile;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
-import org.springframework.http.ContentDisposition;
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 
@@ -40,15 +37,6 @@ class QuestionsDownload {
         Locale language = LocaleContextHolder.getLocale();
         String name = messages.getMessage(
                 "phase.questions.file", new Object[] {initiative.reference(), phase.numeral()}, language);
-        return ResponseEntity.ok()
-                .contentType(MediaType.parseMediaType(WordFile.MEDIA_TYPE))
-                .header(HttpHeaders.CONTENT_LANGUAGE, language.getLanguage())
-                .header(
-                        HttpHeaders.CONTENT_DISPOSITION,
-                        ContentDisposition.attachment()
-                                .filename(name, StandardCharsets.UTF_8)
-                                .build()
-                                .toString())
-                .body(WordFile.of(questionnaire.of(initiative, phase)));
+        return new GeneratedFile(name, WordFile.MEDIA_TYPE).download(WordFile.of(questionnaire.of(initiative, phase)));
     }
 }

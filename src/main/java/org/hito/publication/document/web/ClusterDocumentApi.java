@@ -1,19 +1,21 @@
 package org.hito.publication.document.web;
 
-import org.hito.platform.print.word.WordFile;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.http.MediaType;
 import io.swagger.v3.oas.annotations.Operation;
+import org.hito.platform.print.word.WordFile;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.RestController;
+
 /** The REST endpoints that download the cluster's document. */
 @RestController
 class ClusterDocumentApi {
 
-    private static final String CONTENT = "It has only answers that may leave the chamber, and of those only what the caller may read."
-            + " `approvedOnly=true` leaves out the steps that the council has not approved yet.";
+    private static final String CONTENT =
+            "It has only answers that may leave the chamber, and of those only what the caller may read."
+                    + " `approvedOnly=true` leaves out the steps that the council has not approved yet.";
 
     private final ClusterDocumentFiles files;
 

@@ -1,18 +1,17 @@
 package org.hito.publication.document.web;
 
-import org.hito.platform.print.word.WordFile;
-import org.hito.publication.document.ClusterDocuments;
-import org.springframework.stereotype.Component;
-import org.springframework.http.ContentDisposition;
-import org.hito.platform.file.FileNames;
-import org.springframework.http.HttpHeaders;
+import org.hito.creation.dossier.VisibleDossiers;
 import org.hito.platform.Ids;
-import org.springframework.http.MediaType;
+import org.hito.platform.file.FileNames;
 import org.hito.platform.print.PrintDocument;
 import org.hito.platform.print.PrintPdf;
+import org.hito.platform.print.word.WordFile;
+import org.hito.platform.web.GeneratedFile;
+import org.hito.publication.document.ClusterDocuments;
+import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
-import java.nio.charset.StandardCharsets;
-import org.hito.creation.dossier.VisibleDossiers;
+import org.springframework.stereotype.Component;
+
 /** Builds the HTTP responses that download the cluster's document. */
 @Component
 class ClusterDocumentFiles {
@@ -38,17 +37,15 @@ class ClusterDocumentFiles {
     }
 
     private PrintDocument document(String id, boolean approvedOnly) {
-        return documents.of(dossiers.initiative(Ids.ofInitiative(id)), approvedOnly).content();
+        return documents
+                .of(dossiers.initiative(Ids.ofInitiative(id)), approvedOnly)
+                .content();
     }
 
     private static ResponseEntity<byte[]> download(PrintDocument document, String ending, String type, byte[] content) {
-        String name = FileNames.safe(document.footer().replace(" · ", " - ").replaceAll("^\\W+|[/\\\\]", " ") + ending);
-        return ResponseEntity.ok()
-                .contentType(MediaType.parseMediaType(type))
-                .header(HttpHeaders.CONTENT_LANGUAGE, document.language().getLanguage())
-                .header(
-                        HttpHeaders.CONTENT_DISPOSITION,
-                        ContentDisposition.attachment().filename(name, StandardCharsets.UTF_8).build().toString())
-                .body(content);
+        // A name such as "Textil/Confección" or ".NET" would be taken for a path or a hidden file.
+        String name =
+                FileNames.safe(document.footer().replaceAll("[·/\\\\]", "-").replaceFirst("^[.\\s]+", "") + ending);
+        return new GeneratedFile(name, type).download(content);
     }
 }

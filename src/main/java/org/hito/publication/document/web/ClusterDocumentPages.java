@@ -1,16 +1,17 @@
 package org.hito.publication.document.web;
 
-import org.hito.publication.document.ClusterDocuments;
-import org.springframework.stereotype.Controller;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.hito.platform.Ids;
+import org.hito.creation.dossier.VisibleDossiers;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeFrames;
+import org.hito.platform.Ids;
+import org.hito.publication.document.ClusterDocuments;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.http.ResponseEntity;
-import org.hito.creation.dossier.VisibleDossiers;
+
 /** The page of the cluster's document, and its downloads for a signed-in user. */
 @Controller
 class ClusterDocumentPages {
