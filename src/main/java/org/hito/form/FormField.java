@@ -46,7 +46,7 @@ public record FormField(
      * The property that marks a number as money. Its value is a code such as {@code COP}, the key of the field that selects
      * the currency, or {@link #GIVEN}.
      */
-    static final String CURRENCY = "currency";
+    public static final String CURRENCY = "currency";
 
     private static final String TOTAL = "total";
 
@@ -117,6 +117,17 @@ public record FormField(
 
     public boolean required() {
         return validation.required();
+    }
+
+    /** Whether it is labelled as optional. A checkbox never is, because it can always be left empty. */
+    public boolean optional() {
+        boolean applicable = type != FieldType.CHECKBOX && (type != FieldType.LIST || hasOwnRows());
+        return applicable && !required() && !readonly && !properties.containsKey(CONDITIONALLY_REQUIRED);
+    }
+
+    /** The currency or unit beside a number; empty if the form fixes none. */
+    public String unit() {
+        return currency().orElse(properties.getOrDefault(UNIT, ""));
     }
 
     /** Whether it is optional as a whole and collapsed by default. */
@@ -194,7 +205,8 @@ public record FormField(
         return obvious.map(it -> JsonNodeFactory.instance.stringNode(it.value()));
     }
 
-    boolean money() {
+    /** Whether it holds an amount of money. */
+    public boolean money() {
         return properties.containsKey(CURRENCY);
     }
 
