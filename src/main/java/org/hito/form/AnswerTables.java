@@ -19,6 +19,9 @@ public final class AnswerTables {
     private static final double PAGE = 500;
     private static final double PADDING = 12;
 
+    /** A number is aligned to the right, and keeps more distance from the next column. */
+    private static final double NUMBER_PADDING = 20;
+
     /** A longer word, such as a web address, has to break. */
     private static final double WIDEST_WORD = 150;
 
@@ -145,7 +148,8 @@ public final class AnswerTables {
             least = Math.max(least, oneLine ? Math.min(WIDEST_WORD, width(text)) : Math.max(widestWord(text), wrapped));
             most = Math.max(most, Math.min(PAGE, width(text)));
         }
-        return new Column(index, heading, texts, kind, naming, least + PADDING, Math.max(least, most) + PADDING);
+        double padding = kind == Kind.NUMBER ? NUMBER_PADDING : PADDING;
+        return new Column(index, heading, texts, kind, naming, least + padding, Math.max(least, most) + padding);
     }
 
     private static Kind kind(FormValue table, int index) {

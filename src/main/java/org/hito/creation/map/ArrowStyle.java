@@ -13,7 +13,7 @@ enum ArrowStyle {
     HIGH(Ink.MUTED, 2.4, 0),
     MEDIUM(Ink.MUTED, 1.4, 0),
     LOW(Ink.MUTED, 0.6, 0),
-    ABSENT(Ink.FAINT, 0.7, 2),
+    ABSENT(Ink.QUIET, 0.6, 1.6),
     TO_CREATE(Ink.WARM, 1.3, 3.2);
 
     private static final double CORNER = 5;

@@ -3,16 +3,15 @@ package org.hito.finance.totals;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toMap;
 
-import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.Contributions;
 import org.hito.finance.contribution.ResourcePlan;
@@ -49,22 +48,26 @@ public class FundingSummaries {
                         it -> FundingSummary.of(planOf.get(it), contributionsOf.getOrDefault(it, List.of()), day)));
     }
 
-    /** All that was pledged, by currency. A total that has only one contributor is left out, because it is that one's pledge. */
-    public SortedMap<String, BigDecimal> pledgedBySeveral(UUID initiative) {
-        SortedMap<String, BigDecimal> totals = new TreeMap<>();
-        contributions(List.of(initiative), calendar.today()).getOrDefault(initiative, List.of()).stream()
+    /** One total for each currency. A total that has only one contributor is left out, because it is that one's pledge. */
+    public List<PledgedTotal> pledgedBySeveral(UUID initiative) {
+        return contributions(List.of(initiative), calendar.today()).getOrDefault(initiative, List.of()).stream()
                 .filter(it -> it.pledged().signum() > 0)
-                .collect(groupingBy(Contribution::currency))
-                .forEach((currency, pledges) -> {
-                    if (pledges.stream()
-                                    .map(Contribution::organisation)
-                                    .distinct()
-                                    .count()
-                            > 1) {
-                        totals.put(currency, ContributionSum.of(pledges).promised());
-                    }
-                });
-        return totals;
+                .collect(groupingBy(Contribution::currency, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .filter(pledges -> pledges.stream()
+                                .map(Contribution::organisation)
+                                .distinct()
+                                .count()
+                        > 1)
+                .map(pledges -> new PledgedTotal(
+                        ContributionSum.of(pledges).promised(),
+                        pledges.get(0).currency(),
+                        pledges.stream()
+                                .mapToInt(it -> it.day().getYear())
+                                .min()
+                                .orElseThrow()))
+                .toList();
     }
 
     Map<UUID, ResourcePlan> plans(Collection<UUID> initiatives, LocalDate day) {

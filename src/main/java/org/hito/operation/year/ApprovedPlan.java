@@ -2,6 +2,9 @@ package org.hito.operation.year;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.operation.plan.ActionStatus;
 import org.hito.operation.plan.YearAction;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +13,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param goal empty if an imported plan has none
  * @param approvedAt null if it was approved before the year was imported
+ * @param progress today's status of each action that has not been dropped, by its id
  */
 public record ApprovedPlan(
-        int year, String goal, List<YearAction> actions, @Nullable Instant approvedAt, boolean withConditions) {}
+        int year,
+        String goal,
+        List<YearAction> actions,
+        Map<UUID, ActionStatus> progress,
+        @Nullable Instant approvedAt,
+        boolean withConditions) {}

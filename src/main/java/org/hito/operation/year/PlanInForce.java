@@ -1,12 +1,16 @@
 package org.hito.operation.year;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.rule.Outcome;
+import org.hito.operation.plan.ActionStatus;
+import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
 import org.hito.platform.CommunityCalendar;
 import org.springframework.stereotype.Component;
@@ -44,10 +48,11 @@ public class PlanInForce {
                 .filter(it -> it.number() <= thisYear)
                 .findFirst()
                 .or(() -> approved.stream().findFirst())
-                .flatMap(year -> plans.lastApproval(year).map(this::submitted).orElseGet(() -> imported(year)));
+                .flatMap(year ->
+                        plans.lastApproval(year).map(it -> submitted(year, it)).orElseGet(() -> imported(year)));
     }
 
-    private Optional<ApprovedPlan> submitted(ApprovedPlans.Submission approval) {
+    private Optional<ApprovedPlan> submitted(OperatingYear year, ApprovedPlans.Submission approval) {
         UUID item = approval.document().item();
         return plans.content(approval.document())
                 .filter(it -> item == null || rounds.mayReadDocuments(item))
@@ -55,19 +60,24 @@ public class PlanInForce {
                         it.year(),
                         Objects.requireNonNullElse(it.goal(), ""),
                         it.actions(),
+                        progress(actions.of(year.id())),
                         approval.end().at(),
                         approval.end().outcome() == Outcome.APPROVED_WITH_CONDITIONS));
     }
 
     private Optional<ApprovedPlan> imported(OperatingYear year) {
         Set<UUID> approved = plans.imported(year).costs().keySet();
+        List<YearAction> current = actions.of(year.id());
         return Optional.of(new ApprovedPlan(
                 year.number(),
                 Objects.requireNonNullElse(year.goal(), ""),
-                actions.of(year.id()).stream()
-                        .filter(it -> approved.contains(it.id()))
-                        .toList(),
+                current.stream().filter(it -> approved.contains(it.id())).toList(),
+                progress(current),
                 null,
                 false));
+    }
+
+    private static Map<UUID, ActionStatus> progress(List<YearAction> current) {
+        return current.stream().collect(Collectors.toMap(YearAction::id, YearAction::status));
     }
 }

@@ -4,12 +4,15 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.Stream;
 import org.hito.creation.map.MapDrawings;
 import org.hito.identity.community.Logos;
 import org.hito.initiative.Initiative;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CommunityProfile;
+import org.hito.platform.print.Block;
 import org.hito.platform.print.PrintDocument;
+import org.hito.platform.web.PublicUrl;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -23,6 +26,7 @@ public class ClusterDocuments {
     private final CommunityProfile community;
     private final Logos logos;
     private final CommunityCalendar calendar;
+    private final PublicUrl publicUrl;
     private final MessageSource messages;
 
     ClusterDocuments(
@@ -31,12 +35,14 @@ public class ClusterDocuments {
             CommunityProfile community,
             Logos logos,
             CommunityCalendar calendar,
+            PublicUrl publicUrl,
             MessageSource messages) {
         this.loader = loader;
         this.maps = maps;
         this.community = community;
         this.logos = logos;
         this.calendar = calendar;
+        this.publicUrl = publicUrl;
         this.messages = messages;
     }
 
@@ -53,18 +59,34 @@ public class ClusterDocuments {
                 initiative.name(),
                 narrative.text("tagline"),
                 cover(initiative, text, facts.today()),
-                new DocumentOutline(facts, text, maps).blocks(),
-                initiative.name() + " · " + text.get("title"),
+                Stream.concat(new DocumentOutline(facts, text, maps).blocks().stream(), imprint(facts, text))
+                        .toList(),
+                initiative.name() + " · " + text.get(initiative.demo() ? "demo" : "title"),
                 community.onPaper().hex(),
                 text.locale(),
                 facts.today().atStartOfDay(calendar.zone()).toInstant());
         return new ClusterDocument(content, all.partlyApproved());
     }
 
+    /** Says who issued the document, and where a reader finds more. */
+    private Stream<Block> imprint(ClusterFacts facts, DocumentText text) {
+        Initiative initiative = facts.initiative();
+        String issued = text.get("imprint.issued", community.name(), text.day(facts.today()), initiative.reference());
+        String page = publicUrl.of("/public/initiatives/" + initiative.id());
+        boolean reachable = facts.published() != null && !page.startsWith(PublicUrl.DEFAULT);
+        return Stream.of(
+                new Block.Paragraph(Block.Style.LABEL, text.get("imprint")),
+                new Block.Paragraph(
+                        Block.Style.NOTE, issued + (reachable ? " " + text.get("imprint.page", page) : "")));
+    }
+
     private PrintDocument.Cover cover(Initiative initiative, DocumentText text, LocalDate today) {
         List<String> lines = new ArrayList<>(List.of(initiative.territory(), text.day(today)));
         if (initiative.closedAt() != null) {
             lines.add(text.get("closed", text.day(calendar.dayOf(initiative.closedAt()))));
+        }
+        if (initiative.demo()) {
+            lines.add(text.get("demo"));
         }
         String logo = logos.find(community.logo())
                 .map(Base64.getEncoder()::encodeToString)

@@ -1,14 +1,15 @@
 package org.hito.publication.document;
 
-import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.hito.finance.totals.PledgedTotal;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
 import org.hito.operation.year.ApprovedPlan;
 import org.hito.publication.page.PublicMetrics;
+import org.hito.publication.page.PublicPage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,19 +17,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param milestones the approval of each phase
  * @param participants the numbers of participating organisations
- * @param named the organisations that the approved public page names
+ * @param published the approved public page, or null
  * @param plan the approved annual plan, or null
- * @param pledged totals by currency
  */
 record ClusterFacts(
         Initiative initiative,
         Map<AllowedAnswers, Answers> steps,
         Map<Phase, Approval> milestones,
         List<PublicMetrics.Participants> participants,
-        List<String> named,
+        @Nullable PublicPage published,
         @Nullable ApprovedPlan plan,
         Approval planApproval,
-        Map<String, BigDecimal> pledged,
+        List<PledgedTotal> pledged,
         LocalDate today) {
 
     Answers of(AllowedAnswers form) {
@@ -48,6 +48,6 @@ record ClusterFacts(
         Map<AllowedAnswers, Answers> approved = new HashMap<>(steps);
         approved.values().removeIf(it -> it.approval().pending());
         return new ClusterFacts(
-                initiative, approved, milestones, participants, named, plan, planApproval, pledged, today);
+                initiative, approved, milestones, participants, published, plan, planApproval, pledged, today);
     }
 }

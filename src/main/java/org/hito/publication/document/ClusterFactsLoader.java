@@ -1,7 +1,6 @@
 package org.hito.publication.document;
 
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -19,6 +18,7 @@ import org.hito.operation.year.ApprovedPlan;
 import org.hito.operation.year.PlanInForce;
 import org.hito.platform.CommunityCalendar;
 import org.hito.publication.page.PublicMetricsCalculator;
+import org.hito.publication.version.PageVersion;
 import org.hito.publication.version.PageVersions;
 import org.springframework.stereotype.Component;
 
@@ -64,7 +64,7 @@ class ClusterFactsLoader {
                 answers(initiative, milestones),
                 milestones,
                 metrics.participants(id),
-                pages.published(id).map(it -> it.page().organisations()).orElse(List.of()),
+                pages.published(id).map(PageVersion::page).orElse(null),
                 plan,
                 plan == null || plan.approvedAt() == null
                         ? Approval.UNSTATED

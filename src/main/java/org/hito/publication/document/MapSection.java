@@ -17,28 +17,39 @@ record MapSection(ClusterFacts facts, DocumentText text, MapDrawings maps) {
 
     Section section() {
         Answers answers = facts.of(MAP_CLUSTER);
-        List<Answers> links = answers.rows("links");
-
         Optional<MapDrawing> today = maps.of(answers.data(), MapState.AS_IS);
         return Section.of(text, "map", answers.approval())
+                .add(components(answers.rows("components")))
                 .label(text.get("map.today"))
                 .add(picture(today))
                 .note(String.join("\n", today.map(MapDrawing::undrawn).orElse(List.of())))
                 .prose(answers.text("asIs"))
-                .add(components(answers.rows("components")))
-                .label(text.get("map.desired"))
-                .add(desired(answers))
                 .label(text.get("map.critical"))
-                .add(new TableBuilder<>(
-                                text,
-                                links.stream()
-                                        .filter(it -> it.text("critical").equals("true"))
-                                        .toList())
-                        .column("from", 34, it -> it.text("from"))
-                        .column("to", 34, it -> it.text("to"))
-                        .column("flow", 18, it -> it.choice("nature"))
-                        .column("strength", 14, it -> it.choice("strength"))
-                        .build());
+                .add(criticalConnections(answers.rows("links")))
+                .label(text.get("map.desired"))
+                .add(desired(answers));
+    }
+
+    private List<Block> criticalConnections(List<Answers> links) {
+        return new TableBuilder<>(
+                        text,
+                        links.stream()
+                                .filter(it -> it.text("critical").equals("true"))
+                                .toList())
+                .column("from", 33, it -> it.text("from"))
+                .column("to", 35, it -> it.text("to"))
+                .column("flow", 18, it -> it.choice("nature"))
+                .column("strength", 15, this::strength)
+                .build();
+    }
+
+    /** In the words of the map's legend. */
+    private String strength(Answers link) {
+        return switch (link.text("strength")) {
+            case "HIGH", "MEDIUM", "LOW" -> text.shared("creation.map.arrow." + link.text("strength"));
+            case "NONE" -> text.shared("creation.map.arrow.ABSENT");
+            default -> link.choice("strength");
+        };
     }
 
     /** The picture is left out if nothing is missing today, because it would be the same. */

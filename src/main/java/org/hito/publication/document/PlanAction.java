@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.operation.plan.ActionStatus;
 import org.hito.operation.plan.YearAction;
 import org.jspecify.annotations.Nullable;
 
@@ -20,9 +21,11 @@ record PlanAction(
         @Nullable LocalDate end,
         String indicator,
         String baseline,
-        String target) {
+        String target,
+        String status) {
 
-    static PlanAction of(YearAction action, DocumentText text) {
+    /** @param status null if the action was dropped after the approval */
+    static PlanAction of(YearAction action, @Nullable ActionStatus status, DocumentText text) {
         return new PlanAction(
                 action.name(),
                 action.deliverable(),
@@ -30,7 +33,8 @@ record PlanAction(
                 action.end(),
                 Objects.requireNonNullElse(action.indicator(), ""),
                 action.baseline() == null ? "" : text.number(action.baseline().stripTrailingZeros()),
-                "");
+                "",
+                text.get("status." + (status == null ? "DROPPED" : status)));
     }
 
     /** From a row of the action plan or of the schedule, which differ in the key of the name. */
@@ -44,7 +48,13 @@ record PlanAction(
                 row.day("end").orElse(null),
                 row.text("indicator"),
                 measured.apply("baseline"),
-                measured.apply("target"));
+                measured.apply("target"),
+                "");
+    }
+
+    /** The indicator with its baseline, for a plan that sets no targets. */
+    String measuredBy(DocumentText text) {
+        return indicator.isEmpty() || baseline.isEmpty() ? indicator : text.get("indicator.from", indicator, baseline);
     }
 
     /** "mar 2027 – jun 2027" */

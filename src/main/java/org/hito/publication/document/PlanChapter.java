@@ -23,19 +23,23 @@ record PlanChapter(ClusterFacts facts, DocumentText text) {
     Chapter chapter() {
         Plan plan = plan();
         List<PlanAction> actions = plan.actions();
-        boolean measured = actions.stream().anyMatch(it -> !(it.baseline() + it.target()).isEmpty());
+        boolean hasTargets = actions.stream().anyMatch(it -> !it.target().isEmpty());
+        boolean running = facts.plan() != null && !actions.isEmpty();
         return Chapter.of(
                 "plan",
                 new Section("actions", plan.title(), plan.approval())
                         .quote(plan.goal())
                         .add(new TableBuilder<>(text, actions)
-                                .column("action", 34, PlanAction::name)
-                                .column("deliverable", 34, PlanAction::deliverable)
-                                .column("indicator", 26, it -> measured ? "" : it.indicator())
-                                .column("period", 23, it -> it.period(text))
-                                .build()),
+                                .column("action", 37, PlanAction::name)
+                                .column("deliverable", 29, PlanAction::deliverable)
+                                .column("period", 21, it -> it.period(text))
+                                .column("state", 13, PlanAction::status)
+                                .detail("indicator", it -> hasTargets ? "" : it.measuredBy(text))
+                                .build())
+                        .note(running ? text.get("actions.on", text.day(facts.today())) : ""),
                 Section.of(text, "schedule", plan.approval()).add(new ScheduleChart(text).pictures(actions)),
-                Section.of(text, "indicators", plan.approval()).add(measured ? indicators(actions) : List.of()),
+                Section.of(text, "indicators", plan.approval()).add(hasTargets ? indicators(actions) : List.of()),
+                new ResultsSection(facts, text).section(),
                 resources());
     }
 
@@ -44,8 +48,9 @@ record PlanChapter(ClusterFacts facts, DocumentText text) {
         if (!facts.steps().containsKey(SECURE_RESOURCES) && !facts.initiative().hasOperated()) {
             return List.of();
         }
-        return facts.pledged().entrySet().stream()
-                .map(it -> text.money(it.getValue(), it.getKey(), text.get("figure.pledged")))
+        return facts.pledged().stream()
+                .map(it ->
+                        text.money(it.amount(), it.currency(), text.get("figure.pledged", String.valueOf(it.since()))))
                 .toList();
     }
 
@@ -55,7 +60,9 @@ record PlanChapter(ClusterFacts facts, DocumentText text) {
             return new Plan(
                     text.get("actions.year", String.valueOf(year.year())),
                     year.goal(),
-                    year.actions().stream().map(it -> PlanAction.of(it, text)).toList(),
+                    year.actions().stream()
+                            .map(it -> PlanAction.of(it, year.progress().get(it.id()), text))
+                            .toList(),
                     facts.planApproval());
         }
         Answers schedule = facts.of(SCHEDULE_ACTIVITIES);

@@ -37,6 +37,7 @@ record StrategyChapter(ClusterFacts facts, DocumentText text) {
         Answers answers = facts.of(WRITE_NARRATIVE);
         return Section.of(text, "narrative", answers.approval())
                 .prose(answers.text("narrative"))
+                .label(text.get("narrative.factors"))
                 .add(new TableBuilder<>(text, answers.rows("differentiators"))
                         .column("factor", 45, it -> it.text("factor"))
                         .column("proof", 55, it -> it.text("proof"))

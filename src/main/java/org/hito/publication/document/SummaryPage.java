@@ -20,6 +20,7 @@ record SummaryPage(ClusterFacts facts, DocumentText text) {
     private static final Excerpt OPPORTUNITY = new Excerpt(640);
 
     private static final Excerpt VISION = new Excerpt(250);
+    private static final Excerpt SOURCE = new Excerpt(120);
     private static final int FIGURES = 6;
 
     private record Event(String name, String date) {}
@@ -41,6 +42,7 @@ record SummaryPage(ClusterFacts facts, DocumentText text) {
                 .label(marked(
                         text.get("summary.figures"), size.figures().isEmpty() ? Approval.UNSTATED : size.approval()))
                 .figures(figures(size))
+                .note(SOURCE.of(size.source()))
                 .label(text.get("summary.milestones"))
                 .add(milestones());
         return Stream.concat(Stream.of(page.heading(1, "", false)), page.blocks().stream())

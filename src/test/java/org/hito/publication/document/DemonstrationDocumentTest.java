@@ -78,11 +78,15 @@ class DemonstrationDocumentTest {
                 .contains(
                         "Plan de acción de " + year.year().number(),
                         "billones de pesos",
-                        "Aportes comprometidos",
-                        "inventad")
+                        "Aportes acumulados desde",
+                        "Resultados",
+                        "Caso de demostración")
                 .contains(named)
                 .doesNotContain(unnamed)
-                .doesNotContain(year.actions().stream().map(YearAction::owner).toList())
+                .doesNotContain(year.actions().stream()
+                        .map(YearAction::owner)
+                        .filter(owner -> !named.contains(owner))
+                        .toList())
                 .doesNotContain("Aún sin aprobación"));
     }
 

@@ -22,6 +22,7 @@ import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.hito.creation.map.MapDrawings;
+import org.hito.finance.totals.PledgedTotal;
 import org.hito.form.FormSchema;
 import org.hito.initiative.SampleInitiative;
 import org.hito.platform.MessageBundles;
@@ -109,7 +110,7 @@ class DocumentOutlineTest {
         assertThat(all(Block.Heading.class).map(it -> it.text() + ": " + it.note()))
                 .containsExactly(
                         "Resumen: ",
-                        "El cluster: Aprobado por el consejo el 3 de febrero de 2026 (con condiciones) y el 4 de agosto de 2026",
+                        "El cluster: Aprobado por el consejo promotor el 3 de febrero de 2026 (con condiciones) y el 4 de agosto de 2026",
                         "Propósito y territorio: ",
                         "Antecedentes: ",
                         "Tamaño y empresas: Aún sin aprobación del consejo",
@@ -165,7 +166,9 @@ class DocumentOutlineTest {
                         "yearlyExports",
                         123_400_000_000L,
                         "gdpShare",
-                        2));
+                        2,
+                        "dataSource",
+                        "Una fuente de nombre largo. ".repeat(7)));
 
         byte[] file = new PrintPdf(TemplatePrinter.create())
                 .of(new PrintDocument(
@@ -225,10 +228,10 @@ class DocumentOutlineTest {
                 steps,
                 Map.of(),
                 List.of(),
-                List.of(),
+                null,
                 null,
                 Approval.UNSTATED,
-                Map.of("COP", BigDecimal.valueOf(1_250_000_000)),
+                List.of(new PledgedTotal(BigDecimal.valueOf(1_250_000_000), "COP", 2026)),
                 TODAY);
         return new DocumentOutline(facts, SPANISH, new MapDrawings(MESSAGES)).blocks();
     }

@@ -63,7 +63,7 @@ class DocumentReadersTest {
 
         fixture.council(stage, Vote.APPROVE);
         fixture.workOn(stage, "describe-background", it -> it.put("currentSituation", BACKGROUND));
-        String approved = "Aprobado por el consejo el "
+        String approved = "Aprobado por el consejo promotor el "
                 + DateTimeFormatter.ofPattern("d 'de' MMMM 'de' y", Locale.forLanguageTag("es"))
                         .format(TestClock.today());
         assertThat(director.formats("")).hasSize(3).allSatisfy(it -> assertThat(it)

@@ -1,5 +1,6 @@
 package org.hito.publication.document.web;
 
+import java.util.Objects;
 import org.hito.creation.dossier.VisibleDossiers;
 import org.hito.platform.Ids;
 import org.hito.platform.file.FileNames;
@@ -44,8 +45,9 @@ class ClusterDocumentFiles {
 
     private static ResponseEntity<byte[]> download(PrintDocument document, String ending, String type, byte[] content) {
         // A name such as "Textil/Confección" or ".NET" would be taken for a path or a hidden file.
-        String name =
-                FileNames.safe(document.footer().replaceAll("[·/\\\\]", "-").replaceFirst("^[.\\s]+", "") + ending);
+        String title = document.title().replaceAll("[/\\\\]", "-").replaceFirst("^[.\\s]+", "");
+        String kind = Objects.requireNonNull(document.cover()).kind();
+        String name = FileNames.safe(title + " - " + kind + ending);
         return new GeneratedFile(name, type).download(content);
     }
 }
