@@ -48,25 +48,14 @@ public class FundingSummaries {
                         it -> FundingSummary.of(planOf.get(it), contributionsOf.getOrDefault(it, List.of()), day)));
     }
 
-    /** One total for each currency. A total that has only one contributor is left out, because it is that one's pledge. */
-    public List<PledgedTotal> pledgedBySeveral(UUID initiative) {
+    /** One total for each currency, for readers outside the chamber. */
+    public List<PledgedTotal> pledged(UUID initiative) {
         return contributions(List.of(initiative), calendar.today()).getOrDefault(initiative, List.of()).stream()
                 .filter(it -> it.pledged().signum() > 0)
                 .collect(groupingBy(Contribution::currency, TreeMap::new, Collectors.toList()))
                 .values()
                 .stream()
-                .filter(pledges -> pledges.stream()
-                                .map(Contribution::organisation)
-                                .distinct()
-                                .count()
-                        > 1)
-                .map(pledges -> new PledgedTotal(
-                        ContributionSum.of(pledges).promised(),
-                        pledges.get(0).currency(),
-                        pledges.stream()
-                                .mapToInt(it -> it.day().getYear())
-                                .min()
-                                .orElseThrow()))
+                .map(PledgedTotal::of)
                 .toList();
     }
 

@@ -9,8 +9,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param description the text alternative
  * @param groups from back to front; no shape may cover a label
+ * @param brand the colour of {@link Ink#BRAND} in a file
  */
-public record Drawing(double width, double height, String description, List<Group> groups) {
+public record Drawing(double width, double height, String description, List<Group> groups, String brand) {
+
+    public Drawing(double width, double height, String description, List<Group> groups) {
+        this(width, height, description, groups, Ink.BRAND.colour());
+    }
 
     /**
      * Shapes and labels that belong together.
@@ -62,6 +67,16 @@ public record Drawing(double width, double height, String description, List<Grou
         public double width() {
             return Math.round(lettering.width(text) * 100) / 100.0;
         }
+    }
+
+    /** The same drawing in a community's own colour, on which white text is readable. */
+    public Drawing withBrand(String colour) {
+        return new Drawing(width, height, description, groups, colour);
+    }
+
+    /** In the syntax of CSS. */
+    String colour(Ink ink) {
+        return ink == Ink.BRAND ? brand : ink.colour();
     }
 
     public List<Label> labels() {

@@ -50,24 +50,24 @@ public final class DrawingPng {
         graphics.setRenderingHint(RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_ON);
         graphics.setRenderingHint(RenderingHints.KEY_STROKE_CONTROL, RenderingHints.VALUE_STROKE_PURE);
         graphics.scale(scale, scale);
-        drawing.groups().forEach(group -> group.shapes().forEach(it -> paint(graphics, it)));
+        drawing.groups().forEach(group -> group.shapes().forEach(it -> paint(graphics, drawing, it)));
         for (Drawing.Label label : drawing.labels()) {
-            graphics.setColor(Color.decode(label.ink().colour()));
+            graphics.setColor(Color.decode(drawing.colour(label.ink())));
             graphics.fill(label.lettering().glyphs(label.text(), label.x(), label.y()));
         }
         graphics.dispose();
         return image;
     }
 
-    private static void paint(Graphics2D graphics, Drawing.Shape shape) {
+    private static void paint(Graphics2D graphics, Drawing drawing, Drawing.Shape shape) {
         Path2D path = shape.outline().path();
         if (shape.fill() != Ink.NONE) {
-            graphics.setColor(Color.decode(shape.fill().colour()));
+            graphics.setColor(Color.decode(drawing.colour(shape.fill())));
             graphics.fill(path);
         }
         if (shape.stroke() != Ink.NONE) {
             float[] dashes = shape.dash() == 0 ? null : new float[] {(float) shape.dash(), (float) shape.gap()};
-            graphics.setColor(Color.decode(shape.stroke().colour()));
+            graphics.setColor(Color.decode(drawing.colour(shape.stroke())));
             graphics.setStroke(new BasicStroke(
                     (float) shape.weight(), BasicStroke.CAP_BUTT, BasicStroke.JOIN_ROUND, 1, dashes, 0));
             graphics.draw(path);

@@ -19,9 +19,17 @@ public final class DrawingSvg {
             %5$s</svg>
             """;
 
-    private DrawingSvg() {}
+    private final Drawing drawing;
+
+    private DrawingSvg(Drawing drawing) {
+        this.drawing = drawing;
+    }
 
     public static String of(Drawing drawing) {
+        return new DrawingSvg(drawing).file();
+    }
+
+    private String file() {
         StringBuilder body = new StringBuilder();
         for (Drawing.Group group : drawing.groups()) {
             body.append("<g>");
@@ -42,18 +50,18 @@ public final class DrawingSvg {
                 + Base64.getEncoder().encodeToString(lettering.font().bytes()) + ")}";
     }
 
-    private static String path(Drawing.Shape shape) {
+    private String path(Drawing.Shape shape) {
         return "<path d=\"%s\" fill=\"%s\" stroke=\"%s\" stroke-width=\"%s\" stroke-dasharray=\"%s\"/>"
                 .formatted(
                         shape.outline().data(),
-                        shape.fill().colour(),
-                        shape.stroke().colour(),
+                        drawing.colour(shape.fill()),
+                        drawing.colour(shape.stroke()),
                         number(shape.weight()),
                         shape.dashes());
     }
 
     /** The fallback fonts are too large to embed. A line that needs one is drawn as shapes, under invisible text. */
-    private static String text(Drawing.Label label) {
+    private String text(Drawing.Label label) {
         Lettering lettering = label.lettering();
         if (!lettering.needsFallback(label.text())) {
             return text(label, label.ink());
@@ -63,7 +71,7 @@ public final class DrawingSvg {
     }
 
     /** The text's length is given, so that it also fits in a program that ignores the embedded font. */
-    private static String text(Drawing.Label label, Ink ink) {
+    private String text(Drawing.Label label, Ink ink) {
         return ("<text x=\"%s\" y=\"%s\" font-size=\"%s\" font-weight=\"%s\" fill=\"%s\" textLength=\"%s\""
                         + " lengthAdjust=\"spacingAndGlyphs\">%s</text>")
                 .formatted(
@@ -71,7 +79,7 @@ public final class DrawingSvg {
                         number(label.y()),
                         number(label.lettering().size()),
                         label.lettering().weight(),
-                        ink.colour(),
+                        drawing.colour(ink),
                         number(label.width()),
                         escaped(label.text()));
     }

@@ -24,7 +24,7 @@ public enum Ink {
     }
 
     /** In the syntax of CSS. */
-    public String colour() {
+    String colour() {
         return colour;
     }
 

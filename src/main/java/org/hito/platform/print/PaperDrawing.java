@@ -34,15 +34,17 @@ public record PaperDrawing(String size, String image, List<Text> texts) {
         List<Drawing.Group> shapes = drawing.groups().stream()
                 .map(it -> new Drawing.Group(it.shapes(), List.of()))
                 .toList();
-        byte[] png = DrawingPng.of(new Drawing(drawing.width(), drawing.height(), "", shapes));
+        byte[] png = DrawingPng.of(new Drawing(drawing.width(), drawing.height(), "", shapes, drawing.brand()));
         return new PaperDrawing(
                 "width: %spt; height: %spt;"
                         .formatted(number(drawing.width() * scale), number(drawing.height() * scale)),
                 "data:image/png;base64," + Base64.getEncoder().encodeToString(png),
-                drawing.labels().stream().map(it -> text(it, scale)).toList());
+                drawing.labels().stream()
+                        .map(it -> text(it, drawing.colour(it.ink()), scale))
+                        .toList());
     }
 
-    private static Text text(Drawing.Label label, double scale) {
+    private static Text text(Drawing.Label label, String colour, double scale) {
         double size = label.lettering().size() * scale;
         return new Text(
                 label.text(),
@@ -54,6 +56,6 @@ public record PaperDrawing(String size, String image, List<Text> texts) {
                                 number(size),
                                 LINE,
                                 label.lettering().weight(),
-                                label.ink().colour()));
+                                colour));
     }
 }

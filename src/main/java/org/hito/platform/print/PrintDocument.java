@@ -24,6 +24,15 @@ public record PrintDocument(
         Locale language,
         Instant at) {
 
+    /** Pictures take the document's colour. */
+    public PrintDocument {
+        blocks = blocks.stream()
+                .map(it -> it instanceof Block.Picture picture
+                        ? new Block.Picture(picture.drawing().withBrand(colour))
+                        : it)
+                .toList();
+    }
+
     /**
      * What the first page shows beside the title and the subtitle.
      *

@@ -75,6 +75,10 @@ enum AllowedAnswers {
         return phase;
     }
 
+    boolean holdsActions() {
+        return this == PLAN_ACTIONS || this == SCHEDULE_ACTIVITIES;
+    }
+
     /** A column's path starts with the key of its list. */
     Set<String> paths() {
         return paths;

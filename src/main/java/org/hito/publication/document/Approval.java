@@ -18,6 +18,8 @@ record Approval(State state, @Nullable LocalDate day) {
     enum State {
         APPROVED,
         APPROVED_WITH_CONDITIONS,
+        /** The phase ended before the initiative was moved in. No council has seen these answers. */
+        IMPORTED,
         PENDING,
         UNSTATED
     }

@@ -1,6 +1,5 @@
 package org.hito.publication.document;
 
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -58,7 +57,7 @@ public class ClusterDocuments {
         PrintDocument content = new PrintDocument(
                 initiative.name(),
                 narrative.text("tagline"),
-                cover(initiative, text, facts.today()),
+                cover(facts, text),
                 Stream.concat(new DocumentOutline(facts, text, maps).blocks().stream(), imprint(facts, text))
                         .toList(),
                 initiative.name() + " · " + text.get(initiative.demo() ? "demo" : "title"),
@@ -80,8 +79,12 @@ public class ClusterDocuments {
                         Block.Style.NOTE, issued + (reachable ? " " + text.get("imprint.page", page) : "")));
     }
 
-    private PrintDocument.Cover cover(Initiative initiative, DocumentText text, LocalDate today) {
-        List<String> lines = new ArrayList<>(List.of(initiative.territory(), text.day(today)));
+    private PrintDocument.Cover cover(ClusterFacts facts, DocumentText text) {
+        Initiative initiative = facts.initiative();
+        List<String> lines = new ArrayList<>(List.of(initiative.territory(), text.day(facts.today())));
+        if (facts.steps().values().stream().anyMatch(it -> it.approval().pending())) {
+            lines.add(text.get("includes-unapproved"));
+        }
         if (initiative.closedAt() != null) {
             lines.add(text.get("closed", text.day(calendar.dayOf(initiative.closedAt()))));
         }

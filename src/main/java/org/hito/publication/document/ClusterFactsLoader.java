@@ -1,5 +1,6 @@
 package org.hito.publication.document;
 
+import java.time.LocalDate;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
@@ -61,7 +62,7 @@ class ClusterFactsLoader {
         ApprovedPlan plan = initiative.hasOperated() ? plans.of(id).orElse(null) : null;
         return new ClusterFacts(
                 initiative,
-                answers(initiative, milestones),
+                answers(initiative, milestones, plan != null),
                 milestones,
                 metrics.participants(id),
                 pages.published(id).map(PageVersion::page).orElse(null),
@@ -69,16 +70,21 @@ class ClusterFactsLoader {
                 plan == null || plan.approvedAt() == null
                         ? Approval.UNSTATED
                         : Approval.on(calendar.dayOf(plan.approvedAt()), plan.withConditions()),
-                funding.pledgedBySeveral(id),
+                funding.pledged(id),
                 calendar.today());
     }
 
-    private Map<AllowedAnswers, Answers> answers(Initiative initiative, Map<Phase, Approval> milestones) {
+    private Map<AllowedAnswers, Answers> answers(
+            Initiative initiative, Map<Phase, Approval> milestones, boolean hasAnnualPlan) {
         Map<AllowedAnswers, Answers> answers = new EnumMap<>(AllowedAnswers.class);
         for (ReadableSteps.Step step : steps.of(initiative, FORMS)) {
             AllowedAnswers form = AllowedAnswers.ofForm(step.form()).orElseThrow();
             Approval approval =
                     milestones.getOrDefault(Objects.requireNonNullElse(step.phase(), form.phase()), Approval.PENDING);
+            if (step.phase() == null && initiative.hasOperated() && form.holdsActions()) {
+                // The actions that an operating cluster brings along are only the proposal for its first annual plan.
+                approval = hasAnnualPlan ? Approval.UNSTATED : Approval.PENDING;
+            }
             answers.put(form, Answers.of(form, forms.schema(step.deployment(), step.form()), step.data(), approval));
         }
         return answers;
@@ -88,10 +94,12 @@ class ClusterFactsLoader {
         if (!milestone.status().approved()) {
             return Approval.PENDING;
         }
-        return milestone.decided() == null || milestone.undocumented()
-                ? Approval.UNSTATED
-                : Approval.on(
-                        calendar.dayOf(milestone.decided()),
-                        milestone.status() == MilestoneStatus.APPROVED_WITH_CONDITIONS);
+        if (milestone.decided() == null || milestone.undocumented()) {
+            return Approval.UNSTATED;
+        }
+        LocalDate day = calendar.dayOf(milestone.decided());
+        return milestone.broughtIn()
+                ? new Approval(Approval.State.IMPORTED, day)
+                : Approval.on(day, milestone.status() == MilestoneStatus.APPROVED_WITH_CONDITIONS);
     }
 }

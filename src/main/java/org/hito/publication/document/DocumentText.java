@@ -7,7 +7,10 @@ import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.hito.platform.print.Block;
 import org.hito.platform.web.LargeAmountFormatter;
 import org.springframework.context.MessageSource;
@@ -67,7 +70,7 @@ record DocumentText(MessageSource messages, Locale locale) {
     }
 
     /** The name of a currency, or else the code as it is. */
-    private String currency(String code) {
+    String currency(String code) {
         return Objects.requireNonNullElse(messages.getMessage(PREFIX + "currency." + code, null, code, locale), code);
     }
 
@@ -98,15 +101,25 @@ record DocumentText(MessageSource messages, Locale locale) {
 
     /** Says when the council approved these parts, or that it has approved none of them yet. */
     String approval(List<Approval> parts) {
-        List<String> days = parts.stream()
+        if (!parts.isEmpty() && parts.stream().allMatch(Approval::pending)) {
+            return get("not-approved");
+        }
+        Map<Boolean, List<String>> days = parts.stream()
                 .filter(it -> it.day() != null)
                 .distinct()
                 .sorted(Comparator.comparing(it -> Objects.requireNonNull(it.day())))
-                .map(it -> get("approval." + it.state(), day(Objects.requireNonNull(it.day()))))
-                .toList();
-        if (!days.isEmpty()) {
-            return get("approved", list(days));
-        }
-        return !parts.isEmpty() && parts.stream().allMatch(Approval::pending) ? get("not-approved") : "";
+                .collect(Collectors.groupingBy(
+                        it -> it.state() == Approval.State.IMPORTED,
+                        TreeMap::new,
+                        Collectors.mapping(this::approvedOn, Collectors.toList())));
+        return days.entrySet().stream()
+                .map(it -> get(it.getKey() ? "approved-earlier" : "approved", list(it.getValue())))
+                .collect(Collectors.joining(". "));
+    }
+
+    private String approvedOn(Approval approval) {
+        boolean conditional = approval.state() == Approval.State.APPROVED_WITH_CONDITIONS;
+        return get(
+                conditional ? "approved.with-conditions" : "approved.on", day(Objects.requireNonNull(approval.day())));
     }
 }

@@ -78,7 +78,7 @@ record MapSection(ClusterFacts facts, DocumentText text, MapDrawings maps) {
     private static String names(List<Answers> components, String zone, boolean planned) {
         return components.stream()
                 .filter(it -> it.text("role").equals(zone) && planned(it) == planned)
-                .map(it -> it.text("name"))
+                .map(it -> "•\u00a0" + it.text("name"))
                 .collect(Collectors.joining("\n"));
     }
 

@@ -49,8 +49,9 @@ record PlanChapter(ClusterFacts facts, DocumentText text) {
             return List.of();
         }
         return facts.pledged().stream()
-                .map(it ->
-                        text.money(it.amount(), it.currency(), text.get("figure.pledged", String.valueOf(it.since()))))
+                .flatMap(it -> Stream.ofNullable(it.amount())
+                        .map(amount -> text.money(
+                                amount, it.currency(), text.get("figure.pledged", String.valueOf(it.since())))))
                 .toList();
     }
 
@@ -109,6 +110,15 @@ record PlanChapter(ClusterFacts facts, DocumentText text) {
         figures.addAll(pledged);
         return Section.of(text, "resources", year == null ? answers.approval() : facts.planApproval())
                 .figures(figures)
-                .note(pledged.isEmpty() ? "" : text.get("resources.on", text.day(facts.today())));
+                .note(pledged.isEmpty() ? "" : text.get("resources.on", text.day(facts.today())) + withheld());
+    }
+
+    /** Names the currencies that have no total, so that nobody takes the others for everything. */
+    private String withheld() {
+        List<String> currencies = facts.pledged().stream()
+                .filter(it -> it.amount() == null)
+                .map(it -> text.currency(it.currency()))
+                .toList();
+        return currencies.isEmpty() ? "" : " " + text.get("resources.withheld", text.list(currencies));
     }
 }

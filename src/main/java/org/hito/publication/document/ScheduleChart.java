@@ -11,11 +11,11 @@ import org.hito.platform.print.Ink;
 import org.hito.platform.print.Lettering;
 import org.hito.platform.print.Outline;
 
-/** Draws the actions of a plan as bars over a calendar. A long plan gives several pictures, so that each fits a page. */
+/** Draws the actions of a plan as bars over a calendar. A long plan gives several pictures, two of which fill a page. */
 final class ScheduleChart {
 
     private static final double WIDTH = 500;
-    private static final double MAX_HEIGHT = 520;
+    private static final double MAX_HEIGHT = 310;
     private static final double NAMES = 206;
     private static final double HEADER = 28;
     private static final double PADDING = 5;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Collects the blocks below one heading of the document. Whatever is empty is left out, and so is its label. */
 final class Section {
 
-    private static final Pattern BULLET = Pattern.compile("[•◦▪■●·*–—-]\\h+(\\S.*)");
+    private static final Pattern BULLET = Pattern.compile("(?:[•◦▪■●·*–—-]|o(?=\\t))\\h+(\\S.*)");
 
     private final String key;
     private final String title;

@@ -27,7 +27,7 @@ record SummaryPage(ClusterFacts facts, DocumentText text) {
 
     /** Whether the summary has all of this opportunity, so that no chapter needs to repeat it. */
     static boolean hasWhole(String opportunity) {
-        return OPPORTUNITY.of(opportunity).equals(opportunity.replaceAll("\\s+", " "));
+        return OPPORTUNITY.of(opportunity).equals(opportunity);
     }
 
     List<Block> blocks() {
@@ -91,7 +91,8 @@ record SummaryPage(ClusterFacts facts, DocumentText text) {
     private String state(Milestone milestone) {
         Approval approval = facts.milestones().getOrDefault(milestone.phase(), Approval.PENDING);
         if (approval.day() != null) {
-            return text.get("milestone." + approval.state(), text.day(approval.day()));
+            boolean conditional = approval.state() == Approval.State.APPROVED_WITH_CONDITIONS;
+            return text.get(conditional ? "milestone.conditional" : "milestone.approved", text.day(approval.day()));
         }
         if (!approval.pending()) {
             return text.get("milestone.completed");

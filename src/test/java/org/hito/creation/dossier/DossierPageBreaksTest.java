@@ -100,6 +100,30 @@ class DossierPageBreaksTest {
     }
 
     @Test
+    void aNarrowColumnBreaksNeitherItsNumbersNorItsHeading() throws IOException {
+        FormSchema form = TestForms.form(
+                """
+                {'type':'dynamiclist','path':'rows','label':'Lista','components':[
+                  {'type':'textfield','key':'name','label':'Cifra'},
+                  {'type':'number','key':'value','label':'Valor'},
+                  {'type':'number','key':'amount','label':'Monto'},
+                  {'type':'textfield','key':'source','label':'Fuente'},
+                  {'type':'textfield','key':'unit','label':'Unidad'}]}""");
+        ObjectNode data = TestForms.json("{}");
+        data.putArray("rows")
+                .addObject()
+                .put("name", words(12))
+                .put("value", 4)
+                .put("amount", 420_000_000)
+                .put("source", words(7))
+                .put("unit", words(7));
+
+        byte[] pdf = SampleDossiers.pdf(SampleDossiers.submitted(List.of(SampleDossiers.step(form, data))));
+
+        assertThat(PdfText.withinPages(pdf)).contains("Valor", "420.000.000");
+    }
+
+    @Test
     void aMapStaysWithItsHeadingAndShowsTheDesiredStateOnlyIfItDiffers() throws IOException {
         Random random = new Random(4);
         List<DossierView.Section> steps = new ArrayList<>();

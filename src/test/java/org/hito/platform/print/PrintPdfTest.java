@@ -102,6 +102,18 @@ class PrintPdfTest {
         PdfUa.assertConforms(file);
     }
 
+    @Test
+    void aPictureTakesTheColourOfItsDocument() {
+        Drawing.Shape box = Drawing.Shape.filled(Outline.box(0, 0, 9, 9, 0), Ink.BRAND);
+        Drawing drawing = new Drawing(9, 9, "Caja", List.of(new Drawing.Group(List.of(box), List.of())));
+
+        PrintDocument document = new PrintDocument(
+                "Cacao", "", null, List.of(new Block.Picture(drawing)), FOOTER, "#8a1538", Locale.ROOT, Instant.EPOCH);
+
+        assertThat(DrawingSvg.of(((Block.Picture) document.blocks().get(0)).drawing()))
+                .contains("fill=\"#8a1538\"");
+    }
+
     private static Block.Row row(int number, int inCell, int inDetail) {
         return new Block.Row(
                 List.of("inicio" + number + ". " + words(inCell), "12"),

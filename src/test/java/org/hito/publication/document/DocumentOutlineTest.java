@@ -119,6 +119,29 @@ class DocumentOutlineTest {
     }
 
     @Test
+    void aPhaseFromBeforeTheMoveIsNotAttributedToTheCouncil() {
+        Approval imported = new Approval(Approval.State.IMPORTED, LocalDate.of(2021, 5, 3));
+
+        assertThat(SPANISH.approval(List.of(imported, Approval.UNSTATED)))
+                .isEqualTo("Fase cumplida el 3 de mayo de 2021, según el registro de la iniciativa");
+    }
+
+    @Test
+    void aCurrencyWithoutATotalIsNamed() {
+        answer(SECURE_RESOURCES, APPROVED, Map.of());
+
+        assertThat(all(Block.Paragraph.class).map(Block.Paragraph::text))
+                .anyMatch(it -> it.endsWith(
+                        "No se incluyen los aportes en dólares, porque provienen de una sola organización."));
+    }
+
+    @Test
+    void anExcerptKeepsItsLinesAndCountsTheRoomThatTheyTake() {
+        assertThat(new Excerpt(250).of("Dos:\n• uno\n• dos")).isEqualTo("Dos:\n• uno\n• dos");
+        assertThat(new Excerpt(250).of("• a\n".repeat(9))).isEqualTo("• a\n• a\n• a […]");
+    }
+
+    @Test
     void answersToAReleasedFormKeepTheirUnits() {
         answer(CHARACTERISE_CLUSTER, APPROVED, Map.of("sales", 5_400_000, "exports", 320));
 
@@ -231,7 +254,9 @@ class DocumentOutlineTest {
                 null,
                 null,
                 Approval.UNSTATED,
-                List.of(new PledgedTotal(BigDecimal.valueOf(1_250_000_000), "COP", 2026)),
+                List.of(
+                        new PledgedTotal(BigDecimal.valueOf(1_250_000_000), "COP", 2026),
+                        new PledgedTotal(null, "USD", 2026)),
                 TODAY);
         return new DocumentOutline(facts, SPANISH, new MapDrawings(MESSAGES)).blocks();
     }

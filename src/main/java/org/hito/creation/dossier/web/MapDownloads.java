@@ -8,6 +8,7 @@ import org.hito.creation.map.MapDrawing;
 import org.hito.creation.map.MapDrawings;
 import org.hito.creation.map.MapState;
 import org.hito.initiative.Initiative;
+import org.hito.platform.CommunityProfile;
 import org.hito.platform.EnumParser;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
@@ -30,11 +31,13 @@ class MapDownloads {
 
     private final VisibleDossiers dossiers;
     private final MapDrawings drawings;
+    private final CommunityProfile community;
     private final MessageSource messages;
 
-    MapDownloads(VisibleDossiers dossiers, MapDrawings drawings, MessageSource messages) {
+    MapDownloads(VisibleDossiers dossiers, MapDrawings drawings, CommunityProfile community, MessageSource messages) {
         this.dossiers = dossiers;
         this.drawings = drawings;
+        this.community = community;
         this.messages = messages;
     }
 
@@ -63,7 +66,9 @@ class MapDownloads {
                         message("creation.map.title"),
                         message("creation.map.view." + state),
                         extension);
-        return new GeneratedFile(name, type).download(writer.apply(map.drawing()));
+        return new GeneratedFile(name, type)
+                .download(
+                        writer.apply(map.drawing().withBrand(community.onPaper().hex())));
     }
 
     private String message(String key) {
