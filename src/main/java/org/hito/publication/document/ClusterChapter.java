@@ -51,7 +51,7 @@ record ClusterChapter(ClusterFacts facts, DocumentText text) {
         List<Answers> figures = answers.rows("regionalFigures");
         Section section = Section.of(text, "background", answers.approval()).prose(answers.text("regionHistory"));
         if (!section.isEmpty()) {
-            section.label(text.get("background.today"));
+            section.label(text.present("background.today", answers.approval(), facts.today()));
         }
         List<String> sources =
                 answers.column("regionalFigures", "source").stream().distinct().toList();
@@ -76,7 +76,8 @@ record ClusterChapter(ClusterFacts facts, DocumentText text) {
                 .toList();
         return Section.of(text, "size", answers.data().isEmpty() ? size.approval() : answers.approval())
                 .figures(size.figures())
-                .note(((sizes.isEmpty() ? "" : text.get("size.firms", text.list(sizes))) + " " + size.source()).strip())
+                .note(sizes.isEmpty() ? "" : text.get("size.firms", text.list(sizes)))
+                .note(size.source().isEmpty() ? "" : text.get("source", size.source()))
                 .prose(answers.text("economicReading"))
                 .label(text.get("size.business"))
                 .prose(answers.text("businessReading"))

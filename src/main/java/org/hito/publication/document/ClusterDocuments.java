@@ -3,6 +3,7 @@ package org.hito.publication.document;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hito.creation.map.MapDrawings;
 import org.hito.identity.community.Logos;
@@ -19,6 +20,9 @@ import org.springframework.stereotype.Component;
 /** Builds the cluster's document from what the current user may read. */
 @Component
 public class ClusterDocuments {
+
+    /** An installation without a public address has one that no reader can open. */
+    private static final Pattern LOCAL_ADDRESS = Pattern.compile("https?://(localhost|127\\.0\\.0\\.1)[:/]");
 
     private final ClusterFactsLoader loader;
     private final MapDrawings maps;
@@ -72,7 +76,8 @@ public class ClusterDocuments {
         Initiative initiative = facts.initiative();
         String issued = text.get("imprint.issued", community.name(), text.day(facts.today()), initiative.reference());
         String page = publicUrl.of("/public/initiatives/" + initiative.id());
-        boolean reachable = facts.published() != null && !page.startsWith(PublicUrl.DEFAULT);
+        boolean reachable =
+                facts.published() != null && !LOCAL_ADDRESS.matcher(page).lookingAt();
         return Stream.of(
                 new Block.Paragraph(Block.Style.LABEL, text.get("imprint")),
                 new Block.Paragraph(

@@ -12,8 +12,8 @@ import org.hito.platform.print.Block;
 /**
  * The figures that say how large a cluster is: those of its study in phase II, or else the first estimates of phase I.
  *
- * @param figures the most telling ones first
- * @param source their year and source as a sentence, or empty
+ * @param figures the most telling ones first, each with its year
+ * @param source empty if none was given
  */
 record ClusterSize(List<Block.Figure> figures, String source, Approval approval) {
 
@@ -22,47 +22,45 @@ record ClusterSize(List<Block.Figure> figures, String source, Approval approval)
 
     static ClusterSize of(ClusterFacts facts, DocumentText text) {
         Answers study = facts.of(CHARACTERISE_CLUSTER);
-        List<Block.Figure> studied = present(Stream.of(
-                count(text, "firms", firms(study)),
-                count(text, "jobs", study.number("jobs")),
-                money(text, study, "yearlySales"),
-                money(text, study, "yearlyExports"),
-                study.number("gdpShare").map(it -> new Block.Figure(text.percent(it), "", text.get("figure.gdpShare"))),
-                money(text, study, "addedValue")));
+        Optional<BigDecimal> firms =
+                FIRMS.stream().flatMap(it -> study.number(it).stream()).reduce(BigDecimal::add);
+        List<Block.Figure> studied = dated(
+                text,
+                study.text("dataYear"),
+                Stream.of(
+                        count(text, "firms", firms),
+                        count(text, "jobs", study.number("jobs")),
+                        money(text, study, "yearlySales"),
+                        money(text, study, "yearlyExports"),
+                        study.number("gdpShare").map(it -> text.measure(it, "%", text.get("figure.gdpShare"))),
+                        money(text, study, "addedValue")));
         if (!studied.isEmpty()) {
-            return new ClusterSize(
-                    studied, source(text, study.text("dataSource"), study.text("dataYear")), study.approval());
+            return new ClusterSize(studied, study.text("dataSource"), study.approval());
         }
         Answers first = facts.of(ASSESS_ENVIRONMENT);
-        List<Block.Figure> estimated = present(Stream.of(
-                count(text, "firms", first.number("firmCount")),
-                count(text, "jobs", first.number("jobCount")),
-                money(text, first, "yearlySales")));
-        return new ClusterSize(
-                estimated,
-                estimated.isEmpty() ? "" : source(text, first.text("figuresSource"), first.text("figuresYear")),
-                first.approval());
-    }
-
-    static Optional<BigDecimal> firms(Answers study) {
-        return FIRMS.stream().flatMap(it -> study.number(it).stream()).reduce(BigDecimal::add);
+        List<Block.Figure> estimated = dated(
+                text,
+                first.text("figuresYear"),
+                Stream.of(
+                        count(text, "firms", first.number("firmCount")),
+                        count(text, "jobs", first.number("jobCount")),
+                        money(text, first, "yearlySales")));
+        return new ClusterSize(estimated, estimated.isEmpty() ? "" : first.text("figuresSource"), first.approval());
     }
 
     private static Optional<Block.Figure> count(DocumentText text, String key, Optional<BigDecimal> count) {
-        return count.map(it -> new Block.Figure(text.number(it), "", text.get("figure." + key)));
+        return count.map(it -> text.measure(it, "", text.get("figure." + key)));
     }
 
     private static Optional<Block.Figure> money(DocumentText text, Answers answers, String key) {
         return answers.number(key).map(it -> text.money(it, answers.currency(key), text.get("figure." + key)));
     }
 
-    private static List<Block.Figure> present(Stream<Optional<Block.Figure>> figures) {
-        return figures.flatMap(Optional::stream).toList();
-    }
-
-    private static String source(DocumentText text, String source, String year) {
-        return ((year.isEmpty() ? "" : text.get("size.year", year)) + " "
-                        + (source.isEmpty() ? "" : text.get("source", source)))
-                .strip();
+    private static List<Block.Figure> dated(DocumentText text, String year, Stream<Optional<Block.Figure>> figures) {
+        return figures.flatMap(Optional::stream)
+                .map(it -> year.isEmpty()
+                        ? it
+                        : new Block.Figure(it.value(), it.unit(), text.get("figure.in", it.label(), year)))
+                .toList();
     }
 }

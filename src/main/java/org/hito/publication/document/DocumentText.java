@@ -26,6 +26,13 @@ record DocumentText(MessageSource messages, Locale locale) {
         return shared(PREFIX + key, arguments);
     }
 
+    /** A heading about the present, or its variant with a year if the answers below it were approved in an earlier one. */
+    String present(String key, Approval approval, LocalDate today) {
+        return approval.day() != null && approval.day().getYear() < today.getYear()
+                ? get(key + ".then", String.valueOf(approval.day().getYear()))
+                : get(key);
+    }
+
     /** A text that other pages use too, by its whole key. */
     String shared(String key, Object... arguments) {
         return messages.getMessage(key, arguments, locale);
@@ -39,10 +46,16 @@ record DocumentText(MessageSource messages, Locale locale) {
 
     /** "900 personas", or "74 millones de dólares" if the unit is the code of a currency. */
     String measure(BigDecimal value, String unit) {
+        return line(measure(value, unit, ""));
+    }
+
+    Block.Figure measure(BigDecimal value, String unit, String label) {
         if (!currency(unit).equals(unit)) {
-            return money(value, unit);
+            return money(value, unit, label);
         }
-        return unit.equals("%") ? percent(value) : (number(value) + " " + unit).strip();
+        return unit.equals("%")
+                ? new Block.Figure(percent(value), "", label)
+                : new Block.Figure(number(value), unit, label);
     }
 
     String percent(BigDecimal value) {
@@ -65,8 +78,11 @@ record DocumentText(MessageSource messages, Locale locale) {
     }
 
     String money(BigDecimal amount, String currency) {
-        Block.Figure figure = money(amount, currency, "");
-        return figure.value() + " " + figure.unit();
+        return line(money(amount, currency, ""));
+    }
+
+    private static String line(Block.Figure figure) {
+        return (figure.value() + " " + figure.unit()).strip();
     }
 
     /** The name of a currency, or else the code as it is. */

@@ -16,7 +16,7 @@ record Excerpt(int length) {
         int room = length;
         for (String line : text.lines().filter(it -> !it.isBlank()).toList()) {
             if (line.length() > room) {
-                if (room > LINE_BREAK) {
+                if (kept.isEmpty() || room > LINE_BREAK) {
                     kept.add(start(line, room));
                 }
                 return String.join("\n", kept) + MORE;

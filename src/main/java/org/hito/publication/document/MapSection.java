@@ -19,8 +19,9 @@ record MapSection(ClusterFacts facts, DocumentText text, MapDrawings maps) {
         Answers answers = facts.of(MAP_CLUSTER);
         Optional<MapDrawing> today = maps.of(answers.data(), MapState.AS_IS);
         return Section.of(text, "map", answers.approval())
+                .label(text.shared("creation.map.components"))
                 .add(components(answers.rows("components")))
-                .label(text.get("map.today"))
+                .label(present("map.today"))
                 .add(picture(today))
                 .note(String.join("\n", today.map(MapDrawing::undrawn).orElse(List.of())))
                 .prose(answers.text("asIs"))
@@ -39,8 +40,12 @@ record MapSection(ClusterFacts facts, DocumentText text, MapDrawings maps) {
                 .column("from", 33, it -> it.text("from"))
                 .column("to", 35, it -> it.text("to"))
                 .column("flow", 18, it -> it.choice("nature"))
-                .column("strength", 15, this::strength)
+                .titled(present("column.strength"), 15, this::strength)
                 .build();
+    }
+
+    private String present(String key) {
+        return text.present(key, facts.of(MAP_CLUSTER).approval(), facts.today());
     }
 
     /** In the words of the map's legend. */
@@ -70,7 +75,7 @@ record MapSection(ClusterFacts facts, DocumentText text, MapDrawings maps) {
                 .toList();
         return new TableBuilder<>(text, zones)
                 .column("zone", 16, it -> text.shared("creation.map." + it))
-                .column("existing", 44, it -> names(components, it, false))
+                .titled(present("column.existing"), 44, it -> names(components, it, false))
                 .column("missing", 40, it -> names(components, it, true))
                 .build();
     }

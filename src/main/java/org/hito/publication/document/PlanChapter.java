@@ -110,15 +110,15 @@ record PlanChapter(ClusterFacts facts, DocumentText text) {
         figures.addAll(pledged);
         return Section.of(text, "resources", year == null ? answers.approval() : facts.planApproval())
                 .figures(figures)
-                .note(pledged.isEmpty() ? "" : text.get("resources.on", text.day(facts.today())) + withheld());
+                .note(pledged.isEmpty() ? "" : text.get("resources.on", text.day(facts.today())) + limitation());
     }
 
-    /** Names the currencies that have no total, so that nobody takes the others for everything. */
-    private String withheld() {
-        List<String> currencies = facts.pledged().stream()
-                .filter(it -> it.amount() == null)
+    /** If a currency has no total, nobody must take the others for everything. */
+    private String limitation() {
+        List<String> shown = facts.pledged().stream()
+                .filter(it -> it.amount() != null)
                 .map(it -> text.currency(it.currency()))
                 .toList();
-        return currencies.isEmpty() ? "" : " " + text.get("resources.withheld", text.list(currencies));
+        return shown.size() == facts.pledged().size() ? "" : " " + text.get("resources.only", text.list(shown));
     }
 }

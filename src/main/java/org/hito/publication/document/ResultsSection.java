@@ -1,6 +1,9 @@
 package org.hito.publication.document;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.hito.platform.print.Block;
 import org.hito.publication.page.PublicIndicator;
 import org.hito.publication.page.PublicPage;
 import org.hito.results.indicator.IndicatorSubject;
@@ -8,6 +11,25 @@ import org.jspecify.annotations.Nullable;
 
 /** The measured indicators. Only those of the approved public page appear, because somebody decided that they may be known. */
 record ResultsSection(ClusterFacts facts, DocumentText text) {
+
+    private static final int HEADLINES = 3;
+    private static final Excerpt NAME = new Excerpt(50);
+
+    /** The latest values of the first indicators, each with the value from which it started. */
+    List<Block.Figure> headlines() {
+        return Stream.ofNullable(facts.published())
+                .flatMap(it -> it.figures().indicators().stream())
+                .limit(HEADLINES)
+                .map(it -> text.measure(
+                        it.last().value().stripTrailingZeros(),
+                        it.unit(),
+                        text.get(
+                                "figure.result",
+                                NAME.of(it.name()),
+                                String.valueOf(it.last().on().getYear()),
+                                text.measure(it.baseline().value().stripTrailingZeros(), it.unit()))))
+                .toList();
+    }
 
     Section section() {
         PublicPage page = facts.published();

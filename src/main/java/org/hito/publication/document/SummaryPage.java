@@ -20,7 +20,7 @@ record SummaryPage(ClusterFacts facts, DocumentText text) {
     private static final Excerpt OPPORTUNITY = new Excerpt(640);
 
     private static final Excerpt VISION = new Excerpt(250);
-    private static final Excerpt SOURCE = new Excerpt(120);
+    private static final Excerpt SOURCE = new Excerpt(100);
     private static final int FIGURES = 6;
 
     private record Event(String name, String date) {}
@@ -42,7 +42,7 @@ record SummaryPage(ClusterFacts facts, DocumentText text) {
                 .label(marked(
                         text.get("summary.figures"), size.figures().isEmpty() ? Approval.UNSTATED : size.approval()))
                 .figures(figures(size))
-                .note(SOURCE.of(size.source()))
+                .note(size.source().isEmpty() ? "" : text.get("summary.source", SOURCE.of(size.source())))
                 .label(text.get("summary.milestones"))
                 .add(milestones());
         return Stream.concat(Stream.of(page.heading(1, "", false)), page.blocks().stream())
@@ -53,9 +53,9 @@ record SummaryPage(ClusterFacts facts, DocumentText text) {
         return approval.pending() ? text.get("summary.not-approved", label) : label;
     }
 
-    /** The size of the cluster, and then that of its initiative. */
+    /** The size of the cluster, and then what its initiative has achieved or, until that is published, who and what it has. */
     private List<Block.Figure> figures(ClusterSize size) {
-        List<Block.Figure> own = new ArrayList<>();
+        List<Block.Figure> own = new ArrayList<>(new ResultsSection(facts, text).headlines());
         int participants = facts.participants().stream()
                 .mapToInt(PublicMetrics.Participants::count)
                 .sum();
@@ -64,7 +64,9 @@ record SummaryPage(ClusterFacts facts, DocumentText text) {
                     text.number(BigDecimal.valueOf(participants)), "", text.get("figure.participants")));
         }
         own.addAll(new PlanChapter(facts, text).pledged().stream().limit(1).toList());
-        return Stream.concat(size.figures().stream().limit(FIGURES - own.size()), own.stream())
+        int room = FIGURES - Math.min(own.size(), FIGURES / 2);
+        return Stream.concat(size.figures().stream().limit(room), own.stream())
+                .limit(FIGURES)
                 .toList();
     }
 

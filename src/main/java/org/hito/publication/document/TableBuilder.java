@@ -23,7 +23,11 @@ final class TableBuilder<R> {
 
     /** @param weight its width in relation to the other columns */
     TableBuilder<R> column(String key, int weight, Function<R, String> value) {
-        return add(new Field<>(text.get("column." + key), weight, false, value));
+        return titled(text.get("column." + key), weight, value);
+    }
+
+    TableBuilder<R> titled(String heading, int weight, Function<R, String> value) {
+        return add(new Field<>(heading, weight, false, value));
     }
 
     TableBuilder<R> numbers(String key, int weight, Function<R, Optional<String>> value) {

@@ -3,8 +3,15 @@ package org.hito.publication.document;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.IntStream;
+import javax.imageio.ImageIO;
+import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.rendering.PDFRenderer;
+import org.apache.pdfbox.text.PDFTextStripper;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.RunningYear;
 import org.hito.operation.year.RunningYears;
@@ -17,6 +24,7 @@ import org.hito.testing.Depth;
 import org.hito.testing.PdfUa;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -87,7 +95,31 @@ class DemonstrationDocumentTest {
                         .map(YearAction::owner)
                         .filter(owner -> !named.contains(owner))
                         .toList())
-                .doesNotContain("Aún sin aprobación"));
+                .doesNotContain("Aún sin aprobación", "localhost"));
+    }
+
+    /** With {@code -Ddocs.write=true} it takes the README's pictures of these pages again. */
+    @ParameterizedTest
+    @CsvSource({"Hitos de la iniciativa, document-summary.png", "El cluster que queremos, document-map.png"})
+    void thePagesThatTheReadmeShowsExist(String heading, String picture) throws IOException {
+        byte[] file =
+                reader("director", jdbc.sql(ENERGY).query(UUID.class).single()).file(200, "pdf");
+        try (PDDocument pdf = Loader.loadPDF(file)) {
+            PDFTextStripper text = new PDFTextStripper();
+            text.setPageEnd("\f");
+            List<String> all = List.of(text.getText(pdf).split("\f", -1));
+            int[] found = IntStream.range(0, all.size())
+                    .filter(it -> all.get(it).contains(heading))
+                    .toArray();
+
+            assertThat(found).hasSize(1);
+            if (Boolean.getBoolean("docs.write")) {
+                ImageIO.write(
+                        new PDFRenderer(pdf).renderImageWithDPI(found[0], 110),
+                        "png",
+                        Path.of("src/docs/img", picture).toFile());
+            }
+        }
     }
 
     private DocumentReader reader(String user, UUID initiative) {

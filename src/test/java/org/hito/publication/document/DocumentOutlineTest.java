@@ -119,6 +119,17 @@ class DocumentOutlineTest {
     }
 
     @Test
+    void findingsOfAnEarlierYearAreNotCalledThePresent() {
+        answer(DESCRIBE_BACKGROUND, APPROVED, Map.of("regionHistory", "Ayer", "currentSituation", "Hoy"));
+        answer(CHARACTERISE_CLUSTER, APPROVED, Map.of("jobs", 900, "dataYear", 2025));
+
+        assertThat(all(Block.Paragraph.class).map(Block.Paragraph::text))
+                .containsSubsequence("Ayer", "Situación en 2026", "Hoy");
+        assertThat(all(Block.Figures.class).flatMap(it -> it.items().stream()))
+                .contains(new Block.Figure("900", "", "Empleos en 2025"));
+    }
+
+    @Test
     void aPhaseFromBeforeTheMoveIsNotAttributedToTheCouncil() {
         Approval imported = new Approval(Approval.State.IMPORTED, LocalDate.of(2021, 5, 3));
 
@@ -127,12 +138,11 @@ class DocumentOutlineTest {
     }
 
     @Test
-    void aCurrencyWithoutATotalIsNamed() {
+    void aTotalThatLacksACurrencySaysSo() {
         answer(SECURE_RESOURCES, APPROVED, Map.of());
 
         assertThat(all(Block.Paragraph.class).map(Block.Paragraph::text))
-                .anyMatch(it -> it.endsWith(
-                        "No se incluyen los aportes en dólares, porque provienen de una sola organización."));
+                .anyMatch(it -> it.endsWith("Solo se incluyen los aportes en pesos."));
     }
 
     @Test
