@@ -19,12 +19,17 @@ public class MapDrawings {
 
     /** Returns nothing if the answers have no component that can be drawn. */
     public Optional<MapDrawing> of(JsonNode answers, MapState state) {
-        return draw(answers, state, null);
+        return draw(answers, state, null, true);
+    }
+
+    /** For a document that names the state in its own words. */
+    public Optional<MapDrawing> untitled(JsonNode answers, MapState state) {
+        return draw(answers, state, null, false);
     }
 
     /** Draws the map with a link on each component. */
     public Optional<MapDrawing> of(JsonNode answers, MapState state, MapFocus focus) {
-        return draw(answers, state, focus);
+        return draw(answers, state, focus, true);
     }
 
     /** The desired state for a template, or null if there is nothing to draw. */
@@ -32,11 +37,11 @@ public class MapDrawings {
         return of(answers, MapState.SHOULD_BE).orElse(null);
     }
 
-    private Optional<MapDrawing> draw(JsonNode answers, MapState state, @Nullable MapFocus focus) {
+    private Optional<MapDrawing> draw(JsonNode answers, MapState state, @Nullable MapFocus focus, boolean titled) {
         MapTexts texts = new MapTexts(messages, LocaleContextHolder.getLocale());
         return MapLayout.of(answers)
                 .map(layout -> new MapDrawing(
-                        new MapPainter(layout, state, texts).paint(focus),
+                        new MapPainter(layout, state, texts, titled).paint(focus),
                         layout.omissions().stream()
                                 .map(it ->
                                         texts.message(it.key(), it.arguments().toArray()))

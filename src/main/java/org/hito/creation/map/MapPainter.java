@@ -13,15 +13,21 @@ import org.hito.platform.print.Lettering;
 import org.hito.platform.print.Outline;
 import org.jspecify.annotations.Nullable;
 
-/** Turns a layout into the drawing of one state. */
-record MapPainter(MapLayout layout, MapState state, MapTexts texts) {
+/**
+ * Turns a layout into the drawing of one state.
+ *
+ * @param titled whether the drawing names its state
+ */
+record MapPainter(MapLayout layout, MapState state, MapTexts texts, boolean titled) {
 
     private static final Lettering HEADING = new Lettering(10.5, true);
     private static final double HEADING_BASELINE = 16;
 
     Drawing paint(@Nullable MapFocus focus) {
         List<Group> groups = new ArrayList<>();
-        groups.add(title());
+        if (titled) {
+            groups.add(title());
+        }
         layout.placement().zones().forEach(it -> groups.add(zone(it)));
         layout.routes().stream()
                 .sorted(Comparator.comparing(it -> !it.connection().missing()))

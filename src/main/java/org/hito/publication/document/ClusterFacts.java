@@ -35,6 +35,11 @@ record ClusterFacts(
         return steps.containsKey(form) ? steps.get(form) : Answers.none(form);
     }
 
+    /** The number of participating organisations. */
+    int participating() {
+        return participants.stream().mapToInt(PublicMetrics.Participants::count).sum();
+    }
+
     /** Whether the reader can choose between a copy with and without the steps that await approval. */
     boolean partlyApproved() {
         return steps.values().stream()

@@ -22,6 +22,7 @@ record GovernanceChapter(ClusterFacts facts, DocumentText text) {
                 .toList();
         PublicPage page = facts.published();
         return Section.of(text, "participants", Approval.UNSTATED)
+                .label(text.get("participants.total", facts.participating()))
                 .figures(counts)
                 .note(counts.isEmpty() ? "" : text.get("participants.on", text.day(facts.today())))
                 .prose(sentence("participants.named", text.list(page == null ? List.of() : page.organisations())));

@@ -17,7 +17,7 @@ record MapSection(ClusterFacts facts, DocumentText text, MapDrawings maps) {
 
     Section section() {
         Answers answers = facts.of(MAP_CLUSTER);
-        Optional<MapDrawing> today = maps.of(answers.data(), MapState.AS_IS);
+        Optional<MapDrawing> today = maps.untitled(answers.data(), MapState.AS_IS);
         return Section.of(text, "map", answers.approval())
                 .label(text.shared("creation.map.components"))
                 .add(components(answers.rows("components")))
@@ -39,8 +39,8 @@ record MapSection(ClusterFacts facts, DocumentText text, MapDrawings maps) {
                                 .toList())
                 .column("from", 33, it -> it.text("from"))
                 .column("to", 35, it -> it.text("to"))
-                .column("flow", 18, it -> it.choice("nature"))
-                .titled(present("column.strength"), 15, this::strength)
+                .column("flow", 17, it -> it.choice("nature"))
+                .titled(present("column.strength"), 17, this::strength)
                 .build();
     }
 
@@ -63,7 +63,8 @@ record MapSection(ClusterFacts facts, DocumentText text, MapDrawings maps) {
                 || answers.rows("links").stream()
                         .anyMatch(it -> it.text("strength").equals("NONE"));
         return Section.of(text, "map", answers.approval())
-                .add(picture(hasGaps ? maps.of(answers.data(), MapState.SHOULD_BE) : Optional.empty()))
+                .add(picture(hasGaps ? maps.untitled(answers.data(), MapState.SHOULD_BE) : Optional.empty()))
+                .note(hasGaps ? text.get("map.desired.note") : "")
                 .prose(answers.text("shouldBe"))
                 .blocks();
     }

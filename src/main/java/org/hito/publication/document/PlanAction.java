@@ -24,7 +24,11 @@ record PlanAction(
         String target,
         String status) {
 
-    /** @param status null if the action was dropped after the approval */
+    /**
+     * An annual plan sets no targets, without which a baseline says little.
+     *
+     * @param status null if the action was dropped after the approval
+     */
     static PlanAction of(YearAction action, @Nullable ActionStatus status, DocumentText text) {
         return new PlanAction(
                 action.name(),
@@ -32,7 +36,7 @@ record PlanAction(
                 action.start(),
                 action.end(),
                 Objects.requireNonNullElse(action.indicator(), ""),
-                action.baseline() == null ? "" : text.number(action.baseline().stripTrailingZeros()),
+                "",
                 "",
                 text.get("status." + (status == null ? "DROPPED" : status)));
     }
@@ -50,11 +54,6 @@ record PlanAction(
                 measured.apply("baseline"),
                 measured.apply("target"),
                 "");
-    }
-
-    /** The indicator with its baseline, for a plan that sets no targets. */
-    String measuredBy(DocumentText text) {
-        return indicator.isEmpty() || baseline.isEmpty() ? indicator : text.get("indicator.from", indicator, baseline);
     }
 
     /** "mar 2027 – jun 2027" */

@@ -34,7 +34,7 @@ record PlanChapter(ClusterFacts facts, DocumentText text) {
                                 .column("deliverable", 29, PlanAction::deliverable)
                                 .column("period", 21, it -> it.period(text))
                                 .column("state", 13, PlanAction::status)
-                                .detail("indicator", it -> hasTargets ? "" : it.measuredBy(text))
+                                .detail("indicator", it -> hasTargets ? "" : it.indicator())
                                 .build())
                         .note(running ? text.get("actions.on", text.day(facts.today())) : ""),
                 Section.of(text, "schedule", plan.approval()).add(new ScheduleChart(text).pictures(actions)),

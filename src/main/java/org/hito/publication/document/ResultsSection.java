@@ -1,5 +1,6 @@
 package org.hito.publication.document;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -12,13 +13,14 @@ import org.jspecify.annotations.Nullable;
 /** The measured indicators. Only those of the approved public page appear, because somebody decided that they may be known. */
 record ResultsSection(ClusterFacts facts, DocumentText text) {
 
-    private static final int HEADLINES = 3;
+    static final int HEADLINES = 3;
     private static final Excerpt NAME = new Excerpt(50);
 
-    /** The latest values of the first indicators, each with the value from which it started. */
+    /** The latest values of three indicators, those of the whole cluster first, each with the value from which it started. */
     List<Block.Figure> headlines() {
         return Stream.ofNullable(facts.published())
                 .flatMap(it -> it.figures().indicators().stream())
+                .sorted(Comparator.comparing(it -> it.subject() != IndicatorSubject.CLUSTER))
                 .limit(HEADLINES)
                 .map(it -> text.measure(
                         it.last().value().stripTrailingZeros(),

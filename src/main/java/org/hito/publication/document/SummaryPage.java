@@ -11,13 +11,12 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.Milestone;
 import org.hito.initiative.Phase;
 import org.hito.platform.print.Block;
-import org.hito.publication.page.PublicMetrics;
 
 /** The page for a reader who reads no other: the opportunity, the vision, a few figures and the milestones. */
 record SummaryPage(ClusterFacts facts, DocumentText text) {
 
     /** With these lengths the summary fits one page. The chapters have the whole texts. */
-    private static final Excerpt OPPORTUNITY = new Excerpt(640);
+    private static final Excerpt OPPORTUNITY = new Excerpt(600);
 
     private static final Excerpt VISION = new Excerpt(250);
     private static final Excerpt SOURCE = new Excerpt(100);
@@ -34,6 +33,7 @@ record SummaryPage(ClusterFacts facts, DocumentText text) {
         Answers registration = facts.of(REGISTER_INITIATIVE);
         Answers vision = facts.of(DEFINE_VISION);
         ClusterSize size = ClusterSize.of(facts, text);
+        List<Block.Figure> results = new ResultsSection(facts, text).headlines();
         Section page = Section.of(text, "summary", Approval.UNSTATED)
                 .label(marked(text.get("opportunity"), registration.approval()))
                 .prose(OPPORTUNITY.of(registration.text("opportunity")))
@@ -41,8 +41,15 @@ record SummaryPage(ClusterFacts facts, DocumentText text) {
                 .quote(VISION.of(vision.text("vision")))
                 .label(marked(
                         text.get("summary.figures"), size.figures().isEmpty() ? Approval.UNSTATED : size.approval()))
-                .figures(figures(size))
-                .note(size.source().isEmpty() ? "" : text.get("summary.source", SOURCE.of(size.source())))
+                .figures(
+                        results.isEmpty()
+                                ? figures(size)
+                                : figures(size).stream()
+                                        .limit(FIGURES - ResultsSection.HEADLINES)
+                                        .toList())
+                .note(size.source().isEmpty() ? "" : text.get("source", SOURCE.of(size.source())))
+                .label(text.get("results"))
+                .figures(results)
                 .label(text.get("summary.milestones"))
                 .add(milestones());
         return Stream.concat(Stream.of(page.heading(1, "", false)), page.blocks().stream())
@@ -53,20 +60,14 @@ record SummaryPage(ClusterFacts facts, DocumentText text) {
         return approval.pending() ? text.get("summary.not-approved", label) : label;
     }
 
-    /** The size of the cluster, and then what its initiative has achieved or, until that is published, who and what it has. */
+    /** The size of the cluster, and then that of its initiative. */
     private List<Block.Figure> figures(ClusterSize size) {
-        List<Block.Figure> own = new ArrayList<>(new ResultsSection(facts, text).headlines());
-        int participants = facts.participants().stream()
-                .mapToInt(PublicMetrics.Participants::count)
-                .sum();
-        if (participants > 0) {
-            own.add(new Block.Figure(
-                    text.number(BigDecimal.valueOf(participants)), "", text.get("figure.participants")));
+        List<Block.Figure> own = new ArrayList<>();
+        if (facts.participating() > 0) {
+            own.add(text.measure(BigDecimal.valueOf(facts.participating()), "", text.get("figure.participants")));
         }
         own.addAll(new PlanChapter(facts, text).pledged().stream().limit(1).toList());
-        int room = FIGURES - Math.min(own.size(), FIGURES / 2);
-        return Stream.concat(size.figures().stream().limit(room), own.stream())
-                .limit(FIGURES)
+        return Stream.concat(size.figures().stream().limit(FIGURES - own.size()), own.stream())
                 .toList();
     }
 

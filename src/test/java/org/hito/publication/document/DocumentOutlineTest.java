@@ -17,6 +17,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
@@ -31,6 +32,11 @@ import org.hito.platform.print.Block;
 import org.hito.platform.print.Drawing;
 import org.hito.platform.print.PrintDocument;
 import org.hito.platform.print.PrintPdf;
+import org.hito.publication.page.PublicIndicator;
+import org.hito.publication.page.PublicMetrics;
+import org.hito.publication.page.PublicPage;
+import org.hito.results.indicator.Direction;
+import org.hito.results.indicator.IndicatorSubject;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,6 +59,7 @@ class DocumentOutlineTest {
     private static final DocumentText SPANISH = new DocumentText(MESSAGES, Locale.forLanguageTag("es-CO"));
 
     private final Map<AllowedAnswers, Answers> steps = new EnumMap<>(AllowedAnswers.class);
+    private PublicPage published;
 
     @ParameterizedTest
     @CsvSource(
@@ -110,7 +117,7 @@ class DocumentOutlineTest {
         assertThat(all(Block.Heading.class).map(it -> it.text() + ": " + it.note()))
                 .containsExactly(
                         "Resumen: ",
-                        "El cluster: Aprobado por el consejo promotor el 3 de febrero de 2026 (con condiciones) y el 4 de agosto de 2026",
+                        "El cluster: Capítulo aprobado por el consejo promotor el 3 de febrero de 2026 (con condiciones) y el 4 de agosto de 2026",
                         "Propósito y territorio: ",
                         "Antecedentes: ",
                         "Tamaño y empresas: Aún sin aprobación del consejo",
@@ -127,6 +134,16 @@ class DocumentOutlineTest {
                 .containsSubsequence("Ayer", "Situación en 2026", "Hoy");
         assertThat(all(Block.Figures.class).flatMap(it -> it.items().stream()))
                 .contains(new Block.Figure("900", "", "Empleos en 2025"));
+    }
+
+    @Test
+    void aPublishedResultIsInTheSummaryWithItsBaseline() {
+        publish("Exportaciones");
+
+        assertThat(all(Block.Figures.class).findFirst().orElseThrow().items())
+                .contains(new Block.Figure(
+                        "358", "millones de dólares", "Exportaciones en 2027\nPartió de 312 millones de dólares"));
+        assertThat(headings()).containsExactly("Resumen", "El plan", "Resultados");
     }
 
     @Test
@@ -183,6 +200,7 @@ class DocumentOutlineTest {
     void theSummaryOfTheLongestTextsFitsOnePageAndTheChaptersHaveThemWhole() throws IOException {
         String opportunity = "Una oportunidad muy grande. ".repeat(70) + "Fin de la oportunidad.";
         String vision = "Seremos mundialmente conocidos ".repeat(31) + "al final";
+        publish("Proveedores con certificado internacional de calidad vigente");
         answer(REGISTER_INITIATIVE, Approval.PENDING, Map.of("opportunity", opportunity));
         answer(DEFINE_VISION, Approval.PENDING, Map.of("vision", vision));
         answer(SECURE_RESOURCES, Approval.PENDING, Map.of());
@@ -249,6 +267,25 @@ class DocumentOutlineTest {
                 .hasSize(40);
     }
 
+    private void publish(String indicator) {
+        PublicIndicator.Value first =
+                new PublicIndicator.Value(BigDecimal.valueOf(312_000_000), TODAY.minusYears(3), "");
+        PublicIndicator.Value last = new PublicIndicator.Value(BigDecimal.valueOf(358_000_000), TODAY, "");
+        PublicIndicator measured = new PublicIndicator(
+                UUID.randomUUID(),
+                IndicatorSubject.CLUSTER,
+                indicator,
+                "USD",
+                Direction.UP,
+                first,
+                List.of(last),
+                List.of(),
+                false);
+        PublicMetrics figures =
+                new PublicMetrics(List.of(), List.of(), List.of(), List.of(), List.of(measured, measured, measured));
+        published = new PublicPage("Cacao", "", "", "", "", "", "", null, "", TODAY, figures, List.of());
+    }
+
     private void answer(AllowedAnswers form, Approval approval, Map<String, Object> answers) {
         steps.put(
                 form,
@@ -261,7 +298,7 @@ class DocumentOutlineTest {
                 steps,
                 Map.of(),
                 List.of(),
-                null,
+                published,
                 null,
                 Approval.UNSTATED,
                 List.of(

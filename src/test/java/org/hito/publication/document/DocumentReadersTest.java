@@ -55,7 +55,7 @@ class DocumentReadersTest {
         fixture.workOn(stage, "formulate-hypothesis", it -> it.put("hypothesis", HYPOTHESIS));
         assertThat(director.formats("")).hasSize(3).allSatisfy(it -> assertThat(it)
                 .contains(HYPOTHESIS, UNAPPROVED)
-                .doesNotContain("La estrategia", "Aprobado por el consejo"));
+                .doesNotContain("La estrategia", "aprobado por el consejo"));
         assertThat(chair.formats("")).hasSize(3).noneMatch(it -> it.contains(HYPOTHESIS));
 
         fixture.completeAllSteps(stage);
@@ -63,7 +63,7 @@ class DocumentReadersTest {
 
         fixture.council(stage, Vote.APPROVE);
         fixture.workOn(stage, "describe-background", it -> it.put("currentSituation", BACKGROUND));
-        String approved = "Aprobado por el consejo promotor el "
+        String approved = "Capítulo aprobado por el consejo promotor el "
                 + DateTimeFormatter.ofPattern("d 'de' MMMM 'de' y", Locale.forLanguageTag("es"))
                         .format(TestClock.today());
         assertThat(director.formats("")).hasSize(3).allSatisfy(it -> assertThat(it)

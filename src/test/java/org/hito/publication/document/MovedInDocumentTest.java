@@ -42,7 +42,7 @@ class MovedInDocumentTest {
                         "Quiénes participan",
                         "Plan de acción de " + TestClock.today().getYear(),
                         "Cronograma")
-                .doesNotContain("La estrategia", "Aprobado por el consejo"));
+                .doesNotContain("La estrategia", "aprobado por el consejo"));
         PdfUa.assertConforms(reader.file(200, "pdf"));
     }
 }
