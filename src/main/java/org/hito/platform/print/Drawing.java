@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A picture made of shapes and text. All lengths are in points, from the top left corner. Pages show it with the fragments
- * of {@code print/drawing.html}, and {@link DrawingPng} and {@link DrawingSvg} write it as a file.
+ * A picture made of shapes and text. All lengths are in points, from the top left corner. {@code print/drawing.html} shows it on a page and
+ * {@code print/drawing-paper.html} in a PDF. {@link DrawingPng} and {@link DrawingSvg} write it as a file.
  *
  * @param description the text alternative
  * @param groups from back to front; no shape may cover a label

@@ -43,6 +43,11 @@ public record PrintDocument(
      */
     public record Cover(String logo, String owner, String kind, List<String> facts) {}
 
+    /** Whether its first chapter starts a page, as in a long document. */
+    public boolean opensWithNewPage() {
+        return contents().stream().limit(1).anyMatch(Block.Heading::newPage);
+    }
+
     /** The headings that {@link Block.Contents} lists. */
     public List<Block.Heading> contents() {
         return blocks.stream()

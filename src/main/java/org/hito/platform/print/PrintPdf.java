@@ -27,7 +27,7 @@ public class PrintPdf {
     public byte[] of(PrintDocument document) {
         String identity = document.footer() + document.language() + document.at();
         return printer.print(new PdfSheet(
-                "print/paper",
+                "print/document-paper",
                 Map.of("document", document, "pattern", PATTERN),
                 document.language(),
                 UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8)),

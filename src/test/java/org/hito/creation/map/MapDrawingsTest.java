@@ -147,7 +147,7 @@ class MapDrawingsTest {
                 <html lang="es"><head><title>Mapa</title><meta name="subject" content="Mapa"/>
                 <style>@page { size: letter; margin: 76pt 56pt; } body { font-family: 'Figtree'; margin: 0; }</style></head>
                 <body><h1 style="height: 400pt; font-weight: 600">Cacao</h1>
-                <div th:replace="~{print/drawing :: paper(${drawing})}"></div><p>Fin</p></body></html>
+                <div th:replace="~{print/drawing-paper :: paper(${drawing})}"></div><p>Fin</p></body></html>
                 """;
         PdfSheet sheet = new PdfSheet(page, Map.of("drawing", drawing), Locale.ROOT, new UUID(0, 1), Instant.EPOCH);
         return new PdfPrinter(templates).print(sheet);

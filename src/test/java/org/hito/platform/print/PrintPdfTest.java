@@ -103,6 +103,23 @@ class PrintPdfTest {
     }
 
     @Test
+    void aChapterOfALongDocumentStartsAPageUnlessThePageBeforeIsMostlyEmpty() throws IOException {
+        List<Block> blocks = List.of(
+                new Block.Contents("Contenido"),
+                new Block.Heading(1, "a", "Primero", "", true),
+                new Block.Paragraph(Block.Style.BODY, words(10)),
+                new Block.Heading(1, "b", "Segundo", "", false),
+                new Block.Paragraph(Block.Style.BODY, words(230)),
+                new Block.Heading(1, "c", "Tercero", "", false),
+                new Block.Paragraph(Block.Style.BODY, words(10)));
+
+        List<String> pages = pages(pdf.of(document(null, blocks)));
+
+        assertThat(pages.get(pages.size() - 2)).startsWith("Primero").contains("Segundo");
+        assertThat(pages.get(pages.size() - 1)).startsWith("Tercero");
+    }
+
+    @Test
     void aPictureTakesTheColourOfItsDocument() {
         Drawing.Shape box = Drawing.Shape.filled(Outline.box(0, 0, 9, 9, 0), Ink.BRAND);
         Drawing drawing = new Drawing(9, 9, "Caja", List.of(new Drawing.Group(List.of(box), List.of())));
