@@ -16,8 +16,10 @@ document.addEventListener("change", async (event) => {
     body: new URLSearchParams([...new FormData(form)].filter(([, value]) => !(value instanceof File))),
     headers: { ...csrf(), "HX-Request": "true" },
   });
+  // An unread body keeps its connection, and a newer change can arrive while it is read.
+  const html = await answer.text();
   if (answer.ok && turn === running) {
-    swapParts(form, parsed(await answer.text()));
+    swapParts(form, parsed(html));
   }
 });
 
