@@ -12,6 +12,7 @@
             "council :: session",
             "creation :: dossier",
             "creation :: phase",
+            "creation :: revision",
             "dashboard :: status",
             "document",
             "finance :: contribution",

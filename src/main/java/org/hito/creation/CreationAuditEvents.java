@@ -23,6 +23,15 @@ public final class CreationAuditEvents {
     public static final String PHASE_ENTERED = "initiative.phase-entered";
     public static final String PHASE_LEFT = "initiative.phase-left";
     public static final String REMARKS_ANSWERED = "initiative.remarks-answered";
+    public static final String REVISION_APPROVED = "initiative.revision-approved";
+    public static final String REVISION_DISCARDED = "initiative.revision-discarded";
+    public static final String REVISION_ENDED = "initiative.revision-ended";
+    public static final String REVISION_OPENED = "initiative.revision-opened";
+    public static final String REVISION_RECALLED = "initiative.revision-recalled";
+    public static final String REVISION_REJECTED = "initiative.revision-rejected";
+    public static final String REVISION_RETURNED = "initiative.revision-returned";
+    public static final String REVISION_STEPS_CHOSEN = "initiative.revision-steps-chosen";
+    public static final String REVISION_SUBMITTED = "initiative.revision-submitted";
     public static final String STUDY_ATTACHED = "initiative.study-attached";
 
     private CreationAuditEvents() {}

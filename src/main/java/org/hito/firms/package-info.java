@@ -35,6 +35,7 @@
             "spreadsheet :: value",
             "workflow :: deadline",
             "workflow :: engine",
+            "workflow :: prefill",
             "workflow :: task",
             "workflow :: teamwork"
         })

@@ -363,6 +363,11 @@ public class Initiative {
         return milestones.get(of.ordinal());
     }
 
+    /** False before milestone 2 is approved, and while it is reopened. */
+    public boolean hasApprovedStrategy() {
+        return milestone(Phase.STRATEGY).status().approved();
+    }
+
     /**
      * Whether the current phase is past its planned date and its milestone is not yet approved. An initiative on hold is
      * never late.

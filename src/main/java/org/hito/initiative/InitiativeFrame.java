@@ -34,7 +34,8 @@ public record InitiativeFrame(
         @Nullable LocalDate endedOn,
         boolean closing,
         Sight sight,
-        InitiativeMenu menu) {
+        InitiativeMenu menu,
+        boolean hasApprovedStrategy) {
 
     public String path() {
         return "/initiatives/" + id;

@@ -79,7 +79,8 @@ public class InitiativeFrames {
                 new InitiativeMenu(
                         pages.obtain(),
                         new SectionPage.Reader(initiative, sight, recused),
-                        paths -> records.listsWithRecords(initiative.id(), paths)));
+                        paths -> records.listsWithRecords(initiative.id(), paths)),
+                initiative.hasApprovedStrategy());
     }
 
     private static String name(Map<UUID, PersonView> people, UUID person) {

@@ -10,6 +10,7 @@
             "creation :: dossier",
             "creation :: map",
             "creation :: phase",
+            "creation :: revision",
             "finance :: totals",
             "form",
             "identity",
@@ -25,7 +26,8 @@
             "results :: reading",
             "workflow :: engine",
             "workflow :: prefill",
-            "workflow :: task"
+            "workflow :: task",
+            "workflow :: teamwork"
         })
 @Tables(owned = {"publication_*"})
 @ApiTag(ApiSubject.PUBLICATION)

@@ -1,5 +1,6 @@
 package org.hito.request;
 
+import java.io.File;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.Collection;
@@ -9,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
@@ -19,7 +19,6 @@ import org.hito.council.item.Item;
 import org.hito.council.round.FinalDecisions;
 import org.hito.document.DocumentView;
 import org.hito.document.FrozenFileReferences;
-import org.hito.form.FormValue;
 import org.hito.platform.Rows;
 import org.hito.platform.Sha256;
 import org.hito.workflow.task.DoneStep;
@@ -157,16 +156,7 @@ class RequestDocuments implements FrozenDocuments, FrozenDocumentRenderer, Froze
                         null,
                         "request/steps :: steps",
                         steps,
-                        steps.stream().flatMap(it -> files(it.values())).toList()));
-    }
-
-    private static Stream<File> files(List<FormValue> values) {
-        return values.stream().flatMap(value -> Stream.of(
-                        value.documents().stream()
-                                .map(it -> new File(UUID.fromString(it.id()), it.name(), value.label())),
-                        files(value.inside()),
-                        value.rows().stream().flatMap(RequestDocuments::files))
-                .flatMap(it -> it));
+                        steps.stream().flatMap(it -> File.in(it.values())).toList()));
     }
 
     /** The request has moved on, so a second vote would change nothing. */

@@ -3,6 +3,7 @@ package org.hito.briefing.brief;
 import java.util.List;
 import org.hito.council.comparison.NamedStep;
 import org.hito.council.comparison.ValueDifference;
+import org.hito.creation.revision.RevisionChanges;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,8 +14,13 @@ import org.jspecify.annotations.Nullable;
  * @param followUp the remarks and conditions of the previous decision, in full
  * @param changes the differences from the previous submission, except those that stand with a remark;
  *     null if there is none to compare with
+ * @param revision what a revision changes in the strategy; null for other matters
  */
-public record Brief(List<Section> summary, List<Section> followUp, @Nullable List<ValueDifference> changes) {
+public record Brief(
+        List<Section> summary,
+        List<Section> followUp,
+        @Nullable List<ValueDifference> changes,
+        @Nullable RevisionChanges revision) {
 
     /** @param warning whether it is highlighted */
     public record Section(String title, List<Line> lines, boolean warning) {

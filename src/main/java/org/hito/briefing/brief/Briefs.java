@@ -21,6 +21,7 @@ import org.hito.council.advisory.OutdatedOpinions;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.round.RoundList;
+import org.hito.creation.revision.RevisionComparison;
 import org.hito.dashboard.status.Health;
 import org.hito.dashboard.status.InitiativeHealth;
 import org.hito.finance.totals.FundingPeriod;
@@ -49,6 +50,7 @@ public class Briefs {
     private final OutdatedOpinions outdatedOpinions;
     private final FundingPeriods funding;
     private final MatterComparison comparison;
+    private final RevisionComparison revisions;
 
     Briefs(
             List<SubmissionReader> readers,
@@ -59,7 +61,8 @@ public class Briefs {
             BriefTexts texts,
             OutdatedOpinions outdatedOpinions,
             FundingPeriods funding,
-            MatterComparison comparison) {
+            MatterComparison comparison,
+            RevisionComparison revisions) {
         this.readers = readers;
         this.rounds = rounds;
         this.health = health;
@@ -69,6 +72,7 @@ public class Briefs {
         this.outdatedOpinions = outdatedOpinions;
         this.funding = funding;
         this.comparison = comparison;
+        this.revisions = revisions;
     }
 
     /** The caller has checked that the user sees the item and is not recused from it. */
@@ -127,7 +131,8 @@ public class Briefs {
         return new Brief(
                 filled(summary),
                 filled(previousDecisionSections.of(item, previous)),
-                previous == null ? null : previous.changes());
+                previous == null ? null : previous.changes(),
+                revisions.of(item).orElse(null));
     }
 
     private Optional<Facts> facts(Item item, UUID initiative) {

@@ -1,6 +1,7 @@
 package org.hito.briefing.brief;
 
 import java.util.List;
+import java.util.Optional;
 import org.hito.briefing.brief.SubmissionReader.Previous;
 import org.hito.council.comparison.LabelledValues;
 import org.hito.council.item.FrozenText;
@@ -10,11 +11,13 @@ import org.hito.council.round.EarlierSubmissions;
 import org.hito.council.round.RequestOfItem;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
+import org.hito.creation.revision.RevisionChanges;
+import org.hito.creation.revision.RevisionComparison;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Compares a matter that has no {@link SubmissionReader} with its previous submission: a request by its answers, and any other by
+ * Compares a matter that has no {@link SubmissionReader} with its previous submission: a request or revision by its answers, and any other by
  * its text and documents.
  */
 @Component
@@ -25,18 +28,21 @@ class MatterComparison {
     private final RequestOfItem requests;
     private final ItemTitles titles;
     private final BriefTexts texts;
+    private final RevisionComparison revisions;
 
     MatterComparison(
             EarlierSubmissions earlierSubmissions,
             RoundAccess access,
             RequestOfItem requests,
             ItemTitles titles,
-            BriefTexts texts) {
+            BriefTexts texts,
+            RevisionComparison revisions) {
         this.earlierSubmissions = earlierSubmissions;
         this.access = access;
         this.requests = requests;
         this.titles = titles;
         this.texts = texts;
+        this.revisions = revisions;
     }
 
     /** Null for a first submission, and if the user may not read the previous one. */
@@ -52,6 +58,10 @@ class MatterComparison {
     }
 
     private LabelledValues values(Item item) {
+        Optional<RevisionChanges> revision = revisions.of(item);
+        if (revision.isPresent()) {
+            return revision.get().values();
+        }
         LabelledValues values = new LabelledValues();
         if (item.aboutRequest()) {
             requests.submittedSteps(item).forEach(it -> values.addAnswers(it.title(), it.values()));

@@ -19,6 +19,11 @@ import org.hito.council.session.Session;
 import org.hito.creation.dossier.DossierPdf;
 import org.hito.creation.dossier.FrozenDossier;
 import org.hito.creation.dossier.VisibleDossiers;
+import org.hito.creation.revision.RevisionChanges;
+import org.hito.creation.revision.RevisionComparison;
+import org.hito.creation.revision.RevisionSubmission;
+import org.hito.creation.revision.RevisionSubmissions;
+import org.hito.creation.revision.VisibleRevisions;
 import org.hito.document.DocumentView;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
@@ -59,6 +64,9 @@ class AgendaItemDocuments {
     private final PackPrinter printer;
     private final ItemTitles titles;
     private final JsonMapper json;
+    private final RevisionSubmissions revisionSubmissions;
+    private final VisibleRevisions revisions;
+    private final RevisionComparison revisionComparison;
 
     AgendaItemDocuments(
             AgendaAttachments attachmentAccess,
@@ -72,7 +80,10 @@ class AgendaItemDocuments {
             ReadDocument readDocument,
             PackPrinter printer,
             ItemTitles titles,
-            JsonMapper json) {
+            JsonMapper json,
+            RevisionSubmissions revisionSubmissions,
+            VisibleRevisions revisions,
+            RevisionComparison revisionComparison) {
         this.attachmentAccess = attachmentAccess;
         this.agendaDocumentTable = agendaDocumentTable;
         this.minutesAccess = minutesAccess;
@@ -85,9 +96,12 @@ class AgendaItemDocuments {
         this.printer = printer;
         this.titles = titles;
         this.json = json;
+        this.revisionSubmissions = revisionSubmissions;
+        this.revisions = revisions;
+        this.revisionComparison = revisionComparison;
     }
 
-    private record Request(Session session, String name, String path, PackFiles files) {
+    private record Request(Session session, String name, String path, String sha256, PackFiles files) {
 
         List<PackDocument> included(byte[] pdf) throws IOException {
             return List.of(PackDocument.included(files.add(name, pdf), path));
@@ -100,7 +114,8 @@ class AgendaItemDocuments {
 
     /** The document, followed by its annexes. */
     List<PackDocument> of(Session session, ItemDocument itemDocument, PackFiles files) throws IOException {
-        Request request = new Request(session, titles.say(itemDocument.name()), itemDocument.href(), files);
+        Request request = new Request(
+                session, titles.say(itemDocument.name()), itemDocument.href(), itemDocument.sha256(), files);
         try {
             return fetch(request);
         } catch (NotFound | NotAllowed rejected) {
@@ -137,7 +152,18 @@ class AgendaItemDocuments {
         if (path.usePattern(PROJECT).matches()) {
             return project(request, sheets.of(Ids.of(path.group(1)), Integer.parseInt(path.group(2))));
         }
-        return request.linked(Omission.ONLINE);
+        Optional<RevisionSubmission> revision = revisionSubmissions.at(request.path());
+        return revision.isPresent() ? revision(request, revision.get()) : request.linked(Omission.ONLINE);
+    }
+
+    private List<PackDocument> revision(Request request, RevisionSubmission submission) throws IOException {
+        revisions.requireReadable(submission);
+        Optional<RevisionChanges> changes = revisionComparison
+                .of(submission)
+                .filter(it -> submission.sha256().equals(request.sha256()));
+        return changes.isPresent()
+                ? request.included(printer.print(request.session(), "revision", request.name(), changes.get()))
+                : request.linked(Omission.CHANGED);
     }
 
     /** Includes the annexes that the director chose for the council. The evidence of each step stays in the online dossier. */

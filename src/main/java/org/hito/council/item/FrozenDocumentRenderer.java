@@ -3,6 +3,8 @@ package org.hito.council.item;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.form.FormValue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +21,18 @@ public interface FrozenDocumentRenderer {
     record RenderedDocument(@Nullable String lead, String fragment, Object view, List<File> files) {}
 
     /** @param use the purpose for which it was attached */
-    record File(UUID id, String name, String use) {}
+    record File(UUID id, String name, String use) {
+
+        /** The files that are attached to these answers, at any depth. */
+        public static Stream<File> in(List<FormValue> values) {
+            return values.stream().flatMap(value -> Stream.of(
+                            value.documents().stream()
+                                    .map(it -> new File(UUID.fromString(it.id()), it.name(), value.label())),
+                            in(value.inside()),
+                            value.rows().stream().flatMap(File::in))
+                    .flatMap(it -> it));
+        }
+    }
 
     /**
      * Returns empty for another module's document.

@@ -22,12 +22,15 @@ public class EarlierSubmissions {
     private final RoundList rounds;
     private final RequestOfItem requests;
     private final ItemTitles titles;
+    private final RevisionOfItem revisions;
 
-    EarlierSubmissions(JdbcClient jdbc, RoundList rounds, RequestOfItem requests, ItemTitles titles) {
+    EarlierSubmissions(
+            JdbcClient jdbc, RoundList rounds, RequestOfItem requests, ItemTitles titles, RevisionOfItem revisions) {
         this.jdbc = jdbc;
         this.rounds = rounds;
         this.requests = requests;
         this.titles = titles;
+        this.revisions = revisions;
     }
 
     /** The round that decided it. */
@@ -36,11 +39,12 @@ public class EarlierSubmissions {
         if (superseded != null) {
             return rounds.last(superseded);
         }
-        if (item.aboutRequest()) {
-            return requests.earlierItems(item).stream()
-                    .filter(rounds::isDecided)
-                    .reduce((earlier, later) -> later)
-                    .flatMap(rounds::last);
+        if (item.aboutRequest() || revisions.isRevision(item)) {
+            return (item.aboutRequest() ? requests.earlierItems(item) : revisions.earlierItems(item))
+                    .stream()
+                            .filter(rounds::isDecided)
+                            .reduce((earlier, later) -> later)
+                            .flatMap(rounds::last);
         }
         boolean motion = item.kind() == ItemKind.STRATEGIC || item.kind() == ItemKind.CONDITION;
         return motion && item.choice() == null ? refusedWithSameTitle(item) : Optional.empty();

@@ -1,6 +1,7 @@
 package org.hito.council.round;
 
 import java.util.Optional;
+import java.util.UUID;
 import org.hito.council.item.Item;
 
 /**
@@ -17,5 +18,15 @@ public interface Recallable {
     /** The form of the task that is opened again. Without one, the process follows the path of a return. */
     default Optional<String> reopenedForm() {
         return Optional.empty();
+    }
+
+    /** The person who may recall it. */
+    default UUID recaller(Item item) {
+        return item.submitter();
+    }
+
+    /** Whether the ballots of a vote that lapsed no longer prevent a recall. */
+    default boolean isRecallableAfterLapse() {
+        return false;
     }
 }

@@ -36,15 +36,21 @@ public class RecalledRounds {
         this.rounds = rounds;
     }
 
-    /** Whether anyone has voted on the item, including by phone, or a session has opened it. Earlier rounds count too. */
-    public boolean hasBegun(UUID item) {
+    /**
+     * Whether anyone has voted on the item, including by phone, or a session has opened it. Earlier rounds count too.
+     *
+     * @param sinceLapse whether only the rounds after the last one that lapsed count
+     */
+    public boolean hasBegun(UUID item, boolean sinceLapse) {
         return jdbc.sql(
                         """
-                        SELECT EXISTS (SELECT 1 FROM council_round r WHERE r.item = ? AND (r.in_session
+                        SELECT EXISTS (SELECT 1 FROM council_round r WHERE r.item = ?
+                          AND NOT (? AND EXISTS (SELECT 1 FROM council_round l WHERE l.item = r.item AND l.number >= r.number AND l.status = 'LAPSED'))
+                          AND (r.in_session
                           OR EXISTS (SELECT 1 FROM council_ballot b WHERE b.round = r.id)
                           OR EXISTS (SELECT 1 FROM council_phoned_vote p WHERE p.round = r.id AND p.objection IS NULL)))
                         """)
-                .param(item)
+                .params(item, sinceLapse)
                 .query(Boolean.class)
                 .single();
     }

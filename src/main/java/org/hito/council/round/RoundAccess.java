@@ -35,6 +35,7 @@ public class RoundAccess implements DossierRestrictions {
     private final People people;
     private final CurrentUser currentUser;
     private final AsOfReader asOfReader;
+    private final RevisionOfItem revisions;
 
     RoundAccess(
             RoundTable rounds,
@@ -43,7 +44,8 @@ public class RoundAccess implements DossierRestrictions {
             InitiativeAccess access,
             People people,
             CurrentUser currentUser,
-            AsOfReader asOfReader) {
+            AsOfReader asOfReader,
+            RevisionOfItem revisions) {
         this.asOfReader = asOfReader;
         this.rounds = rounds;
         this.bodies = bodies;
@@ -51,6 +53,7 @@ public class RoundAccess implements DossierRestrictions {
         this.access = access;
         this.people = people;
         this.currentUser = currentUser;
+        this.revisions = revisions;
     }
 
     /** Returns the round if the current user may see it. */
@@ -109,7 +112,10 @@ public class RoundAccess implements DossierRestrictions {
 
     @Override
     public boolean areRestricted(UUID initiative) {
-        return restrictedDocuments(initiative).all();
+        RestrictedDocuments restricted = restrictedDocuments(initiative);
+        // A recusal from a revision of the strategy hides that revision, and not the strategy before it.
+        return restricted.all()
+                && restricted.without(revisions.itemsIn(initiative)).all();
     }
 
     /** Returns which of an initiative's documents are hidden from the current user by a conflict of interest. */

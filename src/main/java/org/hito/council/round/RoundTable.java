@@ -74,11 +74,13 @@ class RoundTable {
     private final JdbcClient jdbc;
     private final AsOfReader asOfReader;
     private final CommunityCalendar calendar;
+    private final RevisionOfItem revisions;
 
-    RoundTable(JdbcClient jdbc, AsOfReader asOfReader, CommunityCalendar calendar) {
+    RoundTable(JdbcClient jdbc, AsOfReader asOfReader, CommunityCalendar calendar, RevisionOfItem revisions) {
         this.jdbc = jdbc;
         this.asOfReader = asOfReader;
         this.calendar = calendar;
+        this.revisions = revisions;
     }
 
     Optional<Item> item(UUID id) {
@@ -116,8 +118,13 @@ class RoundTable {
                 new Last(item), () -> read(ROUNDS + " WHERE r.item = ? ORDER BY r.number DESC LIMIT 1", item));
     }
 
-    /** The last round on an earlier submission of the same milestone. */
+    /** The last round on an earlier submission of the same milestone or revision. */
     Optional<Round> lastOnMatter(Item item) {
+        if (revisions.isRevision(item)) {
+            return revisions.earlierItems(item).stream()
+                    .reduce((earlier, later) -> later)
+                    .flatMap(this::last);
+        }
         if (item.kind() == ItemKind.CONDITION) {
             return first(jdbc.sql(
                             ROUNDS
@@ -177,7 +184,7 @@ class RoundTable {
     private Map<UUID, RestrictedDocuments> restrictedDocumentsToday(Collection<UUID> initiatives, UUID person) {
         Map<UUID, List<RestrictedDocuments.SubmittedMatter>> mattersByInitiative = new HashMap<>();
         jdbc.sql(
-                        "SELECT i.initiative, i.project, i.submitted_at AS at, ARRAY(SELECT r.id FROM council_round r WHERE r.item = i.id) AS rounds, "
+                        "SELECT i.id, i.initiative, i.project, i.submitted_at AS at, ARRAY(SELECT r.id FROM council_round r WHERE r.item = i.id) AS rounds, "
                                 + RECUSED
                                 + " FROM council_item i WHERE i.initiative = ANY (:initiatives) ORDER BY i.submitted_at, i.id")
                 .param("person", person)
@@ -186,6 +193,7 @@ class RoundTable {
                     mattersByInitiative
                             .computeIfAbsent(row.getObject("initiative", UUID.class), it -> new ArrayList<>())
                             .add(new RestrictedDocuments.SubmittedMatter(
+                                    row.getObject("id", UUID.class),
                                     row.getTimestamp("at").toInstant(),
                                     row.getBoolean("recused"),
                                     Set.of((UUID[]) row.getArray("rounds").getArray()),

@@ -80,7 +80,11 @@ public class RecallSubmission
 
     @Override
     public Permission permission(Submission submission) {
-        boolean submitter = submission.round().item().submitter().equals(currentUser.person());
+        Item item = submission.round().item();
+        boolean submitter = kind(item)
+                .map(it -> it.recaller(item))
+                .orElseGet(item::submitter)
+                .equals(currentUser.person());
         return Permission.granted().unless(!submitter, () -> new NotAllowed("problem.recall-not-submitter"));
     }
 
@@ -92,11 +96,16 @@ public class RecallSubmission
             return Permission.granted().unless(true, () -> new StateConflict("problem.round-closed"));
         }
         UUID initiative = item.initiative();
+        Optional<Recallable> kind = kind(item);
         return (initiative == null
                         ? Permission.granted()
                         : initiatives.status(initiative).work())
-                .unless(kind(item).isEmpty(), () -> new StateConflict("problem.recall-not-possible"))
-                .unless(rounds.hasBegun(item.id()), () -> new StateConflict("problem.recall-too-late"));
+                .unless(kind.isEmpty(), () -> new StateConflict("problem.recall-not-possible"))
+                .unless(
+                        rounds.hasBegun(
+                                item.id(),
+                                kind.filter(Recallable::isRecallableAfterLapse).isPresent()),
+                        () -> new StateConflict("problem.recall-too-late"));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.hito.creation.dossier;
 
+import org.hito.creation.revision.ReviseInstead;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
 import org.hito.platform.Permission;
@@ -11,9 +12,12 @@ final class PhaseCorrectionRule {
     private PhaseCorrectionRule() {}
 
     static Permission permission(Initiative initiative, Phase phase) {
+        boolean approved = initiative.milestone(phase).status().approved();
         return initiative
                 .status()
                 .work()
+                .unless(approved && phase == Phase.STRATEGY, () -> new ReviseInstead(initiative.id()))
+                .unless(approved, () -> new StateConflict("problem.correction-approved", phase.number()))
                 .unless(
                         !initiative.milestone(phase).status().open(),
                         () -> new StateConflict("problem.correction-submitted", phase.number()));

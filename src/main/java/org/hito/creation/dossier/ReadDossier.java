@@ -16,6 +16,7 @@ import org.hito.creation.dossier.DossierView.Section;
 import org.hito.creation.phase.FormTitles;
 import org.hito.creation.phase.Registrations;
 import org.hito.creation.phase.TeamOptions;
+import org.hito.creation.revision.RevisedStep;
 import org.hito.document.Documents;
 import org.hito.form.FormDocument;
 import org.hito.form.FormOption;
@@ -121,6 +122,15 @@ public class ReadDossier {
                 submitted,
                 changed,
                 readable);
+    }
+
+    /** A step of an approved revision, which belongs to no dossier. */
+    Section revised(UUID initiative, RevisedStep step) {
+        ObjectNode entry = json.createObjectNode()
+                .put("deployment", step.deployment())
+                .put("at", step.approvedAt().toString())
+                .set("data", step.data());
+        return section(initiative, step.form(), step.form(), entry, Map.of(), Map.of(), Set.of());
     }
 
     private DossierView view(

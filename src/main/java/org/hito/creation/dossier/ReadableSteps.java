@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.creation.phase.Registrations;
+import org.hito.creation.revision.RevisedStep;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
 import org.hito.workflow.task.FormEntries;
@@ -23,8 +24,15 @@ public class ReadableSteps {
     /**
      * @param deployment holds the version of the form that was filled in
      * @param phase null for answers that were imported with the initiative
+     * @param revised set if they come from an approved revision of the strategy
      */
-    public record Step(String form, String deployment, @Nullable Phase phase, ObjectNode data) {}
+    public record Step(
+            String form, String deployment, @Nullable Phase phase, ObjectNode data, @Nullable RevisedStep revised) {
+
+        Step(String form, String deployment, @Nullable Phase phase, ObjectNode data) {
+            this(form, deployment, phase, data, null);
+        }
+    }
 
     private final VisibleDossiers dossiers;
     private final FormEntries entries;
@@ -38,9 +46,15 @@ public class ReadableSteps {
         this.json = json;
     }
 
-    /** The newest answers to each of these forms. A council and its advisers get those of each phase's last submission. */
+    /** The answers in force to each of these forms. A council and its advisers get those of each phase's last submission. */
     public List<Step> of(Initiative initiative, Set<String> forms) {
-        return (dossiers.seesWork(initiative) ? completed(initiative.id(), forms) : submitted(initiative))
+        Map<String, RevisedStep> revised = dossiers.revised(initiative);
+        Stream<Step> ofPhases =
+                dossiers.seesWork(initiative) ? completed(initiative.id(), forms) : submitted(initiative);
+        return Stream.concat(
+                        ofPhases.filter(it -> !revised.containsKey(it.form())),
+                        revised.values().stream()
+                                .map(it -> new Step(it.form(), it.deployment(), Phase.STRATEGY, it.data(), it)))
                 .filter(it -> forms.contains(it.form()))
                 .toList();
     }

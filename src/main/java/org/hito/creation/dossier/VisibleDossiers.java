@@ -2,11 +2,14 @@ package org.hito.creation.dossier;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.council.round.RoundAccess;
 import org.hito.creation.map.ClusterMap;
+import org.hito.creation.revision.RevisedAnswers;
+import org.hito.creation.revision.RevisedStep;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
@@ -27,18 +30,21 @@ public class VisibleDossiers {
     private final FrozenDossiers frozen;
     private final ReadDossier read;
     private final DossierCorrections dossierCorrections;
+    private final RevisedAnswers revisedAnswers;
 
     VisibleDossiers(
             InitiativeAccess access,
             RoundAccess rounds,
             FrozenDossiers frozen,
             ReadDossier read,
-            DossierCorrections dossierCorrections) {
+            DossierCorrections dossierCorrections,
+            RevisedAnswers revisedAnswers) {
         this.access = access;
         this.rounds = rounds;
         this.frozen = frozen;
         this.read = read;
         this.dossierCorrections = dossierCorrections;
+        this.revisedAnswers = revisedAnswers;
     }
 
     /** Returns the initiative if the user may read its dossiers. */
@@ -82,8 +88,19 @@ public class VisibleDossiers {
         return dossier;
     }
 
-    /** Returns the step with the newest cluster map that the current user may read. */
+    /** The steps that approved revisions have put in force, by form. A recused member keeps the earlier strategy. */
+    Map<String, RevisedStep> revised(Initiative initiative) {
+        return revisedAnswers.inForce(
+                initiative.id(),
+                items -> access.sight(initiative) == Sight.BODY ? rounds.recusedFrom(items) : Set.of());
+    }
+
+    /** Returns the step with the cluster map in force, or the newest one that the current user may read. */
     public Optional<DossierView.Section> map(Initiative initiative) {
+        RevisedStep revised = revised(initiative).get(ClusterMap.FORM);
+        if (revised != null) {
+            return Optional.of(read.revised(initiative.id(), revised));
+        }
         return readable(initiative).contains(Phase.STRATEGY)
                 ? of(initiative, Phase.STRATEGY, null).sections().stream()
                         .filter(it -> it.form().equals(ClusterMap.FORM))

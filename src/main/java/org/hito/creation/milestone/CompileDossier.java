@@ -21,10 +21,7 @@ import org.hito.creation.phase.Reopening;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
-import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.ClusterParticipant;
 import org.hito.organisation.register.ParticipantRegister;
-import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.platform.CanonicalJson;
 import org.hito.platform.Sha256;
 import org.hito.platform.StateConflict;
@@ -142,17 +139,8 @@ public class CompileDossier {
                 milestoneItemTexts.title(initiative, phase),
                 text,
                 List.of(new ItemDocument(milestoneItemTexts.documentName(phase, round), href, sha256)),
-                firms(initiative.id()),
+                register.firmNames(initiative.id()),
                 initiative.directing(),
                 supersedes);
-    }
-
-    /** Firms of the cluster benefit from every milestone, so a seat of one of them is proposed for recusal. */
-    private List<String> firms(UUID initiative) {
-        return register.of(initiative).stream()
-                .map(RegisteredParticipant::actor)
-                .filter(participant -> participant.kind() == ActorKind.FIRM)
-                .map(ClusterParticipant::name)
-                .toList();
     }
 }

@@ -3,6 +3,7 @@ package org.hito.creation.progress;
 import org.hito.command.EntityTags;
 import org.hito.command.FormDataRequest;
 import org.hito.command.Target;
+import org.hito.creation.revision.RevisionSteps;
 import org.hito.workflow.draft.DraftInput;
 import org.hito.workflow.draft.Merged;
 import org.hito.workflow.step.StepDraft;
@@ -27,19 +28,30 @@ public class DraftStep {
     private final PlannedTasks plannedTasks;
     private final TaskDrafts taskDrafts;
     private final EntityTags tags;
+    private final RevisionSteps revisionSteps;
 
-    DraftStep(TeamSteps steps, StepDrafts drafts, PlannedTasks plannedTasks, TaskDrafts taskDrafts, EntityTags tags) {
+    DraftStep(
+            TeamSteps steps,
+            StepDrafts drafts,
+            PlannedTasks plannedTasks,
+            TaskDrafts taskDrafts,
+            EntityTags tags,
+            RevisionSteps revisionSteps) {
         this.steps = steps;
         this.drafts = drafts;
         this.plannedTasks = plannedTasks;
         this.taskDrafts = taskDrafts;
         this.tags = tags;
+        this.revisionSteps = revisionSteps;
     }
 
     @Transactional(readOnly = true)
     public StepDraft read(TeamStep found) {
         steps.requireTeam(found);
         PhaseStep step = found.step();
+        if (found.revision() != null) {
+            return drafts.read(step.planned(), null, revisionSteps.form(step.planned()));
+        }
         TaskRow own = found.ownTask();
         if (own != null && !own.held()) {
             return drafts.read(

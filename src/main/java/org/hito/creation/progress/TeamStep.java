@@ -2,6 +2,7 @@ package org.hito.creation.progress;
 
 import java.util.Set;
 import java.util.UUID;
+import org.hito.creation.revision.StrategyRevision;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
 import org.hito.platform.NotAllowed;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param holders the members of the team who may do it; empty once it is finished
  * @param ownTask its open task, if the reader may do it
+ * @param revision the open revision in which it is written again
  */
 public record TeamStep(
         Initiative initiative,
@@ -23,9 +25,14 @@ public record TeamStep(
         String title,
         Set<UUID> holders,
         UUID reader,
-        @Nullable TaskRow ownTask) {
+        @Nullable TaskRow ownTask,
+        @Nullable StrategyRevision revision) {
 
     public Permission permissionToDraft() {
+        if (revision != null) {
+            return revision.editable(initiative)
+                    .unless(!holders.contains(reader), () -> new NotAllowed("problem.step.not-yours"));
+        }
         if (ownTask != null) {
             return initiative.status().work();
         }
@@ -39,11 +46,19 @@ public record TeamStep(
 
     /** Whether its director can give it to somebody. */
     Permission assignable() {
-        return whilePending().unless(holders.isEmpty(), () -> new StateConflict("problem.step.not-assignable"));
+        return Permission.granted()
+                .unless(revision != null, () -> new StateConflict("problem.revision.not-assignable"))
+                .and(whilePending())
+                .unless(holders.isEmpty(), () -> new StateConflict("problem.step.not-assignable"));
     }
 
     private Permission whilePending() {
-        return WritablePhases.permission(initiative, phase)
+
+        return initiative
+                .status()
+                .work()
+                .unless(needsRevision(), () -> StateConflict.harmless("problem.step.needs-revision"))
+                .and(WritablePhases.permission(initiative, phase))
                 .unless(step.state().isFinished(), () -> StateConflict.harmless("problem.step." + step.state()));
     }
 
@@ -61,6 +76,14 @@ public record TeamStep(
 
     /** The page that lists it. */
     public String phasePage() {
-        return PhaseView.path(initiative, phase);
+        return revision == null ? PhaseView.path(initiative, phase) : revision.path();
+    }
+
+    /** Whether it belongs to an approved strategy, and no open revision has it. */
+    public boolean needsRevision() {
+        return revision == null
+                && phase == Phase.STRATEGY
+                && initiative.hasApprovedStrategy()
+                && StrategyRevision.FORMS.contains(step.form());
     }
 }

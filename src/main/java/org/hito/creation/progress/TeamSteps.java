@@ -9,8 +9,12 @@ import java.util.stream.Stream;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.creation.phase.PhaseModels;
+import org.hito.creation.revision.RevisionSteps;
+import org.hito.creation.revision.RevisionTable;
+import org.hito.creation.revision.StrategyRevision;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeLocks;
 import org.hito.initiative.Phase;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Ids;
@@ -37,6 +41,9 @@ public class TeamSteps implements SubjectLoader<TeamStep> {
     private final DraftLocks locks;
     private final Models models;
     private final CurrentUser currentUser;
+    private final RevisionTable revisions;
+    private final RevisionSteps revisionSteps;
+    private final InitiativeLocks initiativeLocks;
 
     TeamSteps(
             InitiativeAccess access,
@@ -46,7 +53,10 @@ public class TeamSteps implements SubjectLoader<TeamStep> {
             StepDraftTable drafts,
             DraftLocks locks,
             Models models,
-            CurrentUser currentUser) {
+            CurrentUser currentUser,
+            RevisionTable revisions,
+            RevisionSteps revisionSteps,
+            InitiativeLocks initiativeLocks) {
         this.access = access;
         this.reader = reader;
         this.plannedTasks = plannedTasks;
@@ -55,6 +65,9 @@ public class TeamSteps implements SubjectLoader<TeamStep> {
         this.locks = locks;
         this.models = models;
         this.currentUser = currentUser;
+        this.revisions = revisions;
+        this.revisionSteps = revisionSteps;
+        this.initiativeLocks = initiativeLocks;
     }
 
     public Initiative initiative(String id) {
@@ -80,6 +93,30 @@ public class TeamSteps implements SubjectLoader<TeamStep> {
     }
 
     public Optional<TeamStep> lookUp(Initiative initiative, String name) {
+        return inRevision(initiative, name).or(() -> inPhases(initiative, name));
+    }
+
+    /** While milestone 2 is reopened, its own steps come first. */
+    private Optional<TeamStep> inRevision(Initiative initiative, String form) {
+        if (!StrategyRevision.FORMS.contains(form) || !initiative.hasApprovedStrategy()) {
+            return Optional.empty();
+        }
+        return revisions.open(initiative.id()).flatMap(revision -> revisionSteps.of(revision).stream()
+                .filter(it -> it.form().equals(form))
+                .findFirst()
+                .map(it -> new PhaseStep(it, PhaseStep.Kind.REQUIRED, false, StepState.NOT_STARTED, List.of(), null))
+                .map(it -> new TeamStep(
+                        initiative,
+                        Phase.STRATEGY,
+                        it,
+                        title(it),
+                        revisionSteps.writers(initiative.id()),
+                        currentUser.person(),
+                        null,
+                        revision)));
+    }
+
+    private Optional<TeamStep> inPhases(Initiative initiative, String name) {
         ProgressReader.Loaded loaded = reader.load(List.of(initiative.id()));
         return inModels(initiative, loaded, it -> it.form().equals(name))
                 .or(() -> removed(initiative, name))
@@ -99,7 +136,8 @@ public class TeamSteps implements SubjectLoader<TeamStep> {
 
     private Optional<TeamStep> removed(Initiative initiative, String form) {
         return drafts.in(initiative.id()).stream()
-                .filter(it -> it.form().equals(form))
+                .filter(it ->
+                        it.form().equals(form) && PhaseModels.phase(it.partOf()).isPresent())
                 .findFirst()
                 .map(it -> of(initiative, PhaseModels.of(it.partOf()), List.of(PhaseStep.removed(initiative.id(), it)))
                         .get(0));
@@ -113,6 +151,10 @@ public class TeamSteps implements SubjectLoader<TeamStep> {
     TeamStep lock(String id, String name) {
         TeamStep found = get(id, name);
         locks.lockStep(found.initiative().id(), found.step().form());
+        if (found.revision() != null) {
+            // A submission freezes all its drafts under this lock.
+            initiativeLocks.lock(found.initiative().id());
+        }
         return get(id, name);
     }
 
@@ -143,7 +185,8 @@ public class TeamSteps implements SubjectLoader<TeamStep> {
                         step.open().stream()
                                 .filter(it -> doable.contains(it.id()))
                                 .findFirst()
-                                .orElse(null)))
+                                .orElse(null),
+                        null))
                 .toList();
     }
 

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.firms.need.Need;
 import org.hito.platform.NameNormaliser;
-import org.hito.workflow.task.FormEntries;
+import org.hito.workflow.prefill.AnswersInForce;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 
@@ -22,17 +22,17 @@ class ClusterMapLinks {
 
     private static final String FORM = "map-cluster";
 
-    private final FormEntries entries;
+    private final AnswersInForce answers;
 
-    ClusterMapLinks(FormEntries entries) {
-        this.entries = entries;
+    ClusterMapLinks(AnswersInForce answers) {
+        this.answers = answers;
     }
 
     /** Returns, for each firm, the firms that its links lead to. */
     Map<UUID, Set<UUID>> among(UUID initiative, Collection<Need.Firm> firms) {
         Map<UUID, Set<UUID>> joined = new HashMap<>();
-        entries.newest(initiative, FORM).ifPresent(map -> {
-            for (JsonNode link : map.data().path("links")) {
+        answers.of(initiative, FORM).ifPresent(map -> {
+            for (JsonNode link : map.path("links")) {
                 for (UUID from : named(link.path("from").asString(""), firms)) {
                     joined.computeIfAbsent(from, it -> new HashSet<>())
                             .addAll(named(link.path("to").asString(""), firms));

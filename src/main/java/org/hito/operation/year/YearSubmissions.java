@@ -16,9 +16,7 @@ import org.hito.council.session.WithdrawUndecidedMatters;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.operation.year.YearDocument.Kind;
-import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ParticipantRegister;
-import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.platform.CanonicalJson;
 import org.hito.platform.Sha256;
 import org.hito.platform.StateConflict;
@@ -147,7 +145,7 @@ public class YearSubmissions {
                 text.amendmentTitle(initiative.name(), year.number()),
                 text.amendment(plan, year.goal(), grounds),
                 List.of(draft.paper),
-                firms(initiative.id()),
+                register.firmNames(initiative.id()),
                 initiative.directing()));
         freeze(draft, item, null);
     }
@@ -176,19 +174,10 @@ public class YearSubmissions {
                 text.title(draft.kind, initiative.name(), year.number()),
                 description + waivedStepsNote.lines(initiative.id()),
                 List.of(draft.paper),
-                firms(initiative.id()),
+                register.firmNames(initiative.id()),
                 initiative.directing()));
         freeze(draft, item, null);
         return item;
-    }
-
-    /** The cluster's firms benefit from the initiative, so their seats are proposed for recusal. */
-    private List<String> firms(UUID initiative) {
-        return register.of(initiative).stream()
-                .map(RegisteredParticipant::actor)
-                .filter(participant -> participant.kind() == ActorKind.FIRM)
-                .map(participant -> participant.name())
-                .toList();
     }
 
     private record Draft(OperatingYear year, Kind kind, int number, String content, ItemDocument paper) {}

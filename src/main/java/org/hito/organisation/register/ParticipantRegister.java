@@ -350,4 +350,13 @@ public class ParticipantRegister {
     private static AuditEntry entry(UUID initiative, String event, String name) {
         return AuditEntry.of(AuditStream.initiative(initiative), event).with("name", name);
     }
+
+    /** The names of the initiative's firms. They benefit from its matters, so their seats are proposed for recusal. */
+    public List<String> firmNames(UUID initiative) {
+        return of(initiative).stream()
+                .map(RegisteredParticipant::actor)
+                .filter(it -> it.kind() == ActorKind.FIRM)
+                .map(ClusterParticipant::name)
+                .toList();
+    }
 }

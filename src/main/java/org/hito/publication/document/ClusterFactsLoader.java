@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.creation.dossier.ReadableSteps;
 import org.hito.creation.phase.FormTitles;
+import org.hito.creation.revision.RevisedStep;
 import org.hito.finance.totals.FundingSummaries;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Milestone;
@@ -81,7 +82,10 @@ class ClusterFactsLoader {
             AllowedAnswers form = AllowedAnswers.ofForm(step.form()).orElseThrow();
             Approval approval =
                     milestones.getOrDefault(Objects.requireNonNullElse(step.phase(), form.phase()), Approval.PENDING);
-            if (step.phase() == null && initiative.hasOperated() && form.holdsActions()) {
+            RevisedStep revised = step.revised();
+            if (revised != null) {
+                approval = Approval.on(calendar.dayOf(revised.approvedAt()), revised.withConditions());
+            } else if (step.phase() == null && initiative.hasOperated() && form.holdsActions()) {
                 // The actions that an operating cluster brings along are only the proposal for its first annual plan.
                 approval = hasAnnualPlan ? Approval.UNSTATED : Approval.PENDING;
             }

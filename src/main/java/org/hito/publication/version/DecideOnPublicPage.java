@@ -26,18 +26,21 @@ public class DecideOnPublicPage {
     private final InAppNotifications inAppNotifications;
     private final CurrentUser currentUser;
     private final Clock clock;
+    private final OutdatedNarrative outdatedNarrative;
 
     DecideOnPublicPage(
             VersionTable table,
             VersionAuditWriter auditLog,
             InAppNotifications inAppNotifications,
             CurrentUser currentUser,
-            Clock clock) {
+            Clock clock,
+            OutdatedNarrative outdatedNarrative) {
         this.table = table;
         this.auditLog = auditLog;
         this.inAppNotifications = inAppNotifications;
         this.currentUser = currentUser;
         this.clock = clock;
+        this.outdatedNarrative = outdatedNarrative;
     }
 
     /** Publishes the version, replacing the one that was public. */
@@ -45,8 +48,10 @@ public class DecideOnPublicPage {
     public void publish(UUID id) {
         PageVersion it = submitted(id);
         Instant now = clock.instant();
-        table.published(it.initiative())
-                .ifPresent(before -> table.updateStatus(before.id(), VersionStatus.REPLACED, null, now, null));
+        table.published(it.initiative()).ifPresent(before -> {
+            table.updateStatus(before.id(), VersionStatus.REPLACED, null, now, null);
+            outdatedNarrative.replaced(before);
+        });
         table.updateStatus(id, VersionStatus.PUBLISHED, currentUser.person(), now, null);
         auditLog.record(SharedAuditEvents.PUBLICATION_PUBLISHED, it, now);
         notifyDirector("publication.published", it, "/public/initiatives/" + it.initiative());

@@ -1,13 +1,12 @@
 package org.hito.publication.version;
 
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.initiative.Initiative;
 import org.hito.operation.year.OperatingYear;
 import org.hito.operation.year.VisibleYears;
-import org.hito.workflow.prefill.FormAnswerSource;
+import org.hito.workflow.prefill.AnswersInForce;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -21,14 +20,13 @@ class PublicPagePrefill {
     /** The longest text that is prefilled. A longer one must be rewritten for the page. */
     private static final int READABLE = 2000;
 
-    private final List<FormAnswerSource> formAnswerSources;
+    private final AnswersInForce inForce;
     private final VisibleYears years;
     private final MessageSource texts;
     private final JsonMapper json;
 
-    PublicPagePrefill(
-            List<FormAnswerSource> formAnswerSources, VisibleYears years, MessageSource texts, JsonMapper json) {
-        this.formAnswerSources = formAnswerSources;
+    PublicPagePrefill(AnswersInForce inForce, VisibleYears years, MessageSource texts, JsonMapper json) {
+        this.inForce = inForce;
         this.years = years;
         this.texts = texts;
         this.json = json;
@@ -59,10 +57,8 @@ class PublicPagePrefill {
     }
 
     private Optional<String> earlierAnswer(UUID initiative, String form, String field) {
-        return formAnswerSources.stream()
-                .flatMap(it -> it.given(initiative, form).stream())
+        return inForce.of(initiative, form)
                 .map(it -> it.path(field).asString("").strip())
-                .filter(it -> !it.isEmpty())
-                .findFirst();
+                .filter(it -> !it.isEmpty());
     }
 }

@@ -14,7 +14,7 @@ import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.hito.workflow.engine.FormRoles;
-import org.hito.workflow.prefill.FormAnswerSource;
+import org.hito.workflow.prefill.AnswersInForce;
 import org.hito.workflow.region.ConnectedModel;
 import org.hito.workflow.region.CustomVariables;
 import org.hito.workflow.region.CustomVariables.Kind;
@@ -40,7 +40,7 @@ public class ProcessAnswers {
 
     private final RepositoryService repository;
     private final FormEntries entries;
-    private final List<FormAnswerSource> formAnswerSources;
+    private final AnswersInForce inForce;
     private final JdbcClient jdbc;
     private final JsonMapper json;
     private final FormRoles roles;
@@ -49,13 +49,13 @@ public class ProcessAnswers {
     ProcessAnswers(
             RepositoryService repository,
             FormEntries entries,
-            List<FormAnswerSource> formAnswerSources,
+            AnswersInForce inForce,
             JdbcClient jdbc,
             JsonMapper json,
             FormRoles roles) {
         this.repository = repository;
         this.entries = entries;
-        this.formAnswerSources = formAnswerSources;
+        this.inForce = inForce;
         this.jdbc = jdbc;
         this.json = json;
         this.roles = roles;
@@ -85,7 +85,7 @@ public class ProcessAnswers {
         }
         Optional<ObjectNode> data = own.sources(name).stream()
                 .flatMap(it -> (it.ofInitiative()
-                                ? initiative.get().flatMap(id -> ofInitiative(id, it.form()))
+                                ? initiative.get().flatMap(id -> inForce.of(id, it.form()))
                                 : newest(businessKey, List.of(it.form()), name))
                         .stream())
                 .findFirst()
@@ -104,12 +104,6 @@ public class ProcessAnswers {
                                 .containsKey(name))
                 .reduce((earlier, later) -> later)
                 .map(FormEntry::data);
-    }
-
-    private Optional<ObjectNode> ofInitiative(UUID initiative, String form) {
-        return formAnswerSources.stream()
-                .flatMap(it -> it.given(initiative, form).stream())
-                .findFirst();
     }
 
     /** The answers of the step's last run, whose tasks were all open when the last of them was created. */

@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 @Component
 public class EarlierAnswers {
 
-    private final List<FormAnswerSource> sources;
+    private final AnswersInForce inForce;
     private final DraftAnswerSource drafts;
     private final Map<String, RecordSource> records;
     private final Team team;
@@ -31,13 +31,13 @@ public class EarlierAnswers {
     private final MessageSource messages;
 
     EarlierAnswers(
-            List<FormAnswerSource> sources,
+            AnswersInForce inForce,
             DraftAnswerSource drafts,
             List<RecordSource> records,
             Team team,
             CurrentUser currentUser,
             MessageSource messages) {
-        this.sources = sources;
+        this.inForce = inForce;
         this.drafts = drafts;
         this.records = records.stream().collect(Collectors.toMap(RecordSource::name, it -> it));
         this.team = team;
@@ -116,9 +116,7 @@ public class EarlierAnswers {
         private Optional<ObjectNode> load(String form) {
             RecordSource source = records.get(form);
             if (source == null) {
-                return sources.stream()
-                        .flatMap(it -> it.givenWithRowIds(initiative, form).stream())
-                        .findFirst();
+                return inForce.withRowIds(initiative, form);
             }
             return RequestCache.read(new RecordsOf(initiative, form), () -> Optional.ofNullable(
                             currentUser.get().person())

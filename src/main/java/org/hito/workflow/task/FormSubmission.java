@@ -56,6 +56,9 @@ public class FormSubmission {
     /** @param evidence SHA-256 (hex) of the documents that the data name, by id */
     public record Accepted(ObjectNode data, Map<String, String> evidence) {}
 
+    /** @param valid the answers that are valid by themselves */
+    record Inspected(Accepted valid, List<FieldError> errors) {}
+
     /** Returns the complete, type-converted data. Throws {@link FormInvalid} with all errors. */
     public Accepted accept(
             FormSchema schema, ObjectNode sent, @Nullable ObjectNode initial, @Nullable UUID initiative) {
@@ -64,6 +67,24 @@ public class FormSubmission {
 
     /** @param between validates across fields; it gets the individually valid answers, so that users see all errors at once */
     public Accepted accept(
+            FormSchema schema,
+            ObjectNode sent,
+            @Nullable ObjectNode initial,
+            @Nullable UUID initiative,
+            Function<Answers, List<FieldError>> between) {
+        return accept(schema, initial, inspect(schema, sent, initial, initiative, between));
+    }
+
+    /** Throws with all errors, or else raises the doubts about the answers. */
+    Accepted accept(FormSchema schema, @Nullable ObjectNode initial, Inspected inspected) {
+        ObjectNode data = inspected.valid().data();
+        rejectIfInvalid(schema, inspected.errors());
+        dates.question(schema, new Answers(data), initial);
+        names.question(schema, data);
+        return inspected.valid();
+    }
+
+    Inspected inspect(
             FormSchema schema,
             ObjectNode sent,
             @Nullable ObjectNode initial,
@@ -88,10 +109,7 @@ public class FormSubmission {
                 .filter(it -> !refused.contains(it.field()))
                 .distinct()
                 .forEach(errors::add);
-        rejectIfInvalid(schema, errors);
-        dates.question(schema, answers, initial);
-        names.question(schema, outcome.data());
-        return new Accepted(outcome.data(), evidence);
+        return new Inspected(new Accepted(outcome.data(), evidence), errors);
     }
 
     /** Returns a copy with the answers that follow from others: reused files, and the positions of rows. */

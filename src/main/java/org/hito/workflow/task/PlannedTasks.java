@@ -7,13 +7,17 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.form.FieldError;
 import org.hito.form.ListIds;
+import org.hito.form.RowIds;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
 import org.hito.workflow.engine.TaskAssignments;
 import org.hito.workflow.region.TaskAssignment;
 import org.hito.workflow.task.TaskForms.PreparedForm;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Says what form a task would have, and who would hold it, if it opened now. Callers check who may know that. */
 @Component
@@ -43,6 +47,29 @@ public class PlannedTasks {
                 entered.map(it -> it.data().toString()).orElse(null),
                 entered.map(FormEntry::rowIds).orElse(ListIds.NONE),
                 null));
+    }
+
+    /** @param answers with which it starts, with an id in each row; null for a form that was never answered */
+    public PreparedForm form(PlannedTask task, @Nullable ObjectNode answers) {
+        return forms.prepareAhead(
+                answers == null
+                        ? new LoadedTask(task.row(), List.of(), null, ListIds.NONE, null)
+                        : new LoadedTask(
+                                task.row(),
+                                List.of(),
+                                RowIds.removedFrom(answers).toString(),
+                                ListIds.of(answers),
+                                null));
+    }
+
+    /** Validates the answers as if they completed the task, and runs no handler. Throws with all errors. */
+    public FormSubmission.Accepted accept(PlannedTask task, PreparedForm form, ObjectNode answers) {
+        return forms.accept(task.row(), form, answers);
+    }
+
+    /** The errors for which {@link #accept} would reject the answers. */
+    public List<FieldError> errors(PlannedTask task, PreparedForm form, ObjectNode answers) {
+        return forms.inspect(task.row(), form, answers).errors();
     }
 
     /** The form without options and initial data. */

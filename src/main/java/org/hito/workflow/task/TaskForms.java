@@ -303,9 +303,13 @@ public class TaskForms {
 
     /** Validates and returns the complete answers. Throws with all errors. */
     public FormSubmission.Accepted accept(TaskRow row, PreparedForm preparedForm, ObjectNode data) {
+        return submission.accept(preparedForm.schema(), preparedForm.initial(), inspect(row, preparedForm, data));
+    }
+
+    FormSubmission.Inspected inspect(TaskRow row, PreparedForm preparedForm, ObjectNode data) {
         ObjectNode sent =
                 handler(row.form()).map(it -> it.completed(row.facts(), data)).orElse(data);
-        return submission.accept(
+        return submission.inspect(
                 preparedForm.schema(),
                 repeatedAnswers.complete(sent, preparedForm, row),
                 preparedForm.initial(),

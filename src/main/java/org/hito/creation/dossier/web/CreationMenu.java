@@ -36,6 +36,13 @@ class CreationMenu {
     }
 
     @Bean
+    SectionPage revisionsSectionPage() {
+        return SectionPage.of(InitiativeSection.PLAN, 46, "revision.list.title", "/strategy-revisions")
+                .when(reader -> reader.initiative().hasApprovedStrategy())
+                .rarelyUsed();
+    }
+
+    @Bean
     SectionPage teamSectionPage() {
         return SectionPage.of(InitiativeSection.GOVERNANCE, 20, "menu.initiative.people", "/direction");
     }

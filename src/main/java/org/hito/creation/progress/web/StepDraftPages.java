@@ -154,6 +154,9 @@ class StepDraftPages {
         if (step.ownTask() != null) {
             return redirect(step.url(), "phase.draft.now-open", flash);
         }
+        if (FINISH.equals(button) && step.revision() != null) {
+            return redirect(step.phasePage(), "inbox.draft.saved", flash);
+        }
         if (FINISH.equals(button)) {
             todos.open(step.initiative().id(), step.step().form())
                     .ifPresent(it -> commands.run(CompleteTodo.class, Target.of(it.id())));

@@ -101,7 +101,9 @@ class StepPageView {
         model.addAttribute("purpose", steps.purpose(step));
         model.addAttribute(
                 "assignment",
-                todos.open(step.initiative().id(), step.step().form()).orElse(null));
+                step.revision() == null
+                        ? todos.open(step.initiative().id(), step.step().form()).orElse(null)
+                        : null);
     }
 
     private FormDocuments documents(TeamStep step) {

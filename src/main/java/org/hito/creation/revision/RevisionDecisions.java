@@ -1,0 +1,143 @@
+package org.hito.creation.revision;
+
+import java.time.Clock;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.council.item.Item;
+import org.hito.council.item.ItemKind;
+import org.hito.council.round.FinalDecisions;
+import org.hito.council.round.Recallable;
+import org.hito.council.round.RoundClosed;
+import org.hito.creation.CreationAuditEvents;
+import org.hito.initiative.InitiativeClosed;
+import org.hito.initiative.InitiativeLocks;
+import org.hito.initiative.Initiatives;
+import org.hito.workflow.teamwork.DirectorTodos;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.MessageSource;
+import org.springframework.context.event.EventListener;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Applies the council's decision, a recall or the closing of the initiative to its open revision. */
+@Component
+class RevisionDecisions implements FinalDecisions, Recallable {
+
+    private final RevisionTable table;
+    private final RevisionSubmissions submissions;
+    private final RevisionWriter writer;
+    private final Initiatives initiatives;
+    private final InitiativeLocks locks;
+    private final DirectorTodos todos;
+    private final ApplicationEventPublisher events;
+    private final MessageSource messages;
+    private final Clock clock;
+
+    RevisionDecisions(
+            RevisionTable table,
+            RevisionSubmissions submissions,
+            RevisionWriter writer,
+            Initiatives initiatives,
+            InitiativeLocks locks,
+            DirectorTodos todos,
+            ApplicationEventPublisher events,
+            MessageSource messages,
+            Clock clock) {
+        this.table = table;
+        this.submissions = submissions;
+        this.writer = writer;
+        this.initiatives = initiatives;
+        this.locks = locks;
+        this.todos = todos;
+        this.events = events;
+        this.messages = messages;
+        this.clock = clock;
+    }
+
+    @Override
+    public boolean covers(Item item) {
+        return submissions.isRevision(item);
+    }
+
+    /** Another decision needs another revision. */
+    @Override
+    public boolean isFinal(Item item) {
+        return covers(item);
+    }
+
+    /** A revision passes to the next director. */
+    @Override
+    public UUID recaller(Item item) {
+        return initiatives.get(Objects.requireNonNull(item.initiative())).directing();
+    }
+
+    @Override
+    public boolean isRecallableAfterLapse() {
+        return true;
+    }
+
+    @Override
+    public void recalled(Item item, String grounds) {
+        lockSubmitted(item.id())
+                .ifPresent(it -> writer.save(
+                        it.withStatus(RevisionStatus.DRAFT, clock.instant()), CreationAuditEvents.REVISION_RECALLED));
+    }
+
+    @EventListener
+    void on(RoundClosed event) {
+        if (event.kind() == ItemKind.STRATEGIC && event.initiative() != null) {
+            lockSubmitted(event.item())
+                    .ifPresent(it -> decided(it.withStatus(RevisionStatus.of(event.outcome()), event.at()), event));
+        }
+    }
+
+    @EventListener
+    void on(InitiativeClosed event) {
+        table.open(event.initiative())
+                .ifPresent(it -> writer.save(
+                        it.withStatus(RevisionStatus.DISCARDED, clock.instant()), CreationAuditEvents.REVISION_ENDED));
+    }
+
+    private Optional<StrategyRevision> lockSubmitted(UUID item) {
+        return table.ofItem(item)
+                .flatMap(it -> {
+                    locks.lock(it.initiative());
+                    return table.ofItem(item);
+                })
+                .filter(it -> it.status() == RevisionStatus.SUBMITTED);
+    }
+
+    private void decided(StrategyRevision revision, RoundClosed event) {
+        if (revision.status().approved()) {
+            writer.save(revision, CreationAuditEvents.REVISION_APPROVED);
+            announce(revision);
+        } else if (revision.status() == RevisionStatus.RETURNED) {
+            writer.save(revision, CreationAuditEvents.REVISION_RETURNED);
+            String title = messages.getMessage(
+                    "revision.todo.returned", new Object[] {revision.number()}, LocaleContextHolder.getLocale());
+            String remarks = event.remarks().stream()
+                    .filter(it -> !it.grounds().isBlank())
+                    .map(it -> it.institution() + ": " + it.grounds())
+                    .collect(Collectors.joining("\n"));
+            todos.raise(RevisionWriter.returnedTodo(revision), revision.initiative(), title, remarks);
+        } else {
+            writer.save(revision, CreationAuditEvents.REVISION_REJECTED);
+        }
+    }
+
+    private void announce(StrategyRevision revision) {
+        List<RevisionContent.Step> steps = submissions.of(revision).stream()
+                .filter(it -> it.item().equals(revision.item()))
+                .flatMap(it -> submissions.content(it).stream())
+                .flatMap(it -> it.steps().stream())
+                .toList();
+        events.publishEvent(new StrategyRevised(
+                revision.initiative(),
+                revision.id(),
+                steps.stream().collect(Collectors.toMap(RevisionContent.Step::form, RevisionContent.Step::before)),
+                steps.stream().collect(Collectors.toMap(RevisionContent.Step::form, RevisionContent.Step::data))));
+    }
+}

@@ -1,0 +1,84 @@
+package org.hito.creation.revision.web;
+
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.util.List;
+import org.hito.council.comparison.ValueDifference;
+import org.hito.creation.revision.RevisionChanges;
+import org.hito.creation.revision.RevisionComparison;
+import org.hito.creation.revision.RevisionSubmission;
+import org.hito.creation.revision.StrategyRevision;
+import org.hito.creation.revision.VisibleRevisions;
+import org.hito.form.FormValue;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.platform.Ids;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.hito.platform.StateConflict;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Reads the revisions of an initiative's strategy. */
+@RestController
+@RequestMapping("/api/initiatives/{id}/strategy-revisions")
+class RevisionApi {
+
+    @Schema(name = "StrategyRevisionContent")
+    record ContentJson(String grounds, List<StepJson> steps, String sha256) {}
+
+    /** @param changes the differences from the answers that were in force */
+    @Schema(name = "StrategyRevisionStep")
+    record StepJson(String step, String title, List<ValueDifference> changes, List<FormValue> values) {}
+
+    private final InitiativeAccess access;
+    private final VisibleRevisions revisions;
+    private final RevisionComparison comparison;
+    private final RevisionViews views;
+
+    RevisionApi(
+            InitiativeAccess access, VisibleRevisions revisions, RevisionComparison comparison, RevisionViews views) {
+        this.access = access;
+        this.revisions = revisions;
+        this.comparison = comparison;
+        this.views = views;
+    }
+
+    @GetMapping
+    @Operation(summary = "List the revisions of an initiative's strategy, the newest first")
+    PageOf<RevisionJson> strategyRevisions(
+            @PathVariable String id,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
+        return PageOf.of(
+                        revisions.of(access.visible(Ids.ofInitiative(id))),
+                        after,
+                        PageLimit.of(limit),
+                        StrategyRevision::id)
+                .map(views::view);
+    }
+
+    @GetMapping("/{revision}")
+    @Operation(summary = "Get a revision of the strategy")
+    RevisionJson strategyRevision(@PathVariable String id, @PathVariable String revision) {
+        return views.view(revisions.get(id, revision));
+    }
+
+    @GetMapping("/{revision}/submissions/{number}")
+    @Operation(summary = "Read what a submitted revision of the strategy changes, and why")
+    ContentJson strategyRevisionSubmission(
+            @PathVariable String id, @PathVariable String revision, @PathVariable int number) {
+        RevisionSubmission submission = revisions.submission(revisions.get(id, revision), number);
+        RevisionChanges changes =
+                comparison.of(submission).orElseThrow(() -> new StateConflict("problem.revision.damaged"));
+        return new ContentJson(
+                changes.grounds(),
+                changes.steps().stream()
+                        .map(it -> new StepJson(it.form(), it.title(), it.changes(), it.values()))
+                        .toList(),
+                submission.sha256());
+    }
+}

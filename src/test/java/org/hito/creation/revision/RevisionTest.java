@@ -1,0 +1,268 @@
+package org.hito.creation.revision;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.hito.creation.revision.RevisionClient.GROUNDS;
+import static org.hito.creation.revision.RevisionClient.VISION;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.council.rule.Vote;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
+import org.hito.onboarding.TestWorkbook;
+import org.hito.testing.Api;
+import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
+import org.hito.testing.HitoTest;
+import org.hito.testing.TestClock;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.web.servlet.MockMvc;
+import tools.jackson.databind.JsonNode;
+
+/** Checks how a team writes and submits a revision of the strategy. */
+@HitoTest
+class RevisionTest {
+
+    private static final String OLD = "Vender grano fermentado a todo el país";
+    private static final String NEW = "Exportar licor de cacao a Europa";
+
+    @Autowired
+    CreationFixture fixture;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    MockMvc mvc;
+
+    @Test
+    void aReturnedRevisionIsEditedAndTakesEffectOnlyWhenApproved() {
+        RevisionClient client = approved();
+        String revision = client.open(VISION);
+        assertThat(client.steps().data(VISION).path("vision").asString()).isEqualTo(OLD);
+        client.post(409, client.list(), Map.of());
+        client.steps().draft(409, client.stage().director(), "write-narrative", Map.of("narrative", "Otra"));
+
+        client.steps().draft(204, fixture.member(client.stage(), "PROFESSIONAL"), VISION, Map.of("vision", ""));
+        assertThat(client.post(422, revision + "/submit", Map.of("grounds", GROUNDS))
+                        .at("/errors/0/field")
+                        .asString())
+                .isEqualTo("define-vision.vision");
+        client.writeVision("Exportar");
+        client.post(422, revision + "/submit", Map.of("grounds", " "));
+        client.submit(revision);
+        client.steps().draft(409, client.stage().director(), VISION, Map.of("vision", NEW));
+        client.post(409, revision + "/discard", null);
+        client.council(Vote.RETURN);
+
+        assertThat(client.status(revision)).isEqualTo("RETURNED");
+        assertThat(todos(client)).containsExactly("Corregir la revisión 1 de la estrategia, que el consejo devolvió");
+        assertThat(client.steps().data(VISION).path("vision").asString()).isEqualTo("Exportar");
+        client.writeVision(NEW);
+        client.submit(revision);
+        assertThat(todos(client)).isEmpty();
+        assertThat(client.document()).contains(OLD).doesNotContain(NEW);
+        client.council(Vote.APPROVE);
+
+        assertThat(client.document()).contains(NEW).doesNotContain(OLD);
+        client.post(409, revision + "/discard", null);
+        client.open(VISION);
+        assertThat(client.steps().data(VISION).path("vision").asString()).isEqualTo(NEW);
+    }
+
+    @Test
+    void noneOpensBeforeMilestoneTwoIsApproved() {
+        RevisionClient client = new RevisionClient(new Api(mvc, as), fixture, fixture.registered());
+
+        assertThat(client.post(409, client.list(), Map.of()).path("detail").asString())
+                .contains("hito 2");
+        assertThat(client.page(client.list())).contains("hito 2").doesNotContain("Abrir la revisión");
+    }
+
+    @Test
+    @AtDepth(Depth.CI)
+    void theDirectorChoosesTheStepsAndADiscardedDraftIsGone() {
+        RevisionClient client = approved();
+        client.api().call(403, fixture.member(client.stage(), "PROFESSIONAL"), "POST /api" + client.list(), Map.of());
+        client.post(422, client.list(), Map.of("steps", List.of("plan-actions")));
+        client.post(422, client.list(), Map.of("steps", List.of()));
+        JsonNode opened = client.post(201, client.list(), null);
+        String revision = client.list() + "/" + opened.path("id").asString();
+        assertThat(opened.path("steps").valueStream().map(JsonNode::asString))
+                .containsExactlyElementsOf(StrategyRevision.FORMS);
+
+        client.writeVision(NEW);
+        client.post(200, revision + "/steps", Map.of("steps", List.of("write-narrative")));
+        client.post(200, revision + "/steps", Map.of("steps", List.of(VISION)));
+        assertThat(client.page(revision)).contains("Modificado", "Exportar");
+        client.post(200, revision + "/discard", null);
+
+        assertThat(client.status(revision)).isEqualTo("DISCARDED");
+        client.open(VISION);
+        assertThat(client.steps().data(VISION).path("vision").asString()).isEqualTo(OLD);
+    }
+
+    @Test
+    @AtDepth(Depth.CI)
+    void theDirectorDoesNotSubmitAChangeThatSheHasNotSeen() {
+        RevisionClient client = approved();
+        String revision = client.open(VISION);
+        String seen = client.read(revision).path("version").asString();
+        client.steps().draft(204, fixture.member(client.stage(), "PROFESSIONAL"), VISION, Map.of("vision", NEW));
+
+        client.post(409, revision + "/submit", Map.of("grounds", GROUNDS, "version", seen));
+        client.post(
+                200,
+                revision + "/submit",
+                Map.of(
+                        "grounds",
+                        GROUNDS,
+                        "version",
+                        client.read(revision).path("version").asString()));
+    }
+
+    @Test
+    @AtDepth(Depth.CI)
+    void aLateCorrectionLeadsToTheRevisions() {
+        RevisionClient client = approved();
+        JsonNode refusal = client.post(
+                409,
+                client.home() + "/dossier/define-vision/correction",
+                Map.of("data", Map.of("vision", NEW), "grounds", GROUNDS));
+
+        assertThat(refusal.path("detail").asString()).contains("abra una revisión");
+        assertThat(refusal.path("see").asString()).isEqualTo(client.list());
+    }
+
+    @Test
+    @AtDepth(Depth.CI)
+    void laterFormsArePrefilledWithApprovedAnswersOnly() {
+        RevisionClient client = approved();
+        Stage stage = client.stage();
+        String revision = client.open("identify-markets");
+        client.steps()
+                .draft(
+                        "identify-markets",
+                        Map.of("products", List.of(Map.of("product", "Manteca de cacao", "potential", "HIGH"))));
+        fixture.completeAllSteps(stage);
+        client.council(Vote.APPROVE);
+        client.submit(revision);
+        assertThat(client.read(client.home() + "/steps/promote-initiative/form").toString())
+                .doesNotContain("Manteca de cacao");
+
+        client.council(Vote.APPROVE);
+
+        assertThat(client.read(client.home() + "/steps/promote-initiative/form").toString())
+                .contains("Manteca de cacao");
+    }
+
+    @Test
+    @AtDepth(Depth.CI)
+    void aClusterThatWasMovedInWritesItsStrategyForTheFirstTime() {
+        RevisionClient client = movedIn();
+        assertThat(client.page(client.home() + "/map")).contains(client.list());
+        JsonNode opened = client.post(201, client.list(), Map.of());
+        String revision = client.list() + "/" + opened.path("id").asString();
+        assertThat(opened.path("steps")).hasSameSizeAs(StrategyRevision.FORMS);
+        client.post(422, revision + "/submit", Map.of("grounds", GROUNDS));
+
+        client.post(200, revision + "/steps", Map.of("steps", List.of(VISION, "map-cluster")));
+        client.writeVision(NEW);
+        client.steps()
+                .draft(
+                        "map-cluster",
+                        Map.of(
+                                "components",
+                                List.of(Map.of(
+                                        "name", "Viveros", "role", "INPUT", "state", "AS_IS", "presence", "LOW")),
+                                "asIs",
+                                "Pocos viveros",
+                                "shouldBe",
+                                "Más viveros"));
+        client.submit(revision);
+        assertThat(client.document()).doesNotContain(NEW);
+        client.council(Vote.APPROVE);
+
+        assertThat(client.document()).contains(NEW, "Viveros", "aprobado por el consejo");
+        assertThat(client.page(client.home() + "/map")).contains("Viveros");
+    }
+
+    @Test
+    @AtDepth(Depth.CI)
+    void thePublicPageStaysAndTheDirectorIsToldOfItsOldNarrative() {
+        RevisionClient client = movedIn();
+        publish(client, 1, OLD);
+        String revision = client.open("write-narrative");
+        client.steps()
+                .draft(
+                        "write-narrative",
+                        Map.of("narrative", NEW, "segments", List.of(Map.of("segment", "Chocolaterías"))));
+        client.submit(revision);
+        client.council(Vote.APPROVE);
+
+        assertThat(client.read(client.home() + "/publications").toString())
+                .contains(OLD)
+                .doesNotContain(NEW);
+        assertThat(todos(client)).containsExactly("Llevar la nueva narrativa a la página pública");
+        publish(client, 2, NEW);
+        assertThat(todos(client)).isEmpty();
+    }
+
+    private void publish(RevisionClient client, int number, String about) {
+        String publications = client.home() + "/publications";
+        client.post(
+                201,
+                publications,
+                Map.of(
+                        "about",
+                        about,
+                        "next",
+                        "Una feria",
+                        "join",
+                        "Escriba a la cámara",
+                        "contact",
+                        "cluster@example.org",
+                        "figures",
+                        List.of()));
+        client.post(200, publications + "/" + number + "/submit", null);
+        UUID chair = fixture.chair(client.stage());
+        String task = client.api()
+                .get(chair, "/api/tasks?initiative=" + client.stage().initiative())
+                .at("/items/0/id")
+                .asString();
+        client.api()
+                .call(
+                        204,
+                        chair,
+                        "POST /api/tasks/" + task + "/complete",
+                        Map.of("data", Map.of("decision", "PUBLISH")));
+    }
+
+    private static List<String> todos(RevisionClient client) {
+        return client.read(client.home() + "/todos")
+                .path("items")
+                .valueStream()
+                .filter(it -> !it.hasNonNull("doneAt"))
+                .map(it -> it.path("title").asString())
+                .toList();
+    }
+
+    private RevisionClient approved() {
+        return RevisionClient.approved(new Api(mvc, as), fixture, OLD);
+    }
+
+    private RevisionClient movedIn() {
+        Api api = new Api(mvc, as);
+        Stage other = fixture.registered();
+        JsonNode preview = new TestWorkbook()
+                .operatingSince(TestClock.today().getYear(), "Café " + UUID.randomUUID(), "Salamina")
+                .upload(api, other.director(), "");
+        UUID initiative = UUID.fromString(TestWorkbook.confirm(api, 201, other.director(), preview)
+                .path("initiative")
+                .asString());
+        return new RevisionClient(api, fixture, new Stage(other.director(), initiative, other.client()));
+    }
+}
