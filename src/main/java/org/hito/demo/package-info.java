@@ -16,6 +16,7 @@
             "creation :: phase",
             "creation :: progress",
             "creation :: registration",
+            "creation :: revision",
             "document",
             "finance :: contribution",
             "finance :: receivable",
