@@ -10,6 +10,7 @@ record Area(String name, List<Operation> operations) {
     static final List<Area> ALL = List.of(
             new Area("initiatives", InitiativeOperations.LIFE_CYCLE),
             new Area("phases", PhaseOperations.STEPS),
+            new Area("revisions", RevisionOperations.REVISE),
             new Area("years", InitiativeOperations.YEARS),
             new Area("team", InitiativeOperations.TEAM),
             new Area("votes", CouncilOperations.VOTES),
@@ -28,7 +29,7 @@ record Area(String name, List<Operation> operations) {
             new Area("results", RecordOperations.RESULTS),
             new Area("teamwork", RecordOperations.TEAMWORK));
 
-    private static final Set<String> ALWAYS_ON = Set.of("initiatives", "phases", "votes", "projects");
+    private static final Set<String> ALWAYS_ON = Set.of("initiatives", "phases", "revisions", "votes", "projects");
 
     /** A random part of the areas and of their operations, so that rare pairs meet often (swarm testing). */
     static List<Area> swarm(Chamber chamber) {

@@ -7,6 +7,7 @@ final class CorrectionRefusals {
 
     private static final List<String> REASONS = List.of(
             "ya se presentó con este expediente",
+            "ya aprobó el hito",
             "ya dependen los pasos que siguieron",
             "ya se envió al Consejo Asesor",
             "determina los pasos del proceso",

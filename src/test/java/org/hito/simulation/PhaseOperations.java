@@ -77,7 +77,7 @@ final class PhaseOperations {
     }
 
     /** The keys of the text areas that are always shown, outside lists. */
-    private static Stream<String> longTexts(JsonNode parent) {
+    static Stream<String> longTexts(JsonNode parent) {
         return parent.path("components")
                 .valueStream()
                 .filter(it -> !it.has("conditional")

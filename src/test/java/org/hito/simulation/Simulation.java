@@ -45,6 +45,7 @@ public final class Simulation {
     private final AccessInvariants access;
     private final ResubmissionInvariant resubmissions;
     private final DraftInvariant drafts;
+    private final RevisionInvariant revisions;
     private final EngineInvariants engine;
     private final ApprovalInvariants approvals;
 
@@ -63,6 +64,7 @@ public final class Simulation {
         this.access = new AccessInvariants(chamber);
         this.resubmissions = new ResubmissionInvariant(chamber);
         this.drafts = new DraftInvariant(chamber);
+        this.revisions = new RevisionInvariant(chamber);
         this.approvals = new ApprovalInvariants(chamber, context);
     }
 
@@ -108,6 +110,7 @@ public final class Simulation {
             if (chamber.chance(20)) {
                 checkOneInitiative();
                 approvals.check();
+                revisions.check();
             }
             time.pass(chamber.chance(88) ? chamber.between(1, 6) : chamber.between(15, 70));
             engine.check();
@@ -116,6 +119,7 @@ public final class Simulation {
         new Progress(chamber, time, engine::check).check();
         checkAllMoney();
         approvals.check();
+        revisions.check();
         assertThat(chamber.read("/audit/verification")
                         .valueStream()
                         .filter(is("/whole", "false")

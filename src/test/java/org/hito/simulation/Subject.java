@@ -33,6 +33,7 @@ record Subject(String list, String items, String id, String resource) {
             listed("person", "/people", ""),
             listed("release", "/model-releases", "/model-releases/{release}"),
             listed("request", OF_INITIATIVE + "/requests", "/requests/{request}"),
+            listed("revision", OF_INITIATIVE + "/strategy-revisions", OF_INITIATIVE + "/strategy-revisions/{revision}"),
             listed("claimed", OF_INITIATIVE + "/claimed-tasks", ""),
             listed("group", OF_INITIATIVE + "/groups", ""),
             listed("indicator", OF_INITIATIVE + "/indicators", "/indicators/{indicator}"),
