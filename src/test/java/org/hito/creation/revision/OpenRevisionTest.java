@@ -72,7 +72,7 @@ class OpenRevisionTest extends ReleaseTestBase {
         first.api().call(404, first.stage().director(), "GET /api" + revision, null);
         first.api()
                 .call(
-                        200,
+                        204,
                         admin,
                         "POST /api/people/" + first.stage().director() + "/erasure",
                         Map.of("ground", "REQUEST"));
@@ -139,7 +139,11 @@ class OpenRevisionTest extends ReleaseTestBase {
         String revision = client.propose(NEW);
         String round = client.round(revision);
         client.api()
-                .call(200, creation.chair(client.stage()), "PUT /api" + round + "/ballot", Map.of("vote", "APPROVE"));
+                .call(
+                        200,
+                        creation.chair(client.stage()),
+                        "PUT /api" + round + "/ballot",
+                        Map.of("data", Map.of("vote", "APPROVE")));
         client.post(409, round + "/recall", Map.of("grounds", GROUNDS));
         client.api()
                 .call(200, creation.chair(client.stage()), "POST /api" + round + "/close", Map.of("grounds", GROUNDS));

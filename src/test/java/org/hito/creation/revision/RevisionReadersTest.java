@@ -97,7 +97,11 @@ class RevisionReadersTest {
                 .map(RollSeat::holder)
                 .filter(it -> !member.equals(it))
                 .toList()) {
-            api.call(200, voter, "PUT /api" + client.round(revision) + "/ballot", Map.of("vote", "APPROVE"));
+            api.call(
+                    200,
+                    voter,
+                    "PUT /api" + client.round(revision) + "/ballot",
+                    Map.of("data", Map.of("vote", "APPROVE")));
         }
 
         assertThat(client.document()).contains(NEW);

@@ -150,13 +150,11 @@ class RevisionTest {
         fixture.completeAllSteps(stage);
         client.council(Vote.APPROVE);
         client.submit(revision);
-        assertThat(client.read(client.home() + "/steps/promote-initiative/form").toString())
-                .doesNotContain("Manteca de cacao");
+        assertThat(client.page(client.home() + "/steps/promote-initiative")).doesNotContain("Manteca de cacao");
 
         client.council(Vote.APPROVE);
 
-        assertThat(client.read(client.home() + "/steps/promote-initiative/form").toString())
-                .contains("Manteca de cacao");
+        assertThat(client.page(client.home() + "/steps/promote-initiative")).contains("Manteca de cacao");
     }
 
     @Test
@@ -217,16 +215,18 @@ class RevisionTest {
                 201,
                 publications,
                 Map.of(
-                        "about",
-                        about,
-                        "next",
-                        "Una feria",
-                        "join",
-                        "Escriba a la cámara",
-                        "contact",
-                        "cluster@example.org",
-                        "figures",
-                        List.of()));
+                        "data",
+                        Map.of(
+                                "about",
+                                about,
+                                "next",
+                                "Una feria",
+                                "join",
+                                "Escriba a la cámara",
+                                "contact",
+                                "cluster@example.org",
+                                "figures",
+                                List.of())));
         client.post(200, publications + "/" + number + "/submit", null);
         UUID chair = fixture.chair(client.stage());
         String task = client.api()
@@ -235,7 +235,7 @@ class RevisionTest {
                 .asString();
         client.api()
                 .call(
-                        204,
+                        200,
                         chair,
                         "POST /api/tasks/" + task + "/complete",
                         Map.of("data", Map.of("decision", "PUBLISH")));
