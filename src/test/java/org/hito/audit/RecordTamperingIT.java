@@ -123,6 +123,8 @@ class RecordTamperingIT {
             operation_appointment | initiative | person since until
             council_session | session | started ended | status = 'CLOSED'
             creation_dossier | dossier | content round phase item at
+            creation_revision | strategy-revision | number definition steps status item opened_at ended_at
+            values of creation_revision_submission | revision-submission | item content at
             creation_remark | milestone | remark institution
             initiative | initiative | territory economic_activity activity_name body advisory_body
             creation_hold | initiative | since ended | ended IS NOT NULL

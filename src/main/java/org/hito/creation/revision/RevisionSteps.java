@@ -13,10 +13,12 @@ import org.hito.initiative.TeamRole;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.prefill.AnswersInForce;
 import org.hito.workflow.step.DeployedSteps;
+import org.hito.workflow.step.SeparateDrafts;
 import org.hito.workflow.task.PlannedTask;
 import org.hito.workflow.task.PlannedTasks;
 import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
@@ -40,6 +42,12 @@ public class RevisionSteps {
         this.plannedTasks = plannedTasks;
         this.answers = answers;
         this.team = team;
+    }
+
+    /** Other steps offer a revision's answers only once they are approved. */
+    @Bean
+    static SeparateDrafts revisionDraftsStaySeparate() {
+        return new SeparateDrafts(StrategyRevision.PART_OF, StrategyRevision.FORMS);
     }
 
     /** The model of phase II that a new revision would keep. */

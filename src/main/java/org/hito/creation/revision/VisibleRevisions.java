@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.council.round.RoundAccess;
@@ -85,19 +86,23 @@ public class VisibleRevisions implements SubjectLoader<StrategyRevision> {
     }
 
     /** A recused member is told why they cannot read it. */
-    public RevisionSubmission submission(StrategyRevision revision, int number) {
+    public RevisionSubmission submission(StrategyRevision revision, String number) {
+        Predicate<RevisionSubmission> numbered =
+                it -> String.valueOf(it.number()).equals(number);
         Initiative initiative = access.visible(revision.initiative());
         boolean recused = access.sight(initiative) == InitiativeAccess.Sight.BODY
-                && submissions.of(revision).stream().anyMatch(it -> it.number() == number);
+                && submissions.of(revision).stream().anyMatch(numbered);
         return submissions(initiative, revision).stream()
-                .filter(it -> it.number() == number)
+                .filter(numbered)
                 .findFirst()
                 .orElseThrow(() -> recused ? new NotAllowed("problem.recused") : new NotFound(NOT_FOUND));
     }
 
     /** Throws if the user may not read it. */
     public void requireReadable(RevisionSubmission submission) {
-        submission(get(submission.initiative().toString(), submission.revision().toString()), submission.number());
+        submission(
+                get(submission.initiative().toString(), submission.revision().toString()),
+                String.valueOf(submission.number()));
     }
 
     @Override

@@ -70,7 +70,10 @@ public class ListAdditions {
             ListRequest asked = new ListRequest(list, params, file == null || file.isEmpty() ? null : file);
             Report report = null;
             if (asked.carries() || asked.pastes() || asked.pressed("undo")) {
-                report = add(asked, HtmlFormDecoder.rows(schema, list, params, initial), initiative);
+                report = add(
+                        asked,
+                        HtmlFormDecoder.rows(schema, list, params, initial),
+                        initiative == null ? null : earlierAnswers.of(initiative, schema, form -> form));
             } else if (asked.settles()) {
                 report = droppedValues(list, HtmlFormDecoder.rows(schema, list, params, initial));
             }
@@ -91,7 +94,7 @@ public class ListAdditions {
     }
 
     /** Changes nothing unless all of it succeeds. */
-    private Report add(ListRequest asked, ArrayNode shown, @Nullable UUID initiative) {
+    private Report add(ListRequest asked, ArrayNode shown, EarlierAnswers.@Nullable Reader earlier) {
         try {
             ArrayNode before = asked.earlierRows().orElse(shown);
             if (asked.pressed("undo")) {
@@ -100,9 +103,7 @@ public class ListAdditions {
             }
             Optional<CarriedRows> carried = CarriedList.of(asked.list())
                     .filter(it -> asked.list().hasOwnRows())
-                    .flatMap(list -> Optional.ofNullable(initiative)
-                            .map(it -> new CarriedRows(
-                                    list, earlierAnswers.of(it, form -> form).rows(list))));
+                    .flatMap(list -> Optional.ofNullable(earlier).map(it -> new CarriedRows(list, it.rows(list))));
             ArrayNode rows = before.deepCopy();
             List<String> lines = new ArrayList<>();
             if (asked.carries()) {

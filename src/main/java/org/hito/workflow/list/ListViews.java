@@ -51,7 +51,7 @@ public class ListViews {
             ObjectNode data,
             @Nullable UUID initiative,
             UnaryOperator<String> formTitle) {
-        EarlierAnswers.Reader earlier = initiative == null ? null : earlierAnswers.of(initiative, formTitle);
+        EarlierAnswers.Reader earlier = initiative == null ? null : earlierAnswers.of(initiative, schema, formTitle);
         Map<String, FormListView> lists = new HashMap<>();
         for (FormField list : schema.lists()) {
             JsonNode rows = list.valueIn(data);

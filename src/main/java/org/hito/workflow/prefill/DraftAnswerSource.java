@@ -7,6 +7,10 @@ import tools.jackson.databind.node.ObjectNode;
 /** Supplies what a team has written in a step that it has not completed. */
 public interface DraftAnswerSource {
 
-    /** The drafted answers with an id in each row. Empty if there is no draft, or the current user is not in the team. */
-    Optional<ObjectNode> drafted(UUID initiative, String form);
+    /**
+     * The drafted answers with an id in each row. Empty if there is no draft, or the current user is not in the team.
+     *
+     * @param offeredIn the form that will offer them
+     */
+    Optional<ObjectNode> drafted(UUID initiative, String form, String offeredIn);
 }

@@ -44,12 +44,12 @@ public class EarlierAnswerFinder {
 
     /** @param title returns a form's title in the user's language, given its id */
     public Known forPage(FormSchema schema, UUID initiative, UnaryOperator<String> title) {
-        return new Search(answers.of(initiative, title), true).in(schema);
+        return new Search(answers.of(initiative, schema, title), true).in(schema);
     }
 
     /** Leaves out the lists that carry their rows on pages only. */
     public Known forApi(FormSchema schema, UUID initiative) {
-        return new Search(answers.of(initiative, it -> it), false).in(schema);
+        return new Search(answers.of(initiative, schema, it -> it), false).in(schema);
     }
 
     private final class Search {

@@ -9,6 +9,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.form.CarriedList;
+import org.hito.form.FormSchema;
 import org.hito.initiative.Team;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.RequestCache;
@@ -45,21 +46,26 @@ public class EarlierAnswers {
         this.messages = messages;
     }
 
-    /** @param formTitle returns a form's title in the user's language, given its id */
-    public Reader of(UUID initiative, UnaryOperator<String> formTitle) {
-        return new Reader(initiative, formTitle);
+    /**
+     * @param target the form that takes the answers
+     * @param formTitle returns a form's title in the user's language, given its id
+     */
+    public Reader of(UUID initiative, FormSchema target, UnaryOperator<String> formTitle) {
+        return new Reader(initiative, target.id(), formTitle);
     }
 
     /** The answers of one initiative. It loads each form once. */
     public final class Reader {
 
         private final UUID initiative;
+        private final String target;
         private final UnaryOperator<String> formTitle;
         private final Map<String, Optional<ObjectNode>> submitted = new HashMap<>();
         private final Map<String, Optional<ObjectNode>> drafted = new HashMap<>();
 
-        private Reader(UUID initiative, UnaryOperator<String> formTitle) {
+        private Reader(UUID initiative, String target, UnaryOperator<String> formTitle) {
             this.initiative = initiative;
+            this.target = target;
             this.formTitle = formTitle;
         }
 
@@ -128,7 +134,7 @@ public class EarlierAnswers {
         private Optional<ObjectNode> drafted(String from) {
             return records.containsKey(form(from))
                     ? Optional.empty()
-                    : drafted.computeIfAbsent(form(from), form -> drafts.drafted(initiative, form));
+                    : drafted.computeIfAbsent(form(from), form -> drafts.drafted(initiative, form, target));
         }
     }
 

@@ -1,5 +1,6 @@
 package org.hito.workflow.step;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.platform.CurrentUser;
@@ -16,17 +17,23 @@ class DraftedAnswers implements DraftAnswerSource {
     private final StepDraftTable table;
     private final CurrentUser currentUser;
     private final JsonMapper json;
+    private final List<SeparateDrafts> separate;
 
-    DraftedAnswers(StepDraftTable table, CurrentUser currentUser, JsonMapper json) {
+    DraftedAnswers(StepDraftTable table, CurrentUser currentUser, JsonMapper json, List<SeparateDrafts> separate) {
         this.table = table;
         this.currentUser = currentUser;
         this.json = json;
+        this.separate = separate;
     }
 
     @Override
-    public Optional<ObjectNode> drafted(UUID initiative, String form) {
+    public Optional<ObjectNode> drafted(UUID initiative, String form, String offeredIn) {
+        List<String> except = separate.stream()
+                .filter(it -> !it.forms().contains(offeredIn))
+                .map(SeparateDrafts::partOf)
+                .toList();
         return Optional.ofNullable(currentUser.get().person())
-                .flatMap(person -> table.ofTeam(initiative, form, person))
+                .flatMap(person -> table.ofTeam(initiative, form, person, except))
                 .map(it -> Draft.rowIds(it.mergeState()).identify((ObjectNode) json.readTree(it.data())));
     }
 }

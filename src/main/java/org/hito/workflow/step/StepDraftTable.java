@@ -77,13 +77,17 @@ public class StepDraftTable {
                 .list();
     }
 
-    /** The newest of the drafts that {@link #in} lists for a form, if this person is in the initiative's team. */
-    Optional<StoredDraft> ofTeam(UUID initiative, String form, UUID person) {
+    /**
+     * The newest of the drafts that {@link #in} lists for a form, if this person is in the initiative's team.
+     *
+     * @param except the groups of steps to leave out
+     */
+    Optional<StoredDraft> ofTeam(UUID initiative, String form, UUID person, List<String> except) {
         return jdbc.sql(
                         """
                         SELECT * FROM (
                           SELECT data, merge_state, saved_by, saved_at, true AS changes_only
-                          FROM inbox_step_draft WHERE initiative = :initiative AND form = :form
+                          FROM inbox_step_draft WHERE initiative = :initiative AND form = :form AND part_of <> ALL (:except)
                           UNION ALL SELECT d.data, d.merge_state, d.saved_by, d.saved_at, false
                           FROM inbox_task t JOIN inbox_draft d ON d.task = t.id
                           WHERE t.business_key = :key AND t.form = :form AND t.state = 'OPEN' AND t.routing IS NULL) drafts
@@ -95,6 +99,7 @@ public class StepDraftTable {
                 .param("key", initiative.toString())
                 .param("form", form)
                 .param("person", person)
+                .param("except", except.toArray(String[]::new))
                 .query(Rows.of(StoredDraft.class))
                 .optional();
     }

@@ -88,8 +88,11 @@ class OpenRevisionTest extends ReleaseTestBase {
         next.council(Vote.APPROVE);
 
         assertThat(next.document()).contains(NEW);
-        assertThat(next.read(next.home() + "/history/verification").path("differences"))
-                .isEmpty();
+        assertThat(next.api()
+                        .get(creation.person("auditor", "AUDITOR"), "/api" + next.home() + "/history/verification")
+                        .path("whole")
+                        .asBoolean())
+                .isTrue();
     }
 
     @Test

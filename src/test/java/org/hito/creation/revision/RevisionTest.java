@@ -150,11 +150,11 @@ class RevisionTest {
         fixture.completeAllSteps(stage);
         client.council(Vote.APPROVE);
         client.submit(revision);
-        assertThat(client.page(client.home() + "/steps/promote-initiative")).doesNotContain("Manteca de cacao");
+        assertThat(offers(client)).doesNotContain("Manteca de cacao");
 
         client.council(Vote.APPROVE);
 
-        assertThat(client.page(client.home() + "/steps/promote-initiative")).contains("Manteca de cacao");
+        assertThat(offers(client)).contains("Manteca de cacao");
     }
 
     @Test
@@ -209,6 +209,11 @@ class RevisionTest {
         assertThat(todos(client)).isEmpty();
     }
 
+    /** The page of a later step, which offers the products of the strategy. */
+    private static String offers(RevisionClient client) {
+        return client.page(client.home() + "/steps/promote-initiative/draft");
+    }
+
     private void publish(RevisionClient client, int number, String about) {
         String publications = client.home() + "/publications";
         client.post(
@@ -231,7 +236,12 @@ class RevisionTest {
         UUID chair = fixture.chair(client.stage());
         String task = client.api()
                 .get(chair, "/api/tasks?initiative=" + client.stage().initiative())
-                .at("/items/0/id")
+                .path("items")
+                .valueStream()
+                .filter(it -> it.path("definition").asString().equals("approve-publication"))
+                .findFirst()
+                .orElseThrow()
+                .path("id")
                 .asString();
         client.api()
                 .call(

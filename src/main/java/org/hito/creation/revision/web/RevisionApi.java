@@ -70,7 +70,7 @@ class RevisionApi {
     @GetMapping("/{revision}/submissions/{number}")
     @Operation(summary = "Read what a submitted revision of the strategy changes, and why")
     ContentJson strategyRevisionSubmission(
-            @PathVariable String id, @PathVariable String revision, @PathVariable int number) {
+            @PathVariable String id, @PathVariable String revision, @PathVariable String number) {
         RevisionSubmission submission = revisions.submission(revisions.get(id, revision), number);
         RevisionChanges changes =
                 comparison.of(submission).orElseThrow(() -> new StateConflict("problem.revision.damaged"));

@@ -69,7 +69,8 @@ class RevisionPages {
     }
 
     @GetMapping("/{revision}/submissions/{number}")
-    String submission(@PathVariable String id, @PathVariable String revision, @PathVariable int number, Model model) {
+    String submission(
+            @PathVariable String id, @PathVariable String revision, @PathVariable String number, Model model) {
         StrategyRevision found = revisions.get(id, revision);
         return show(found, revisions.submission(found, number), model);
     }
