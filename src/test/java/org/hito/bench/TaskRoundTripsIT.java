@@ -107,7 +107,7 @@ class TaskRoundTripsIT {
     }
 
     /** The current counts. If you raise one, explain why in the commit and update src/docs/reference/measures.md. */
-    private static final int COMPLETE = 21;
+    private static final int COMPLETE = 22;
 
     private static final int BALLOT = 28;
 
