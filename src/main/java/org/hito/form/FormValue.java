@@ -51,6 +51,11 @@ public record FormValue(
                 .collect(Collectors.joining(", "));
     }
 
+    /** Returns a section with the same path. */
+    public FormValue asSection(String heading, List<FormValue> values) {
+        return new FormValue(path, heading, Kind.SECTION, "", List.of(), List.of(), List.of(), List.of(), values);
+    }
+
     /** Replaces each section with its values. */
     public static Stream<FormValue> flatten(List<FormValue> values) {
         return values.stream().flatMap(it -> it.kind == Kind.SECTION ? flatten(it.inside) : Stream.of(it));

@@ -30,7 +30,7 @@ public final class LabelledValues {
 
     public void addAnswers(String parent, List<FormValue> answers) {
         for (FormValue answer : answers) {
-            String label = join(parent, answer.label());
+            String label = answer.label().equals(parent) ? parent : join(parent, answer.label());
             switch (answer.kind()) {
                 case SECTION -> addAnswers(label, answer.inside());
                 case TABLE -> answer.rows().forEach(row -> addCells(label, row));

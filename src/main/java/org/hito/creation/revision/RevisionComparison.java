@@ -9,6 +9,7 @@ import org.hito.council.comparison.NamedStep;
 import org.hito.council.comparison.ValueDifference;
 import org.hito.council.item.FrozenDocumentRenderer;
 import org.hito.council.item.Item;
+import org.hito.creation.dossier.layout.ChapterHeadings;
 import org.hito.creation.map.ClusterMap;
 import org.hito.creation.map.MapDrawing;
 import org.hito.creation.map.MapDrawings;
@@ -86,9 +87,14 @@ public class RevisionComparison implements FrozenDocumentRenderer {
     private RevisionChanges.Step step(UUID initiative, RevisionContent.Step step) {
         String title = title(step.form());
         List<FormValue> after = values(initiative, step, step.data());
+        ChapterHeadings headings = new ChapterHeadings(messages, LocaleContextHolder.getLocale(), step.form());
         List<ValueDifference> changes = step.before().isEmpty()
                 ? List.of()
-                : NamedStep.compared(step.form(), title, values(initiative, step, step.before()), after)
+                : NamedStep.compared(
+                                step.form(),
+                                title,
+                                headings.withHeadings(values(initiative, step, step.before())),
+                                headings.withHeadings(after))
                         .changes();
         Drawing mapBefore = map(step, step.before());
         Drawing mapAfter = map(step, step.data());

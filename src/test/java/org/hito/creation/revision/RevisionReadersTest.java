@@ -60,7 +60,7 @@ class RevisionReadersTest {
         assertThat(api.get(chair, "/api" + revision + "/submissions/1")
                         .at("/steps/0/changes")
                         .toString())
-                .contains(OLD, NEW);
+                .contains(OLD, NEW, "\"field\":\"Visión\"");
         client.council(Vote.APPROVE);
 
         assertStatus(200, paths, chair, adviser);

@@ -11,7 +11,7 @@ import org.springframework.context.MessageSource;
  * The wording of one form in a dossier. A form speaks to whoever fills it in, and a dossier to its reader. The wording is
  * found by ids, because a deployed form cannot get new properties.
  */
-record ChapterHeadings(MessageSource messages, Locale locale, String form) {
+public record ChapterHeadings(MessageSource messages, Locale locale, String form) {
 
     private static final String KEY = "creation.dossier.heading.";
 
@@ -50,6 +50,14 @@ record ChapterHeadings(MessageSource messages, Locale locale, String form) {
     /** Returns the label of a group or a field, or an empty text if it needs none. */
     String label(FormValue value) {
         return UNTITLED.contains(id(value)) ? "" : message(id(value), value.label());
+    }
+
+    /** Returns the answers with a reader's headings for their groups. */
+    public List<FormValue> withHeadings(List<FormValue> values) {
+        return values.stream()
+                .map(it ->
+                        it.kind() == FormValue.Kind.SECTION ? it.asSection(label(it), withHeadings(it.inside())) : it)
+                .toList();
     }
 
     /** The reopened steps are stored as ids, and their form has no labels for them. Other answers do not change. */
