@@ -19,6 +19,7 @@ import org.hito.form.RowIds;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.prefill.EarlierAnswers;
 import org.hito.workflow.task.FormEntries;
 import org.junit.jupiter.api.BeforeEach;
@@ -66,6 +67,9 @@ class CarriedRowsTest {
 
     @Autowired
     EarlierAnswers earlierAnswers;
+
+    @Autowired
+    DeployedForms forms;
 
     private MoneyFixture money;
     private Stage stage;
@@ -314,7 +318,13 @@ class CarriedRowsTest {
                 .draft("benchmark-experiences", Map.of("experiences", List.of(Map.of("name", "Sonoma"))));
         Function<UUID, List<String>> offered = person -> creation.as(
                 person, () -> Stream.of("benchmark-experiences.experiences.name", "participants.organisations.name")
-                        .flatMap(it -> earlierAnswers.of(stage.initiative(), form -> form).texts(it).stream())
+                        .flatMap(it -> earlierAnswers
+                                .of(
+                                        stage.initiative(),
+                                        forms.latest("convene-actors").schema(),
+                                        form -> form)
+                                .texts(it)
+                                .stream())
                         .toList());
 
         assertThat(offered.apply(creation.member(stage, "PROFESSIONAL")))
