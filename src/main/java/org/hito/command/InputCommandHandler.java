@@ -7,6 +7,7 @@ import java.util.Objects;
 import org.hito.form.FormInvalid;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.BadInput;
+import org.hito.platform.InvalidData;
 import org.hito.platform.StateConflict;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -40,7 +41,7 @@ record InputCommandHandler<S, R>(
                 throw invalid;
             }
             return backWith(invalid.errors().get(0).message(), target).send(flash);
-        } catch (BadInput | StateConflict rejected) {
+        } catch (BadInput | StateConflict | InvalidData rejected) {
             if (definition.route().errors() != CommandRoute.Errors.ALL) {
                 throw rejected;
             }

@@ -81,7 +81,7 @@ public class OpenRevision implements InputCommand<Initiative, StepChoice, Strate
         locks.lock(id);
         List<String> chosen = input.among(steps.options(id, null), check);
         check.validate();
-        return writer.save(
+        StrategyRevision opened = writer.save(
                 new StrategyRevision(
                         UUID.randomUUID(),
                         id,
@@ -93,6 +93,8 @@ public class OpenRevision implements InputCommand<Initiative, StepChoice, Strate
                         clock.instant(),
                         null),
                 CreationAuditEvents.REVISION_OPENED);
+        writer.announce(opened, initiative, steps.writers(id));
+        return opened;
     }
 
     @Override

@@ -9,7 +9,7 @@ import org.hito.council.comparison.NamedStep;
 import org.hito.council.comparison.ValueDifference;
 import org.hito.council.item.FrozenDocumentRenderer;
 import org.hito.council.item.Item;
-import org.hito.creation.dossier.layout.ChapterHeadings;
+import org.hito.creation.heading.ChapterHeadings;
 import org.hito.creation.map.ClusterMap;
 import org.hito.creation.map.MapDrawing;
 import org.hito.creation.map.MapDrawings;
@@ -138,6 +138,6 @@ public class RevisionComparison implements FrozenDocumentRenderer {
     }
 
     private String title(String form) {
-        return messages.getMessage("revision.subject." + form, null, form, LocaleContextHolder.getLocale());
+        return messages.getMessage("revision.subject." + form, null, LocaleContextHolder.getLocale());
     }
 }

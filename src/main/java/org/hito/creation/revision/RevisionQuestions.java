@@ -51,7 +51,7 @@ class RevisionQuestions implements TitleTemplates {
                 initiative.id(),
                 null,
                 submission,
-                prefixes(language).get(0) + initiative.name(),
+                prefixes(language).get(0) + initiative.name() + " (" + revision.number() + ")",
                 Stream.concat(Stream.of(content.grounds()), changes).collect(Collectors.joining("\n")),
                 List.of(document),
                 register.firmNames(initiative.id()),

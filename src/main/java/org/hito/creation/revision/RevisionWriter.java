@@ -1,8 +1,13 @@
 package org.hito.creation.revision;
 
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
 import org.hito.audit.AuditLog;
 import org.hito.creation.CreationAuditEvents;
+import org.hito.initiative.Initiative;
 import org.hito.workflow.step.StepDraftTable;
+import org.hito.workflow.task.InAppNotifications;
 import org.hito.workflow.teamwork.DirectorTodos;
 import org.springframework.stereotype.Component;
 
@@ -15,23 +20,38 @@ class RevisionWriter {
     private final StepDraftTable drafts;
     private final DirectorTodos todos;
     private final AuditLog auditLog;
+    private final InAppNotifications notifications;
 
     RevisionWriter(
             RevisionTable table,
             RevisionSubmissions submissions,
             StepDraftTable drafts,
             DirectorTodos todos,
-            AuditLog auditLog) {
+            AuditLog auditLog,
+            InAppNotifications notifications) {
         this.table = table;
         this.submissions = submissions;
         this.drafts = drafts;
         this.todos = todos;
         this.auditLog = auditLog;
+        this.notifications = notifications;
     }
 
     /** The key of the to-do that a return gives the director. */
     static String returnedTodo(StrategyRevision revision) {
         return "revision returned " + revision.item();
+    }
+
+    /** Tells the other writers where the revision is, until it is submitted or ends. */
+    void announce(StrategyRevision revision, Initiative initiative, Set<UUID> writers) {
+        notifications.put(
+                writers.stream()
+                        .filter(it -> !it.equals(initiative.directing()))
+                        .map(it -> InAppNotifications.key("person", it))
+                        .toList(),
+                CreationAuditEvents.REVISION_OPENED,
+                Map.of("name", initiative.name(), "path", revision.path()),
+                initiative.id());
     }
 
     /** Its drafts end with it. What was submitted stays. */
@@ -41,6 +61,7 @@ class RevisionWriter {
         if (!revision.status().open()) {
             drafts.deleteAll(revision.initiative(), StrategyRevision.PART_OF);
             todos.setDone(returnedTodo(revision), true);
+            notifications.withdraw(revision.path());
         }
         return revision;
     }
@@ -55,6 +76,7 @@ class RevisionWriter {
                 .with("submittedAt", submission.at().toString())
                 .with("sha256", submission.sha256()));
         todos.setDone(returnedTodo(before), true);
+        notifications.withdraw(before.path());
         return submitted;
     }
 }

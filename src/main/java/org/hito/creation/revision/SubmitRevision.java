@@ -8,6 +8,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
+import org.hito.command.Target;
 import org.hito.council.round.PutToVote;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
@@ -84,6 +85,12 @@ public class SubmitRevision implements InputCommand<StrategyRevision, SubmitRevi
         return access.permission(initiative, TeamRole.DIRECTOR)
                 .and(revision.editable(initiative))
                 .unless(initiative.body() == null, () -> new StateConflict("problem.no-deciding-body"));
+    }
+
+    /** The page sends its own version, so that a refused form is recognised and filled in again. */
+    @Override
+    public Input fromPage(Target target) {
+        return new Input(target.parameter("grounds"), target.parameter("_seen"));
     }
 
     @Override

@@ -3,10 +3,13 @@ package org.hito.creation.revision;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hito.creation.revision.RevisionClient.GROUNDS;
 import static org.hito.creation.revision.RevisionClient.VISION;
+import static org.springframework.security.test.web.servlet.request.SecurityMockMvcRequestPostProcessors.csrf;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.refused.PostedForm;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
@@ -20,6 +23,7 @@ import org.hito.testing.TestClock;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.MvcResult;
 import tools.jackson.databind.JsonNode;
 
 /** Checks how a team writes and submits a revision of the strategy. */
@@ -71,6 +75,27 @@ class RevisionTest {
         client.post(409, revision + "/discard", null);
         client.open(VISION);
         assertThat(client.steps().data(VISION).path("vision").asString()).isEqualTo(NEW);
+    }
+
+    @Test
+    @AtDepth(Depth.CI)
+    void aRefusedSubmissionReturnsToThePageWithItsReason() throws Exception {
+        RevisionClient client = approved();
+        String revision = client.open(VISION);
+        assertThat(client.api().page(fixture.member(client.stage(), "PROFESSIONAL"), "/"))
+                .contains(revision);
+        client.writeVision("");
+
+        MvcResult refused = mvc.perform(post(revision + "/submit")
+                        .param("grounds", GROUNDS)
+                        .with(as.visitor(client.stage().director()))
+                        .with(csrf()))
+                .andReturn();
+
+        assertThat(refused.getResponse().getRedirectedUrl()).isEqualTo(revision);
+        assertThat(refused.getFlashMap().get("notice")).asString().contains("Complete estos pasos");
+        assertThat(((PostedForm) refused.getFlashMap().get("refusedForm")).values())
+                .isEqualTo(Map.of("grounds", List.of(GROUNDS)));
     }
 
     @Test

@@ -3,6 +3,7 @@ package org.hito.creation.dossier.layout;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.hito.creation.heading.ChapterHeadings;
 import org.hito.form.FormValue;
 import org.hito.form.FormValue.Kind;
 

@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import org.hito.creation.dossier.DossierView;
 import org.hito.creation.dossier.layout.DossierLayout.Chapter;
 import org.hito.creation.dossier.layout.DossierLayout.Entry;
+import org.hito.creation.heading.ChapterHeadings;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;

@@ -1,4 +1,4 @@
-package org.hito.creation.dossier.layout;
+package org.hito.creation.heading;
 
 import java.util.List;
 import java.util.Locale;
@@ -43,12 +43,12 @@ public record ChapterHeadings(MessageSource messages, Locale locale, String form
     /** A longer text would be tiring to read in large type. */
     private static final int LONGEST_STATEMENT = 500;
 
-    String title(String own) {
+    public String title(String own) {
         return message(form, own);
     }
 
     /** Returns the label of a group or a field, or an empty text if it needs none. */
-    String label(FormValue value) {
+    public String label(FormValue value) {
         return UNTITLED.contains(id(value)) ? "" : message(id(value), value.label());
     }
 
@@ -61,7 +61,7 @@ public record ChapterHeadings(MessageSource messages, Locale locale, String form
     }
 
     /** The reopened steps are stored as ids, and their form has no labels for them. Other answers do not change. */
-    FormValue withStepTitles(FormValue value) {
+    public FormValue withStepTitles(FormValue value) {
         if (!id(value).equals(REOPENED_STEPS)) {
             return value;
         }
@@ -70,11 +70,11 @@ public record ChapterHeadings(MessageSource messages, Locale locale, String form
                 value.path(), value.label(), value.kind(), "", titles, List.of(), List.of(), List.of(), List.of());
     }
 
-    boolean comesFirst(FormValue value) {
+    public boolean comesFirst(FormValue value) {
         return id(value).equals(MAP_READING);
     }
 
-    boolean isStatement(FormValue value) {
+    public boolean isStatement(FormValue value) {
         return STATEMENTS.contains(id(value)) && value.text().length() <= LONGEST_STATEMENT;
     }
 
