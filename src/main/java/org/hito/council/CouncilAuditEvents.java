@@ -145,6 +145,7 @@ public final class CouncilAuditEvents {
     public static final String TASK_DROPPED = "council.task-dropped";
     public static final String TASK_REPORTED = "council.task-reported";
     public static final String USUAL_AGENDA_KEPT = "council.usual-agenda-kept";
+    public static final String VOTE_OBJECTED_LATE = "council.vote-objected-late";
     public static final String VOTE_PHONED = "council.vote-phoned";
     public static final String VOTE_PHONED_OBJECTED = "council.vote-phoned-objected";
     public static final String VOTE_TOLD = "council.vote-told";

@@ -336,6 +336,20 @@ public final class FormSchema {
         return new FormSchema(module, copy);
     }
 
+    /** The same form with a field directly after another. Nothing moves if either is inside a group. */
+    public FormSchema movingAfter(String path, String other) {
+        ObjectNode copy = json();
+        ArrayNode components = (ArrayNode) copy.path("components");
+        List<String> keys =
+                components.valueStream().map(it -> it.path("key").asString("")).toList();
+        int from = keys.indexOf(path);
+        int after = keys.indexOf(other);
+        if (after >= 0 && from > after) {
+            components.insert(after + 1, components.remove(from));
+        }
+        return new FormSchema(module, copy);
+    }
+
     private ObjectNode component(ObjectNode copy, String path) {
         return (ObjectNode) SchemaEdits.component(copy.path("components"), "", path)
                 .orElseThrow(() -> new IllegalArgumentException("No field " + path + " in form " + id()));

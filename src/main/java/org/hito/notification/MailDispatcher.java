@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import org.hito.audit.MessageHold;
 import org.hito.identity.Addressee;
 import org.hito.notification.smtp.FailureReason;
@@ -139,6 +140,10 @@ class MailDispatcher {
                 refused ? Mail.State.REFUSED : Mail.State.WAITING,
                 now().plus(MailBackoff.after(mail.tries())),
                 failure.detail());
+        UUID recipient = mail.person();
+        if (refused && recipient != null) {
+            notificationKinds.undelivered(notifications.ofMail(mail.id()), recipient);
+        }
     }
 
     /** Every mail links to its files, so one that cannot be produced does not hold the mail back. */

@@ -17,6 +17,14 @@ public interface NotificationKind {
     /** The position on the preferences page; smaller comes first. */
     int order();
 
+    /** Whether users may delay or switch off this kind. Otherwise it is not among their preferences. */
+    default boolean optional() {
+        return true;
+    }
+
+    /** Called when the mail about the event is given up. */
+    default void undelivered(OutboxEvent outboxEvent, UUID recipient) {}
+
     /**
      * Called every minute, in a transaction, for notifications that depend on a date rather than an event. Puts those that are due into the
      * outbox, under a key that prevents duplicates.

@@ -33,8 +33,10 @@ class NotificationKinds {
         this.transaction = transaction;
     }
 
+    /** The kinds for which users choose a frequency. */
     List<String> names() {
         return kinds.stream()
+                .filter(NotificationKind::optional)
                 .sorted(Comparator.comparingInt(NotificationKind::order))
                 .map(NotificationKind::name)
                 .toList();
@@ -68,6 +70,12 @@ class NotificationKinds {
                 events,
                 Comparator.<OutboxEvent>comparingLong(it -> -kind.apply(it).urgency(it))
                         .thenComparingInt(it -> kind.apply(it).order()));
+    }
+
+    void undelivered(List<OutboxEvent> occasions, UUID recipient) {
+        occasions.forEach(event -> kinds.stream()
+                .filter(it -> it.name().equals(event.kind()))
+                .forEach(it -> it.undelivered(event, recipient)));
     }
 
     List<Attachment> attachments(List<OutboxEvent> occasions, UUID recipient) {

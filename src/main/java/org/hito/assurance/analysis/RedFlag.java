@@ -96,6 +96,18 @@ public enum RedFlag {
             WHERE e.event IN ('initiative.milestone-decided', 'project.gate-decided', 'council.round-lapsed', 'council.round-without-quorum',
                 'council.condition-lapsed', 'council.condition-met-late')
               AND (other.day IS NOT NULL OR e.event NOT IN ('initiative.milestone-decided', 'project.gate-decided'))
+            """),
+    /** Without the votes that a secretary recorded by phone, the result would be different or there would be no quorum. */
+    PHONE_VOTES(
+            """
+            CROSS JOIN (SELECT NULL::bigint AS seq, NULL::text AS day) other
+            WHERE e.event = 'council.round-closed' AND d ->> 'onlyByPhoneVotes' = 'true'
+            """),
+    /** A member disputes a counted vote that was recorded in her name. */
+    LATE_OBJECTION(
+            """
+            CROSS JOIN (SELECT NULL::bigint AS seq, NULL::text AS day) other
+            WHERE e.event IN ('council.vote-objected-late', 'council.round-closed') AND d -> 'dependence' IS NOT NULL
             """);
 
     /** Hito's own choice: recording something within a month is normal. */

@@ -15,6 +15,7 @@ import org.hito.council.item.FrozenText;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.round.Ballot;
 import org.hito.council.round.Ballot.Way;
+import org.hito.council.round.Dispute;
 import org.hito.council.round.PhonedVotes;
 import org.hito.council.round.PhonedVotes.PhonedVote;
 import org.hito.council.round.RecusalClaim;
@@ -176,13 +177,28 @@ class ProofVoteFormatter {
                 round.open(),
                 dateFormatter.moment(round.open() ? round.deadline() : end.at() == null ? round.openedAt() : end.at()),
                 outcome,
-                sentences(round.sentences()),
+                Stream.concat(sentences(round.sentences()).stream(), objections(round, read))
+                        .toList(),
                 round.roll().stream()
                         .map(it -> seat(round, it, read, sitting, byPhone.get(it.seat())))
                         .toList(),
                 conditions,
                 sentences(round.ruleDescription()),
                 round.ruleVersion());
+    }
+
+    /** What depends on disputed votes, and every objection to a recorded vote. */
+    private Stream<String> objections(Round round, boolean read) {
+        return Stream.concat(
+                sentences(Dispute.of(round).map(Dispute::sentence).stream().toList()).stream(),
+                round.objections().stream()
+                        .filter(it -> read)
+                        .map(it -> message(
+                                "council.objection.line",
+                                name(it.person()),
+                                round.seat(it.seat()).institution(),
+                                dateFormatter.moment(it.at()),
+                                it.grounds())));
     }
 
     private List<String> sentences(List<RuleMessage> reasons) {

@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param pending how many of them are not settled
  * @param choosing it was an election or a choice among options
  * @param papersClosed the user has a conflict of interest and may not read the documents
+ * @param recordedByOthers the counted votes that somebody else recorded, by phone or by show of hands
+ * @param disputed how many of them their members dispute
  */
 public record Decision(
         UUID id,
@@ -51,7 +53,9 @@ public record Decision(
         @Nullable Link supersededBy,
         @Nullable Review review,
         boolean choosing,
-        boolean papersClosed) {
+        boolean papersClosed,
+        int recordedByOthers,
+        int disputed) {
 
     /** The initiative that it is about. */
     public record About(UUID id, String reference, String name) {}

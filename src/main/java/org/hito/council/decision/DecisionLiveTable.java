@@ -43,6 +43,8 @@ final class DecisionLiveTable {
                 .integer("conditions", "it.conditions")
                 .integer("pendingConditions", "it.pending")
                 .date("reviewDue", "it.review_due")
-                .flag("superseded", "it.superseded_by_outcome IS NOT NULL");
+                .flag("superseded", "it.superseded_by_outcome IS NOT NULL")
+                .integer("recordedByOthers", "it.recorded_by_others")
+                .integer("disputedVotes", "it.disputed");
     }
 }

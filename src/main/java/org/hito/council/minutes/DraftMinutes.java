@@ -109,6 +109,15 @@ class DraftMinutes {
         Session session = sessions.of(id);
         MinutesSources sources = minutesSourceLoader.of(session);
         sources.rounds().values().forEach(it -> AttendanceConsistencyCheck.recount(it, session.seats()));
+        return bilingual(sources, number);
+    }
+
+    /** Generates the text again with the attendance as it is. */
+    CanonicalMinutesText.Bilingual regenerate(UUID session, int number) {
+        return bilingual(minutesSourceLoader.of(sessions.of(session)), number);
+    }
+
+    private CanonicalMinutesText.Bilingual bilingual(MinutesSources sources, int number) {
         return new CanonicalMinutesText.Bilingual(
                 write(sources, number, SPANISH), write(sources, number, Locale.ENGLISH));
     }

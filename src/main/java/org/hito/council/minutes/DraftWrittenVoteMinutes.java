@@ -168,6 +168,14 @@ public class DraftWrittenVoteMinutes
         return "/minutes";
     }
 
+    /** Generates the text of existing minutes again. */
+    CanonicalMinutesText.Bilingual rewrite(Minutes minutes, Round round) {
+        MinutesSources sources = minutesSourceLoader.of(asSession(round, minutes.chair(), minutes.secretary()));
+        return new CanonicalMinutesText.Bilingual(
+                write(sources, minutes.number(), DraftMinutes.SPANISH),
+                write(sources, minutes.number(), Locale.ENGLISH));
+    }
+
     private MinutesText write(MinutesSources sources, int number, Locale language) {
         return new WrittenVoteMinutesWriter(sources, new MinutesFormatter(texts, language, calendar, sources.names()))
                 .write(number);

@@ -170,6 +170,7 @@ class MinutesSourceLoader {
                 .filter(Step::objects)
                 .flatMap(it -> Stream.ofNullable(it.by()))
                 .forEach(ids::add);
+        voted.values().forEach(round -> round.objections().forEach(it -> ids.add(it.person())));
         phoned.values().forEach(set -> set.forEach(it -> ids.add(it.writtenBy())));
         conditions.values().forEach(set -> set.forEach(it -> ids.add(it.owner())));
         return people.all(ids).values().stream().collect(Collectors.toMap(PersonView::id, PersonView::displayName));

@@ -12,6 +12,8 @@ import org.hito.council.minutes.MinutesSources.Step;
 import org.hito.council.round.Ballot;
 import org.hito.council.round.Ballot.Way;
 import org.hito.council.round.Condition;
+import org.hito.council.round.Dispute;
+import org.hito.council.round.Objection;
 import org.hito.council.round.RecusalClaim;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
@@ -43,6 +45,7 @@ final class VoteStatements {
                         round.roll().stream().flatMap(this::seatChange),
                         round.roll().stream().flatMap(this::conflicts),
                         objections(),
+                        dispute(),
                         reasons(),
                         conditionsNotAdopted())
                 .flatMap(it -> it)
@@ -148,6 +151,23 @@ final class VoteStatements {
                         it -> it.seat().equals(hand.seat()),
                         MinutesFormatter.sentence(Objects.requireNonNull(hand.objection()))));
         return Stream.concat(toConsent, toHands);
+    }
+
+    /** Objections after the closing, and what depends on all disputed votes. */
+    private Stream<String> dispute() {
+        return Stream.concat(
+                round.objections().stream()
+                        .filter(Objection::late)
+                        .map(it -> formatter.message(
+                                "objected.late",
+                                formatter.name(it.person()),
+                                round.seat(it.seat()).institution(),
+                                formatter.moment(it.at()),
+                                MinutesFormatter.sentence(it.grounds()))),
+                formatter
+                        .reasons(Dispute.of(round).map(Dispute::sentence).stream()
+                                .toList())
+                        .stream());
     }
 
     /** The reasons of those who did not approve. The voting log has the others. */

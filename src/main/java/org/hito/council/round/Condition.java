@@ -15,11 +15,16 @@ public record Condition(String text, LocalDate due) {
         Map<String, Condition> byText = new LinkedHashMap<>();
         for (Condition condition : conditions) {
             byText.merge(
-                    condition.text().strip().replaceAll("\\s+", " "),
+                    condition.plainText(),
                     condition,
                     (first, second) ->
                             second.due().isBefore(first.due()) ? new Condition(first.text(), second.due()) : first);
         }
         return new ArrayList<>(byText.values());
+    }
+
+    /** The text by which conditions are compared. */
+    String plainText() {
+        return text.strip().replaceAll("\\s+", " ");
     }
 }

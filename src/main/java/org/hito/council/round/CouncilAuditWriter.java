@@ -18,6 +18,7 @@ import org.hito.council.item.SubmittedDocuments;
 import org.hito.council.round.CastBallot.BallotContent;
 import org.hito.council.rule.Choice;
 import org.hito.council.rule.ChoiceCount;
+import org.hito.council.rule.Dependence;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.RuleFields;
 import org.hito.council.rule.RuleMessage;
@@ -227,6 +228,25 @@ public class CouncilAuditWriter {
         auditLog.record(seat(round, seat, event).with("objection", grounds));
     }
 
+    /** The red flags read these values. They are logged only where there is something to flag. */
+    private static AuditEntry withRecordedVotes(AuditEntry entry, Round round) {
+        AuditEntry flagged = round.dependenceOn(it -> it.votedBy(Ballot.Way.PHONE)) == Dependence.NONE
+                ? entry
+                : entry.with("onlyByPhoneVotes", true);
+        Dispute dispute = round.dispute();
+        return dispute == null
+                ? flagged
+                : flagged.with("disputedVotes", dispute.votes())
+                        .with("dependence", dispute.dependence().name());
+    }
+
+    void objectedLate(Round round, RollSeat seat, Objection objection, Dispute dispute) {
+        auditLog.record(seat(round, seat, CouncilAuditEvents.VOTE_OBJECTED_LATE)
+                .with("objection", objection.grounds())
+                .with("objectedAt", objection.at().toString())
+                .with("dependence", dispute.dependence().name()));
+    }
+
     public void claimed(Round round, RollSeat seat, RecusalClaim claim) {
         auditLog.record(withHolder(round, seat, CouncilAuditEvents.RECUSAL_CLAIMED)
                 .with("claim", claim.id().toString())
@@ -274,6 +294,7 @@ public class CouncilAuditWriter {
         ChoiceCount choice = round.choice();
         entry = choice == null ? entry : entry.with("chosen", choice.chosen());
         entry = round.secretSteps().isEmpty() ? entry : entry.with("secretSteps", round.secretSteps());
+        entry = withRecordedVotes(entry, round);
         List<BallotContent> secret = round.secretVotes();
         auditLog.record(
                 secret == null

@@ -78,6 +78,7 @@ class EndRound {
         writer.end(round);
         Item item = round.item();
         auditLog.ended(round, tally);
+        Dispute.of(round).ifPresent(it -> events.publishEvent(new DecisionDisputed(round.id(), item, it)));
         if (round.held()) {
             events.publishEvent(new RoundAdjourned(round.id(), item.id(), item.initiative(), item.phase(), null));
             return;

@@ -77,15 +77,14 @@ public class PhonedVotes {
         return ballot.way() == null ? ballot.castAt().equals(vote.at()) : ballot.way() == Way.PHONE;
     }
 
-    /** Replaces any earlier phone vote of that seat. */
+    /** Replaces any earlier phone vote of that seat. The caller has checked that nobody objected to it. */
     public void put(UUID round, PhonedVote vote) {
         jdbc.sql(
                         """
                         INSERT INTO council_phoned_vote (round, seat, person, vote, grounds, steps, written_by, at)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?)
                         ON CONFLICT (round, seat) DO UPDATE SET person = EXCLUDED.person, vote = EXCLUDED.vote,
-                          grounds = EXCLUDED.grounds, steps = EXCLUDED.steps, written_by = EXCLUDED.written_by, at = EXCLUDED.at,
-                          objection = NULL, objected_at = NULL
+                          grounds = EXCLUDED.grounds, steps = EXCLUDED.steps, written_by = EXCLUDED.written_by, at = EXCLUDED.at
                         """)
                 .param(round)
                 .param(vote.seat())

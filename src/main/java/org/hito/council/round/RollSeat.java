@@ -64,6 +64,12 @@ public record RollSeat(
         return recusal == null && hasCast();
     }
 
+    /** Whether its counted ballot was given in this way. */
+    public boolean votedBy(Ballot.Way way) {
+        Ballot counted = counted();
+        return counted != null && counted.way() == way;
+    }
+
     /** Whether the seat has voted, even if a recusal removed the ballot from the count. */
     public boolean hasCast() {
         return voter() != null;
@@ -215,7 +221,7 @@ public record RollSeat(
                 .map(it -> new ChoicePolicy.Marks(Set.copyOf(it.chosen()), position == Position.CHAIR));
     }
 
-    RollSeat with(Ballot cast) {
+    RollSeat with(@Nullable Ballot cast) {
         return changed(attending, recusal, cast, claims);
     }
 

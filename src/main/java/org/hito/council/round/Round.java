@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.hito.council.item.Item;
 import org.hito.council.round.Ballot.Way;
@@ -22,6 +23,7 @@ import org.hito.council.rule.Choice;
 import org.hito.council.rule.ChoiceCount;
 import org.hito.council.rule.ChoicePolicy;
 import org.hito.council.rule.CouncilRule;
+import org.hito.council.rule.Dependence;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.RuleMessage;
 import org.hito.council.rule.SeatVoteState;
@@ -49,6 +51,8 @@ public final class Round {
     private Ballot.@Nullable SecretVotes secretVotes;
     private final boolean stillOpen;
     private final SortedSet<Integer> withdrawnOptions = new TreeSet<>();
+
+    private final List<Objection> objections = new ArrayList<>();
 
     /**
      * @param secretVotes the anonymous votes; null before the end, and if the vote is not secret
@@ -361,6 +365,38 @@ public final class Round {
         withdrawnOptions.addAll(options);
     }
 
+    /** The objections to recorded votes, oldest first. */
+    public List<Objection> objections() {
+        return objections.stream().sorted(Comparator.comparing(Objection::at)).toList();
+    }
+
+    void add(Objection objection) {
+        objections.add(objection);
+    }
+
+    /** Null unless the round has ended with a disputed vote. */
+    public @Nullable Dispute dispute() {
+        return Dispute.of(this).orElse(null);
+    }
+
+    /** Whether the decision would differ if these seats had not voted. They still count as present in a session. */
+    Dependence dependenceOn(Predicate<RollSeat> seats) {
+        if (end.outcome() == null || roll.stream().noneMatch(seats)) {
+            return Dependence.NONE;
+        }
+        Round without = new Round(
+                start,
+                roll.stream().map(it -> seats.test(it) ? it.with(null) : it).toList(),
+                end,
+                null,
+                false);
+        without.withdrawOptions(withdrawnOptions());
+        Dependence dependence = POLICY.dependence(tally(), without.tally());
+        return dependence == Dependence.NONE && !Objects.equals(chosen(), without.chosen())
+                ? Dependence.OUTCOME
+                : dependence;
+    }
+
     /** The conflicts of interest that carry over to the next round on the matter, by person. None does if nobody was left to vote. */
     Map<UUID, RollSeat.Recusal> lastingConflicts() {
         Map<UUID, RollSeat.Recusal> conflicts = new HashMap<>();
@@ -515,6 +551,11 @@ public final class Round {
     /** Whether everyone who sees the round may see who voted what. */
     public boolean ballotsAreShown() {
         return !open() || rule().ballotsShown() == BallotsShown.AT_ONCE;
+    }
+
+    /** The roll must have this seat. */
+    public RollSeat seat(UUID id) {
+        return roll.stream().filter(it -> it.seat().equals(id)).findFirst().orElseThrow();
     }
 
     /** The seat that this person holds. */

@@ -34,6 +34,7 @@ class RoundTable {
     private static final Rows<Round.End> END = Rows.of(Round.End.class);
     private static final Rows<SecretVoteColumns> OPENED = Rows.of(SecretVoteColumns.class);
     private static final Rows<RollSeat> SEAT = Rows.of(RollSeat.class);
+    private static final Rows<SeatObjections> OBJECTIONS = Rows.of(SeatObjections.class);
 
     private static final String ROUNDS =
             """
@@ -60,6 +61,9 @@ class RoundTable {
                     'upheld', c.upheld, 'by', c.ruled_by, 'reasons', c.reasons, 'at', to_json(c.ruled_at)) END)
                   ORDER BY c.claimed_at, c.id), '[]')
                 FROM council_recusal_claim c WHERE c.round = s.round AND c.seat = s.seat) AS claims,
+              (SELECT json_agg(json_build_object('seat', o.seat, 'person', o.person, 'grounds', o.grounds, 'at', to_json(o.at),
+                  'late', o.late, 'standing', %s))
+                FROM council_objection o WHERE o.round = s.round AND o.seat = s.seat) AS objections,
                    t.position AS today_position, t.holder AS today_holder, t.substitute AS today_substitute
             FROM council_round_seat s
             LEFT JOIN LATERAL (SELECT * FROM council_ballot WHERE round = s.round AND seat = s.seat OFFSET 0) stored ON true
@@ -67,7 +71,7 @@ class RoundTable {
               LEFT JOIN LATERAL (SELECT * FROM (%s) o WHERE o.id = s.seat AND s.round = ANY (CAST((SELECT :live) AS uuid[])) OFFSET 0) t ON true
             WHERE s.round = ANY (CAST((SELECT :rounds) AS uuid[])) ORDER BY s.round, s.ordinal
             """
-                    .formatted(BodyTable.VOTERS);
+                    .formatted(Objection.STANDING, BodyTable.VOTERS);
 
     private static final String RECUSED = ItemVisibilitySql.RECUSED + " AS recused";
 
@@ -75,12 +79,19 @@ class RoundTable {
     private final AsOfReader asOfReader;
     private final CommunityCalendar calendar;
     private final RevisionOfItem revisions;
+    private final RequestOfItem requests;
 
-    RoundTable(JdbcClient jdbc, AsOfReader asOfReader, CommunityCalendar calendar, RevisionOfItem revisions) {
+    RoundTable(
+            JdbcClient jdbc,
+            AsOfReader asOfReader,
+            CommunityCalendar calendar,
+            RevisionOfItem revisions,
+            RequestOfItem requests) {
         this.jdbc = jdbc;
         this.asOfReader = asOfReader;
         this.calendar = calendar;
         this.revisions = revisions;
+        this.requests = requests;
     }
 
     Optional<Item> item(UUID id) {
@@ -120,10 +131,9 @@ class RoundTable {
 
     /** The last round on an earlier submission of the same milestone or revision. */
     Optional<Round> lastOnMatter(Item item) {
-        if (revisions.isRevision(item)) {
-            return revisions.earlierItems(item).stream()
-                    .reduce((earlier, later) -> later)
-                    .flatMap(this::last);
+        if (item.aboutRequest() || revisions.isRevision(item)) {
+            return (item.aboutRequest() ? requests.earlierItems(item) : revisions.earlierItems(item))
+                    .stream().reduce((earlier, later) -> later).flatMap(this::last);
         }
         if (item.kind() == ItemKind.CONDITION) {
             return first(jdbc.sql(
@@ -362,17 +372,22 @@ class RoundTable {
             return end.status() == RoundStatus.OPEN || end.status() == RoundStatus.HELD && end.resumedAt() == null;
         }
 
-        Round with(List<RollSeat> roll, boolean stillOpen) {
-            Round round = new Round(start, roll, end, opened.read(), stillOpen);
+        Round with(List<SeatRow> roll, boolean stillOpen) {
+            Round round = new Round(start, roll.stream().map(SeatRow::seat).toList(), end, opened.read(), stillOpen);
+            roll.forEach(it -> it.objections().forEach(round::add));
             round.withdrawOptions(Objects.requireNonNullElse(opened.withdrawnOptions(), List.of()));
             return round;
         }
     }
 
+    private record SeatObjections(@Nullable List<Objection> objections) {}
+
+    private record SeatRow(RollSeat seat, List<Objection> objections) {}
+
     private record Rolls(List<UUID> rounds) {}
 
-    private Map<UUID, List<RollSeat>> rolls(List<RoundRow> rounds) {
-        Map<UUID, List<RollSeat>> rolls = new HashMap<>();
+    private Map<UUID, List<SeatRow>> rolls(List<RoundRow> rounds) {
+        Map<UUID, List<SeatRow>> rolls = new HashMap<>();
         jdbc.sql(ROLL)
                 .param("rounds", rounds.stream().map(it -> it.start().id()).toArray(UUID[]::new))
                 .param(
@@ -384,7 +399,10 @@ class RoundTable {
                 .param("day", calendar.today())
                 .query(row -> {
                     rolls.computeIfAbsent(row.getObject("round", UUID.class), it -> new ArrayList<>())
-                            .add(SEAT.mapRow(row, 0));
+                            .add(new SeatRow(
+                                    SEAT.mapRow(row, 0),
+                                    Objects.requireNonNullElse(
+                                            OBJECTIONS.mapRow(row, 0).objections(), List.of())));
                 });
         return rolls;
     }
@@ -395,7 +413,7 @@ class RoundTable {
                         (row, n) -> new RoundRow(START.mapRow(row, n), END.mapRow(row, n), OPENED.mapRow(row, n)))
                 .list();
         List<UUID> ids = rows.stream().map(it -> it.start().id()).toList();
-        Map<UUID, List<RollSeat>> rolls =
+        Map<UUID, List<SeatRow>> rolls =
                 ids.isEmpty() ? Map.of() : RequestCache.read(new Rolls(ids), () -> rolls(rows));
         Set<UUID> stillOpen = stillOpen(rolls.keySet());
         return rows.stream()

@@ -55,6 +55,14 @@ public final class TallyPolicy {
                 List.copyOf(reasons));
     }
 
+    /** Compares a count with the count of the same vote without some ballots. */
+    public Dependence dependence(Tally counted, Tally without) {
+        if (counted.outcome() == null || counted.outcome() == without.outcome()) {
+            return Dependence.NONE;
+        }
+        return without.quorum() ? Dependence.OUTCOME : Dependence.QUORUM;
+    }
+
     private static Prospect prospect(OutcomeCalculator outcomeCalculator, BallotCount ballotCount, Outcome outcome) {
         if (!outcomeCalculator.isPossible(ballotCount, outcome)) {
             return new Prospect(outcome, false, 0, null);

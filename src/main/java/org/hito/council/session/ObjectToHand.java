@@ -1,11 +1,14 @@
 package org.hito.council.session;
 
 import java.time.Clock;
+import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
+import org.hito.council.round.Objections;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
@@ -30,11 +33,13 @@ class ObjectToHand implements InputCommand<PointContext, SessionTextRequest, Non
     private final SessionWriter writer;
     private final SessionAuditWriter auditLog;
     private final Clock clock;
+    private final Objections objections;
 
-    ObjectToHand(SessionWriter writer, SessionAuditWriter auditLog, Clock clock) {
+    ObjectToHand(SessionWriter writer, SessionAuditWriter auditLog, Clock clock, Objections objections) {
         this.writer = writer;
         this.auditLog = auditLog;
         this.clock = clock;
+        this.objections = objections;
     }
 
     @Override
@@ -57,7 +62,14 @@ class ObjectToHand implements InputCommand<PointContext, SessionTextRequest, Non
         String objection = check.grounds(input.unwrap(check).grounds());
         check.validate();
         SessionSeat seat = seat(context).orElseThrow();
-        writer.objected(context.session().id(), context.point().number(), seat.seat(), objection, clock.instant());
+        Instant now = clock.instant();
+        writer.objected(context.session().id(), context.point().number(), seat.seat(), objection, now);
+        objections.addInTime(
+                Objects.requireNonNull(context.point().round()),
+                seat.seat(),
+                context.standing().person(),
+                objection,
+                now);
         auditLog.objected(context.session(), context.point(), seat, objection);
         return None.NONE;
     }

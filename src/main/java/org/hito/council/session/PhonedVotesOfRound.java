@@ -5,7 +5,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.command.Commands;
@@ -21,6 +23,7 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Lists the phone votes of a round as the current user may see them. Templates use it as {@code @phoned}. */
 @Component("phoned")
@@ -30,6 +33,7 @@ public class PhonedVotesOfRound {
      * @param name of the member
      * @param vote shown to the member and the person who recorded it; null for everyone else
      * @param steps the steps that a vote to return names, for the same readers
+     * @param reachableByMail whether the member can be mailed, for the person who recorded it while the round is open
      * @param may contains "object" if the user may object
      */
     @Schema(name = "Phoned")
@@ -42,6 +46,7 @@ public class PhonedVotesOfRound {
             String writtenBy,
             Instant at,
             boolean objected,
+            @Nullable Boolean reachableByMail,
             List<String> may) {}
 
     private final PhonedVotes votes;
@@ -49,14 +54,21 @@ public class PhonedVotesOfRound {
     private final RoundContextLoader contextLoader;
     private final People people;
     private final Commands commands;
+    private final RecordedVoteNotices notices;
 
     PhonedVotesOfRound(
-            PhonedVotes votes, RoundAccess access, RoundContextLoader contextLoader, People people, Commands commands) {
+            PhonedVotes votes,
+            RoundAccess access,
+            RoundContextLoader contextLoader,
+            People people,
+            Commands commands,
+            RecordedVoteNotices notices) {
         this.votes = votes;
         this.access = access;
         this.contextLoader = contextLoader;
         this.people = people;
         this.commands = commands;
+        this.notices = notices;
     }
 
     /** Returns the phone votes while the round is open; afterwards they are ballots or void. */
@@ -86,10 +98,19 @@ public class PhonedVotesOfRound {
         Map<UUID, PersonView> names = people.all(all.stream()
                 .flatMap(it -> Stream.of(it.person(), it.writtenBy()))
                 .collect(Collectors.toSet()));
-        return all.stream().map(it -> view(it, round, reader, names)).toList();
+        Supplier<Set<UUID>> unreachable = SingletonSupplier.of(
+                () -> notices.unreachable(all.stream().map(PhonedVote::person).toList()));
+        return all.stream()
+                .map(it -> view(it, round, reader, names, unreachable))
+                .toList();
     }
 
-    private PhonedVoteView view(PhonedVote vote, Round round, RoundPermissions reader, Map<UUID, PersonView> names) {
+    private PhonedVoteView view(
+            PhonedVote vote,
+            Round round,
+            RoundPermissions reader,
+            Map<UUID, PersonView> names,
+            Supplier<Set<UUID>> unreachable) {
         boolean mine = vote.person().equals(reader.person());
         boolean disclosed = mine || vote.writtenBy().equals(reader.person());
         return new PhonedVoteView(
@@ -101,7 +122,10 @@ public class PhonedVotesOfRound {
                 name(vote.writtenBy(), names),
                 vote.at(),
                 vote.objection() != null,
-                mine && commands.permits(ObjectToVote.class, new RoundContext(round, reader))
+                round.open() && vote.writtenBy().equals(reader.person())
+                        ? !unreachable.get().contains(vote.person())
+                        : null,
+                mine && round.open() && commands.permits(ObjectToVote.class, new RoundContext(round, reader))
                         ? List.of("object")
                         : List.of());
     }

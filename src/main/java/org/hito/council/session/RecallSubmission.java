@@ -100,7 +100,10 @@ public class RecallSubmission
         return (initiative == null
                         ? Permission.granted()
                         : initiatives.status(initiative).work())
-                .unless(kind.isEmpty(), () -> new StateConflict("problem.recall-not-possible"))
+                .unless(
+                        kind.isEmpty(),
+                        () -> new StateConflict(
+                                item.aboutRequest() ? "problem.recall-request" : "problem.recall-not-possible"))
                 .unless(
                         rounds.hasBegun(
                                 item.id(),

@@ -1,7 +1,6 @@
 package org.hito.council.session;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
@@ -10,7 +9,7 @@ import org.hito.command.ApiView;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
-import org.hito.command.None;
+import org.hito.command.Redirect;
 import org.hito.council.CouncilAuditEvents;
 import org.hito.council.item.ItemSteps;
 import org.hito.council.round.BallotSteps;
@@ -31,12 +30,11 @@ import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
-import org.hito.workflow.task.InAppNotifications;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A secretary records a vote that a member gave by phone. The member is notified. The vote counts when the round closes, unless
- * the member objects or casts a ballot.
+ * the member objects or casts a ballot. After an objection, nobody can record that seat's vote again.
  */
 @CommandRoute(
         name = "write-down-vote",
@@ -47,8 +45,11 @@ import org.jspecify.annotations.Nullable;
         may = "phone",
         notice = "council.phone.written")
 class RecordPhonedVote
-        implements InputCommand<RoundContext, PhonedVoteRequest, None>,
-                ApiView<RoundContext, List<PhonedVotesOfRound.PhonedVoteView>> {
+        implements InputCommand<RoundContext, PhonedVoteRequest, RecordPhonedVote.Recorded>,
+                ApiView<RecordPhonedVote.Recorded, List<PhonedVotesOfRound.PhonedVoteView>> {
+
+    /** @param mailed whether a mail can reach the member */
+    record Recorded(UUID round, boolean mailed) {}
 
     /** Conditions cannot be given by phone, because the member must word them. */
     private static final Vote[] BY_PHONE = {Vote.APPROVE, Vote.RETURN, Vote.REJECT, Vote.ABSTAIN};
@@ -57,7 +58,7 @@ class RecordPhonedVote
     private final SessionAccess sessions;
     private final PhonedVotes votes;
     private final CouncilAuditWriter auditLog;
-    private final InAppNotifications inAppNotifications;
+    private final RecordedVoteNotices notices;
     private final PhonedVotesOfRound phoned;
     private final RequestOfItem requests;
     private final ItemSteps itemSteps;
@@ -67,7 +68,7 @@ class RecordPhonedVote
             SessionAccess sessions,
             PhonedVotes votes,
             CouncilAuditWriter auditLog,
-            InAppNotifications inAppNotifications,
+            RecordedVoteNotices notices,
             PhonedVotesOfRound phoned,
             RequestOfItem requests,
             ItemSteps itemSteps) {
@@ -75,7 +76,7 @@ class RecordPhonedVote
         this.sessions = sessions;
         this.votes = votes;
         this.auditLog = auditLog;
-        this.inAppNotifications = inAppNotifications;
+        this.notices = notices;
         this.phoned = phoned;
         this.requests = requests;
         this.itemSteps = itemSteps;
@@ -103,11 +104,13 @@ class RecordPhonedVote
                 .unless(!isOpenInWriting(context), () -> new StateConflict("problem.round-closed"))
                 .unless(round.item().choice() != null, () -> new StateConflict("problem.choice-by-hand"))
                 .unless(round.secret(), () -> new StateConflict("problem.secret-vote"))
-                .unless(free(round).isEmpty(), () -> new StateConflict("problem.seat-does-not-vote"));
+                .unless(
+                        round.roll().stream().noneMatch(RollSeat::awaited),
+                        () -> new StateConflict("problem.seat-does-not-vote"));
     }
 
     @Override
-    public None execute(RoundContext context, PhonedVoteRequest input, InputCheck check) {
+    public Recorded execute(RoundContext context, PhonedVoteRequest input, InputCheck check) {
         String seat = check.text("seat", input.seat(), 36);
         Vote vote = check.choice("vote", input.vote(), BY_PHONE);
         String grounds = check.optionalGrounds(input.grounds());
@@ -118,13 +121,20 @@ class RecordPhonedVote
                         : List.of());
         List<String> steps = vote == Vote.RETURN ? steps(context.round(), input.steps(), check) : List.of();
         check.validate();
-        write(context.round(), context.reader(), Ids.of(seat, "problem.seat-not-found"), vote, grounds, steps);
-        return None.NONE;
+        UUID member =
+                write(context.round(), context.reader(), Ids.of(seat, "problem.seat-not-found"), vote, grounds, steps);
+        return new Recorded(
+                context.round().id(), notices.unreachable(Set.of(member)).isEmpty());
     }
 
     @Override
-    public List<PhonedVotesOfRound.PhonedVoteView> view(RoundContext context) {
-        return phoned.of(context.round().id());
+    public Redirect redirect(RoundContext context, Recorded result, Redirect standard) {
+        return result.mailed() ? standard : standard.notice("council.phone.written.not-mailed", "warm");
+    }
+
+    @Override
+    public List<PhonedVotesOfRound.PhonedVoteView> view(Recorded result) {
+        return phoned.of(result.round());
     }
 
     private List<String> steps(Round round, @Nullable List<String> sent, InputCheck check) {
@@ -140,7 +150,7 @@ class RecordPhonedVote
         return offered.stream().filter(sent::contains).toList();
     }
 
-    private void write(
+    private UUID write(
             Round round,
             RoundPermissions reader,
             UUID seatId,
@@ -152,18 +162,17 @@ class RecordPhonedVote
                 .findFirst()
                 .orElseThrow(() -> new NotFound("problem.seat-not-found"));
         if (!free(round).contains(seatId)) {
-            throw new StateConflict(seat.voted() ? "problem.seat-has-voted" : "problem.seat-does-not-vote");
+            throw new StateConflict(
+                    seat.voted()
+                            ? "problem.seat-has-voted"
+                            : seat.awaited() ? "problem.phone-vote-objected" : "problem.seat-does-not-vote");
         }
         UUID holder = Objects.requireNonNull(seat.holder());
-        votes.put(
-                round.id(), new PhonedVote(seatId, holder, vote, grounds, steps, reader.person(), reader.now(), null));
+        PhonedVote recorded = new PhonedVote(seatId, holder, vote, grounds, steps, reader.person(), reader.now(), null);
+        votes.put(round.id(), recorded);
         auditLog.phone(round, seat, CouncilAuditEvents.VOTE_PHONED, null);
-        inAppNotifications.putLatest(
-                Set.of(InAppNotifications.key("owner", holder)),
-                CouncilAuditEvents.VOTE_PHONED,
-                Map.of("title", round.item().title()),
-                "/rounds/" + round.id(),
-                round.deadline());
+        notices.phoned(round, recorded);
+        return holder;
     }
 
     private static boolean isOpenInWriting(RoundContext context) {
@@ -179,11 +188,13 @@ class RecordPhonedVote
                         || sessions.canActAsSecretary(person, round.item().body()));
     }
 
-    /** The seats that may vote and have not voted. */
+    /** The seats that may vote, and have neither voted nor objected. */
     private static Set<UUID> free(Round round) {
         return round.roll().stream()
                 .filter(RollSeat::awaited)
                 .map(RollSeat::seat)
+                .filter(seat ->
+                        round.objections().stream().noneMatch(it -> it.seat().equals(seat)))
                 .collect(Collectors.toSet());
     }
 }

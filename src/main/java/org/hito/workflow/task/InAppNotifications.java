@@ -152,6 +152,29 @@ public class InAppNotifications {
                 .update();
     }
 
+    /** Withdraws one recipient's notification about a page. */
+    @Transactional
+    public void withdraw(String key, String event, String path) {
+        jdbc.sql("DELETE FROM inbox_notice WHERE key = ? AND event = ? AND args::jsonb ->> 'path' = ?")
+                .params(key, event, path)
+                .update();
+    }
+
+    /** Gives these recipients' notifications about a page a new end, and withdraws those of the others. Dismissals stay. */
+    @Transactional
+    public void keepOnly(Collection<String> keys, String event, String path, Instant until) {
+        jdbc.sql(
+                        """
+                        WITH gone AS (DELETE FROM inbox_notice WHERE event = :event AND args::jsonb ->> 'path' = :path AND key <> ALL (:keys))
+                        UPDATE inbox_notice SET until = :until WHERE event = :event AND args::jsonb ->> 'path' = :path AND key = ANY (:keys)
+                        """)
+                .param("keys", keys.toArray(String[]::new))
+                .param("event", event)
+                .param("path", path)
+                .param("until", Timestamp.from(until))
+                .update();
+    }
+
     /**
      * Withdraws all notifications about a record that has ended.
      *

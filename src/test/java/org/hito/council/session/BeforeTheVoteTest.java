@@ -114,7 +114,10 @@ class BeforeTheVoteTest {
         assertThat(noticesOf(council.members().get(2))).contains("council.vote-phoned");
         client.ok(council.chair(), post(round + "/close"), "{\"grounds\":\"Ya votaron todos\"}");
         assertThat(noticesOf(council.members().get(2)))
-                .as("nothing is left to look at")
+                .as("she can still object")
+                .contains("council.vote-phoned");
+        assertThat(noticesOf(council.members().get(3)))
+                .as("her own ballot replaced it")
                 .doesNotContain("council.vote-phoned");
         assertThat(fixture.last(council).tally().votes())
                 .containsEntry(Vote.APPROVE, 2)

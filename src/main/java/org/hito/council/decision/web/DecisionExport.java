@@ -9,6 +9,7 @@ import java.util.List;
 import org.hito.council.decision.Decision;
 import org.hito.council.decision.DecisionFilter;
 import org.hito.council.decision.DecisionRegister;
+import org.hito.council.round.web.RoundView;
 import org.hito.council.rule.Vote;
 import org.hito.platform.BadInput;
 import org.hito.platform.PageLimit;
@@ -99,7 +100,7 @@ class DecisionExport {
         List<String> header = new ArrayList<>(COLUMNS);
         IN_WORDS.forEach(it -> header.add(message("council.decisions.column." + it)));
         // last, so that the other columns keep their positions
-        header.add("integrity_warning");
+        header.addAll(List.of("integrity_warning", "recorded_by_others", "disputed_votes", "depends_on_disputed"));
         out.write(Csv.downloadLine(header.toArray()));
         PageOf.all(after -> register.page(filter, after, PageLimit.MAX).with(views::of))
                 .forEach(it -> out.write(line(it)));
@@ -108,6 +109,7 @@ class DecisionExport {
     private String line(DecisionView it) {
         Decision.About about = it.initiative();
         DecisionView.ReviewView review = it.review();
+        RoundView.DisputeView dispute = it.dispute();
         return Csv.downloadLine(
                 it.decidedAt(),
                 it.outcome(),
@@ -137,7 +139,10 @@ class DecisionExport {
                 message("status." + it.outcome()),
                 it.phase() == null ? null : message("Phase." + it.phase()),
                 message(it.inSession() ? "council.decision.in-session" : "council.decision.in-writing"),
-                it.integrityWarning());
+                it.integrityWarning(),
+                it.recordedByOthers(),
+                dispute == null ? 0 : dispute.votes(),
+                dispute == null ? null : dispute.dependence());
     }
 
     private String message(String key) {

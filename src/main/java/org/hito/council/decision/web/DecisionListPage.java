@@ -6,6 +6,7 @@ import org.hito.council.body.Bodies;
 import org.hito.council.decision.DecisionFilter;
 import org.hito.council.decision.DecisionRegister;
 import org.hito.council.item.ItemTitles;
+import org.hito.council.round.web.RoundView;
 import org.hito.council.rule.Outcome;
 import org.hito.initiative.InitiativeChoice;
 import org.hito.initiative.InitiativeChoices;
@@ -87,6 +88,9 @@ class DecisionListPage {
                 .sql("SELECT w.due FROM council_review w WHERE w.round = r.id")
                 .drawnBy("council/decisions :: review");
         list.text("warning", DecisionView::integrityWarning).exportOnly();
+        list.number("recorded-by-others", DecisionView::recordedByOthers).exportOnly();
+        list.text("disputed-votes", DecisionView::dispute, RoundView.DisputeView::text)
+                .exportOnly();
     }
 
     private void filters(RecordList<?> list, InitiativeChoice choice) {

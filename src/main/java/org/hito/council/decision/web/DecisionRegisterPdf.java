@@ -20,6 +20,7 @@ import org.hito.council.decision.DecisionFilter;
 import org.hito.council.decision.DecisionRegister;
 import org.hito.council.decision.DecisionWarnings;
 import org.hito.council.decision.ElectionWinners;
+import org.hito.council.round.web.RoundView;
 import org.hito.identity.People;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -59,6 +60,7 @@ class DecisionRegisterPdf {
     private final MessageSource texts;
     private final Clock clock;
     private final DecisionWarnings warnings;
+    private final DisputedDecisions disputes;
 
     DecisionRegisterPdf(
             DecisionRegister register,
@@ -69,7 +71,8 @@ class DecisionRegisterPdf {
             DateFormatter dateFormatter,
             MessageSource texts,
             Clock clock,
-            DecisionWarnings warnings) {
+            DecisionWarnings warnings,
+            DisputedDecisions disputes) {
         this.warnings = warnings;
         this.register = register;
         this.electionWinners = electionWinners;
@@ -79,6 +82,7 @@ class DecisionRegisterPdf {
         this.dateFormatter = dateFormatter;
         this.texts = texts;
         this.clock = clock;
+        this.disputes = disputes;
     }
 
     byte[] print(DecisionFilter filter) {
@@ -93,13 +97,14 @@ class DecisionRegisterPdf {
         } while (next != null && found.size() < LONGEST);
         Map<UUID, List<String>> chosen = electionWinners.all(found);
         Map<UUID, String> warned = warnings.of(found);
+        Map<UUID, RoundView.DisputeView> disputed = disputes.of(found);
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("language", language.getLanguage());
         values.put("asked", describeFilter(filter));
         values.put(
                 "lines",
                 found.stream()
-                        .map(it -> line(it, chosen.get(it.id()), warned.containsKey(it.id())))
+                        .map(it -> line(it, chosen.get(it.id()), warned.containsKey(it.id()), disputed.get(it.id())))
                         .toList());
         values.put("warned", !warned.isEmpty());
         values.put(
@@ -150,7 +155,8 @@ class DecisionRegisterPdf {
                 .orElse(id.toString());
     }
 
-    private Line line(Decision it, @Nullable List<String> chosen, boolean warned) {
+    private Line line(
+            Decision it, @Nullable List<String> chosen, boolean warned, RoundView.@Nullable DisputeView dispute) {
         Decision.About about = it.initiative();
         return new Line(
                 it.title(),
@@ -161,7 +167,11 @@ class DecisionRegisterPdf {
                                 : ", " + message("council.decision.conditions", it.conditions(), it.pending())),
                 dateFormatter.day(it.decidedAt()),
                 message(it.inSession() ? "council.decision.in-session" : "council.decision.in-writing"),
-                votes(it),
+                votes(it)
+                        + (it.recordedByOthers() == 0
+                                ? ""
+                                : ". " + message("council.recorded.by-others", it.recordedByOthers()))
+                        + (dispute == null ? "" : ". " + dispute.text()),
                 note(it),
                 review(it.review()),
                 warned);

@@ -58,6 +58,8 @@ public record DecisionView(
         @Nullable ReviewView review,
         @Nullable List<String> chosen,
         boolean papersClosed,
+        int recordedByOthers,
+        RoundView.@Nullable DisputeView dispute,
         List<String> may,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String integrityWarning) {
 

@@ -33,6 +33,7 @@ class DecisionViews implements ApiView<ReviewDecision.Reviewed, DecisionView> {
     private final DecisionWarnings warnings;
     private final DecisionRegister register;
     private final Commands commands;
+    private final DisputedDecisions disputes;
 
     DecisionViews(
             ReviewDecision review,
@@ -41,7 +42,8 @@ class DecisionViews implements ApiView<ReviewDecision.Reviewed, DecisionView> {
             CommunityCalendar calendar,
             DecisionWarnings warnings,
             DecisionRegister register,
-            Commands commands) {
+            Commands commands,
+            DisputedDecisions disputes) {
         this.warnings = warnings;
         this.review = review;
         this.electionWinners = electionWinners;
@@ -49,6 +51,7 @@ class DecisionViews implements ApiView<ReviewDecision.Reviewed, DecisionView> {
         this.calendar = calendar;
         this.register = register;
         this.commands = commands;
+        this.disputes = disputes;
     }
 
     DecisionView of(Decision decision) {
@@ -59,6 +62,7 @@ class DecisionViews implements ApiView<ReviewDecision.Reviewed, DecisionView> {
         Map<UUID, PersonView> names = names(decisions);
         Map<UUID, List<String>> chosen = electionWinners.all(decisions);
         Map<UUID, String> warned = warnings.of(decisions);
+        Map<UUID, RoundView.DisputeView> disputed = disputes.of(decisions);
         DecisionReviewerRoles reader = review.reviewer(decisions);
         return decisions.stream()
                 .map(it -> view(
@@ -66,7 +70,8 @@ class DecisionViews implements ApiView<ReviewDecision.Reviewed, DecisionView> {
                         names,
                         chosen.get(it.id()),
                         commands.may(new DecisionContext(it, reader)),
-                        warned.get(it.id())))
+                        warned.get(it.id()),
+                        disputed.get(it.id())))
                 .toList();
     }
 
@@ -87,7 +92,8 @@ class DecisionViews implements ApiView<ReviewDecision.Reviewed, DecisionView> {
             Map<UUID, PersonView> names,
             @Nullable List<String> chosen,
             List<String> may,
-            @Nullable String warning) {
+            @Nullable String warning,
+            RoundView.@Nullable DisputeView dispute) {
         return new DecisionView(
                 it.id(),
                 it.item(),
@@ -114,6 +120,8 @@ class DecisionViews implements ApiView<ReviewDecision.Reviewed, DecisionView> {
                 review(it, names),
                 chosen,
                 it.papersClosed(),
+                it.recordedByOthers(),
+                dispute,
                 may,
                 warning);
     }

@@ -3,6 +3,7 @@ package org.hito.council.minutes.web;
 import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.command.Target;
+import org.hito.council.minutes.DisputesInMinutes;
 import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesDraftService;
 import org.hito.council.minutes.MinutesList;
@@ -49,6 +50,7 @@ class MinutesPages {
     private final IdentityChecks checks;
     private final PasswordConfirmation passwordConfirmation;
     private final Lists lists;
+    private final DisputesInMinutes disputes;
 
     MinutesPages(
             MinutesList list,
@@ -60,7 +62,8 @@ class MinutesPages {
             MinutesDraftService draft,
             IdentityChecks checks,
             PasswordConfirmation passwordConfirmation,
-            Lists lists) {
+            Lists lists,
+            DisputesInMinutes disputes) {
         this.list = list;
         this.views = views;
         this.minutesPdf = minutesPdf;
@@ -71,6 +74,7 @@ class MinutesPages {
         this.checks = checks;
         this.passwordConfirmation = passwordConfirmation;
         this.lists = lists;
+        this.disputes = disputes;
     }
 
     @GetMapping
@@ -112,6 +116,7 @@ class MinutesPages {
         model.addAttribute("closing", minutesPdf.signatureBlock(minutes, LocaleContextHolder.getLocale()));
         model.addAttribute("commentsUntil", draft.commentsUntil(minutes).orElse(null));
         model.addAttribute("demo", demo.on());
+        model.addAttribute("disputes", disputes.of(minutes));
         return "council/minutes";
     }
 

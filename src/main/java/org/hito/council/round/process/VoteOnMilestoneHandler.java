@@ -10,8 +10,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.item.AllowedVotes;
 import org.hito.council.item.VoteExplanations;
+import org.hito.council.round.AdoptedConditions;
 import org.hito.council.round.BallotSteps;
 import org.hito.council.round.CastBallot;
+import org.hito.council.round.Round;
 import org.hito.council.rule.Vote;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
@@ -35,6 +37,7 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
     private final CommunityCalendar calendar;
     private final MessageSource texts;
     private final BallotSteps steps;
+    private final AdoptedConditions adopted;
 
     VoteOnMilestoneHandler(
             CastBallot castBallot,
@@ -42,13 +45,15 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
             List<VoteExplanations> explanations,
             CommunityCalendar calendar,
             MessageSource texts,
-            BallotSteps steps) {
+            BallotSteps steps,
+            AdoptedConditions adopted) {
         this.castBallot = castBallot;
         this.allowedVotes = allowedVotes;
         this.explanations = explanations;
         this.calendar = calendar;
         this.texts = texts;
         this.steps = steps;
+        this.adopted = adopted;
     }
 
     @Override
@@ -58,19 +63,20 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
 
     @Override
     public List<FieldError> check(TaskFacts task, VoteOnMilestoneForm form) {
-        return check(form, () -> secret(task));
+        return check(UUID.fromString(task.businessKey()), form, () -> secret(task));
     }
 
     @Override
     public FormSchema offered(TaskFacts task, FormSchema form) {
         UUID item = UUID.fromString(task.businessKey());
-        return steps.addToBallot(offered(form, item, "vote").conditionallyRequiring("grounds"), item);
+        return steps.addToBallot(
+                adopted.addToBallot(offered(form, item, "vote").conditionallyRequiring("grounds"), item), item);
     }
 
     /** Returns the ballot form with the vote options allowed for that matter. */
-    public FormSchema ballot(FormSchema form, UUID item, boolean secret) {
-        FormSchema ballot = offered(form, item, "vote");
-        return secret
+    public FormSchema ballot(FormSchema form, Round round) {
+        FormSchema ballot = adopted.addToBallot(offered(form, round.item().id(), "vote"), round);
+        return round.secret()
                 ? ballot.withHelp(
                         "grounds",
                         texts.getMessage("council.secret.grounds.hint", null, LocaleContextHolder.getLocale()))
@@ -103,16 +109,22 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
 
     /**
      * Requires conditions with a future date for a conditional approval, and reasons for every vote but a plain approval. Reasons
-     * are optional in a secret ballot, where typing them would show who does not approve.
+     * are optional in a secret ballot, where typing them would show who does not approve, and in a ballot that only adopts conditions.
      */
-    public List<FieldError> check(VoteOnMilestoneForm form, BooleanSupplier secret) {
-        CastBallot.BallotContent ballotContent = form.said();
+    public List<FieldError> check(UUID item, VoteOnMilestoneForm form, BooleanSupplier secret) {
+        CastBallot.BallotContent ballotContent = form.said(List.of());
+        boolean onlyAdopts = ballotContent.conditions().isEmpty()
+                && !adopted.ticked(item, form.adopt()).isEmpty();
         List<FieldError> errors = new ArrayList<>();
-        if (ballotContent.vote().needsGrounds() && ballotContent.grounds() == null && !secret.getAsBoolean()) {
+        if (ballotContent.vote().needsGrounds()
+                && ballotContent.grounds() == null
+                && !onlyAdopts
+                && !secret.getAsBoolean()) {
             errors.add(FieldError.of("grounds", "required"));
         }
         if (ballotContent.vote() == Vote.APPROVE_WITH_CONDITIONS
-                && ballotContent.conditions().isEmpty()) {
+                && ballotContent.conditions().isEmpty()
+                && !onlyAdopts) {
             errors.add(FieldError.of("conditions", "required"));
         }
         for (int i = 0; i < ballotContent.conditions().size(); i++) {
@@ -125,7 +137,12 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, VoteOnMilestoneForm form) {
-        castBallot.byTask(UUID.fromString(task.businessKey()), form.said());
+        UUID item = UUID.fromString(task.businessKey());
+        castBallot.byTask(item, content(item, form));
         return Map.of();
+    }
+
+    public CastBallot.BallotContent content(UUID item, VoteOnMilestoneForm form) {
+        return form.said(adopted.ticked(item, form.adopt()));
     }
 }

@@ -70,9 +70,7 @@ class BallotForms {
     private BallotForm withoutSteps(Round round) {
         ChoiceCount choice = round.choice();
         if (choice == null) {
-            return new BallotForm(
-                    votes.ballot(form(VoteOnMilestoneHandler.FORM), round.item().id(), round.secret()),
-                    json.createObjectNode());
+            return new BallotForm(votes.ballot(form(VoteOnMilestoneHandler.FORM), round), json.createObjectNode());
         }
         FormPrefill prefill = chooseAmongHandler.prefill(choice);
         ObjectNode shown = prefill.data();
@@ -126,8 +124,8 @@ class BallotForms {
                 .data();
         if (round.item().choice() == null) {
             VoteOnMilestoneForm ballot = json.treeToValue(accepted, VoteOnMilestoneForm.class);
-            refuse(ballotForm, votes.check(ballot, round::secret));
-            return ballot.said();
+            refuse(ballotForm, votes.check(round.item().id(), ballot, round::secret));
+            return votes.content(round.item().id(), ballot);
         }
         ChooseAmongForm ballot = json.treeToValue(accepted, ChooseAmongForm.class);
         refuse(ballotForm, chooseAmongHandler.check(ballot));

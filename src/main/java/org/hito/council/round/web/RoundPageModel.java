@@ -1,12 +1,16 @@
 package org.hito.council.round.web;
 
 import java.util.List;
+import org.hito.council.item.Item;
 import org.hito.council.item.ItemSteps;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
+import org.hito.council.round.RoundStatus;
 import org.hito.council.round.SessionLookup;
+import org.hito.platform.CurrentUser;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
 
@@ -23,6 +27,7 @@ public class RoundPageModel {
     private final SessionLookup sessions;
     private final ItemTitles titles;
     private final ItemSteps steps;
+    private final CurrentUser currentUser;
 
     RoundPageModel(
             RoundAccess access,
@@ -30,13 +35,15 @@ public class RoundPageModel {
             RoundViews views,
             SessionLookup sessions,
             ItemTitles titles,
-            ItemSteps steps) {
+            ItemSteps steps,
+            CurrentUser currentUser) {
         this.access = access;
         this.list = list;
         this.views = views;
         this.sessions = sessions;
         this.titles = titles;
         this.steps = steps;
+        this.currentUser = currentUser;
     }
 
     /** Whether the reader sees ballots that are hidden from others until the vote closes. */
@@ -54,6 +61,11 @@ public class RoundPageModel {
         model.addAttribute("live", false);
         model.addAttribute("round", view);
         model.addAttribute("ahead", readsAhead(round));
+        model.addAttribute(
+                "ownRequest",
+                round.end().outcome() == null && round.end().status() != RoundStatus.WITHDRAWN
+                        ? ownRequest(round.item())
+                        : null);
         model.addAttribute("title", titles.say(view.item().title()));
         model.addAttribute("seesSession", view.session() != null && sessions.isSeen(view.session()));
         List<RoundView> others = views.of(list.of(round));
@@ -75,5 +87,12 @@ public class RoundPageModel {
                         .reduce((oldest, next) -> oldest)
                         .orElse(null));
         return view;
+    }
+
+    /** The page of the request that the matter is about, if the user made it. It is cancelled there, and cannot be recalled. */
+    private @Nullable String ownRequest(Item item) {
+        return item.aboutRequest() && item.submitter().equals(currentUser.person())
+                ? item.papers().get(0).href().replaceFirst("/papers/.*", "")
+                : null;
     }
 }

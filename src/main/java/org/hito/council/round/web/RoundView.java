@@ -16,10 +16,14 @@ import org.hito.council.item.LapseConsequence;
 import org.hito.council.item.SupersededDecisions;
 import org.hito.council.round.Ballot.Way;
 import org.hito.council.round.Condition;
+import org.hito.council.round.Dispute;
 import org.hito.council.round.EndedBy;
+import org.hito.council.round.ProposedCondition;
 import org.hito.council.round.RecusalKind;
+import org.hito.council.round.Round;
 import org.hito.council.round.RoundStatus;
 import org.hito.council.round.SecretRemark;
+import org.hito.council.rule.Dependence;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.TieBreak;
 import org.hito.council.rule.Vote;
@@ -28,6 +32,8 @@ import org.hito.initiative.Phase;
 import org.hito.platform.AsOfTime;
 import org.hito.workflow.task.AnswerDifference;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
 
 /**
  * A voting round as the current user may see it. While it is open, other members' ballots may be shown only as
@@ -89,12 +95,54 @@ public record RoundView(
         List<String> secretGrounds,
         List<SecretRemark> secretRemarks,
         @Nullable UUID session,
+        List<ProposedCondition> proposedConditions,
+        List<ObjectionView> objections,
+        List<ObjectionView> lateObjections,
+        @Nullable DisputeView dispute,
+        @Nullable RecordedVoteView myRecordedVote,
         List<String> may,
         @JsonIgnore Set<UUID> parts,
         @JsonIgnore String statusKey,
         @JsonIgnore boolean movedToSession) {
 
     public record Named(UUID id, String name) {}
+
+    /**
+     * An objection to a recorded vote. {@code lateObjections} has those whose votes were counted.
+     *
+     * @param grounds for its author, and for those who may read the ballots and the documents
+     * @param late it was made after the round had ended
+     */
+    public record ObjectionView(
+            UUID seat,
+            String name,
+            String institution,
+            @Nullable String grounds,
+            OffsetDateTime at,
+            boolean late,
+            @JsonIgnore String statusKey) {}
+
+    /**
+     * The counted votes that their members dispute.
+     *
+     * @param dependence what would be different without them
+     */
+    public record DisputeView(int votes, Dependence dependence, String text) {
+
+        public static @Nullable DisputeView of(Round round, MessageSource texts) {
+            return Dispute.of(round)
+                    .map(it -> new DisputeView(
+                            it.votes(), it.dependence(), it.sentence().in(texts, LocaleContextHolder.getLocale())))
+                    .orElse(null);
+        }
+
+        public boolean decisive() {
+            return dependence != Dependence.NONE;
+        }
+    }
+
+    /** A counted vote that was recorded for the user, who can still object to it. */
+    public record RecordedVoteView(UUID seat, OffsetDateTime objectUntil) {}
 
     /** @param submission how often the same matter came before the body, this time included */
     public record ItemView(
@@ -231,6 +279,14 @@ public record RoundView(
     /** The outcome's key for a status badge. */
     public @Nullable String badge() {
         return outcome == null ? null : chosen == null ? outcome.name() : chosen.isEmpty() ? "NOT_CHOSEN" : "CHOSEN";
+    }
+
+    /** Whether a vote by phone can be recorded for the seat. */
+    public boolean takesPhoneVote(SeatView seat) {
+        return !seat.voted()
+                && !seat.recused()
+                && seat.name() != null
+                && objections.stream().noneMatch(it -> it.seat().equals(seat.seat()));
     }
 
     public @Nullable SeatView mySeat() {

@@ -1,5 +1,6 @@
 package org.hito.council.round.web;
 
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -10,6 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.command.ApiView;
 import org.hito.command.Commands;
 import org.hito.council.body.Bodies;
@@ -17,6 +19,9 @@ import org.hito.council.body.Body;
 import org.hito.council.item.Item;
 import org.hito.council.round.CastBallot.BallotContent;
 import org.hito.council.round.ClaimRecusal;
+import org.hito.council.round.Objection;
+import org.hito.council.round.Objections;
+import org.hito.council.round.ProposedCondition;
 import org.hito.council.round.RecusalClaim;
 import org.hito.council.round.RemainingVotes;
 import org.hito.council.round.RequestOfItem;
@@ -35,6 +40,7 @@ import org.hito.council.rule.Tally;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.initiative.Initiatives;
+import org.hito.platform.AsOfTime;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.WorkingDays;
 import org.hito.workflow.task.AnswerDifference;
@@ -58,6 +64,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
     private final ClaimRecusal claims;
     private final Commands commands;
     private final RequestOfItem requests;
+    private final Objections objections;
 
     RoundViews(
             RoundContextLoader contextLoader,
@@ -70,7 +77,8 @@ public class RoundViews implements ApiView<Round, RoundView> {
             CommunityCalendar calendar,
             ClaimRecusal claims,
             Commands commands,
-            RequestOfItem requests) {
+            RequestOfItem requests,
+            Objections objections) {
         this.contextLoader = contextLoader;
         this.bodies = bodies;
         this.initiatives = initiatives;
@@ -82,6 +90,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
         this.claims = claims;
         this.commands = commands;
         this.requests = requests;
+        this.objections = objections;
     }
 
     public RoundView of(Round round) {
@@ -95,8 +104,9 @@ public class RoundViews implements ApiView<Round, RoundView> {
                 .collect(Collectors.toSet()));
         Map<UUID, Body> known = bodies.all().stream().collect(Collectors.toMap(Body::id, it -> it));
         Map<UUID, PersonView> holders = people.all(rounds.stream()
-                .flatMap(round -> round.roll().stream())
-                .flatMap(RollSeat::people)
+                .flatMap(round -> Stream.concat(
+                        round.roll().stream().flatMap(RollSeat::people),
+                        round.objections().stream().map(Objection::person)))
                 .collect(Collectors.toSet()));
         RoundPermissions reader = contextLoader.of(rounds);
         return rounds.stream()
@@ -136,6 +146,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
         if (parts.addAll(claimsToRuleOn(context))) {
             may.add("rule");
         }
+        ObjectionViews objected = new ObjectionViews(round, reader, holders, calendar);
         return new RoundView(
                 round.id(),
                 new RoundView.ItemView(
@@ -183,10 +194,30 @@ public class RoundViews implements ApiView<Round, RoundView> {
                 documentsRestricted ? List.of() : round.secretGrounds(),
                 documentsRestricted ? List.of() : round.secretRemarks(),
                 session(round),
+                ProposedCondition.readBy(reader.person(), round),
+                objected.all(),
+                objected.toCountedVotes(),
+                RoundView.DisputeView.of(round, texts),
+                recordedVote(round, reader),
                 List.copyOf(may),
                 parts,
                 end.label(),
                 end.movedToSession());
+    }
+
+    private RoundView.@Nullable RecordedVoteView recordedVote(Round round, RoundPermissions reader) {
+        Instant ended = round.end().at();
+        return ended == null
+                        || AsOfTime.read() != null
+                        || !objections
+                                .latePermission(round, reader.person(), reader.now())
+                                .isGranted()
+                ? null
+                : new RoundView.RecordedVoteView(
+                        Objections.recordedFor(round, reader.person())
+                                .orElseThrow()
+                                .seat(),
+                        calendar.at(objections.deadline(ended)));
     }
 
     private List<UUID> claimsToRuleOn(RoundContext context) {

@@ -154,6 +154,7 @@ class PointViews {
                         ? List.of()
                         : presentNames(session, own, it -> it.votesInRoom() && !it.voted(), names),
                 own == null || !own.open() ? List.of() : presentNames(session, own, it -> !it.votesInRoom(), names),
+                own == null ? null : RoundView.DisputeView.of(own, texts),
                 may(session, point, own, sessionRoles));
     }
 

@@ -2,16 +2,19 @@ package org.hito.council.session.web;
 
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Clock;
+import java.util.List;
 import java.util.TreeMap;
 import org.hito.council.body.Bodies;
 import org.hito.council.session.AttendanceChoice;
 import org.hito.council.session.MinutesOfSession;
+import org.hito.council.session.RecordedHands;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionAccess;
 import org.hito.council.session.SessionMode;
 import org.hito.council.session.SessionOfficers;
 import org.hito.council.session.SessionStatus;
 import org.hito.council.session.TakeAttendance;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Ids;
 import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +42,8 @@ class SessionPages {
     private final SessionOfficers officers;
     private final Clock clock;
     private final SessionAgendaSection agenda;
+    private final RecordedHands recordedHands;
+    private final CurrentUser currentUser;
 
     SessionPages(
             SessionAccess access,
@@ -49,7 +54,9 @@ class SessionPages {
             Bodies bodies,
             SessionOfficers officers,
             Clock clock,
-            SessionAgendaSection agenda) {
+            SessionAgendaSection agenda,
+            RecordedHands recordedHands,
+            CurrentUser currentUser) {
         this.access = access;
         this.views = views;
         this.attendance = attendance;
@@ -59,6 +66,8 @@ class SessionPages {
         this.officers = officers;
         this.clock = clock;
         this.agenda = agenda;
+        this.recordedHands = recordedHands;
+        this.currentUser = currentUser;
     }
 
     @GetMapping
@@ -72,6 +81,9 @@ class SessionPages {
         model.addAttribute("meeting", meeting);
         model.addAttribute("advisory", bodies.get(session.body()).advisory());
         agenda.addTo(model, session, meeting);
+        model.addAttribute(
+                "myHands",
+                session.status() == SessionStatus.CLOSED ? recordedHands.of(session, currentUser.person()) : List.of());
         if (meeting.may("move")) {
             model.addAttribute(
                     "shortNotice", bodies.get(session.body()).rule().shortNotice() && access.chairs(session.body()));

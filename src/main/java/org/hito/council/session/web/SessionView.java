@@ -185,6 +185,7 @@ public record SessionView(
             RoundView.@Nullable ChoiceView choice,
             List<String> awaited,
             List<String> silent,
+            RoundView.@Nullable DisputeView dispute,
             List<String> may) {
 
         public boolean may(String act) {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.council.item.AllowedVotes;
+import org.hito.council.round.AdoptedConditions;
 import org.hito.council.round.BallotSteps;
 import org.hito.council.round.CastBallot;
 import org.hito.council.rule.Vote;
@@ -34,7 +35,8 @@ class BallotLabelsTest {
                     item.equals(REPORT) ? Map.of(Vote.REJECT, "Rechazar: la iniciativa inicia su cierre") : Map.of()),
             mock(CommunityCalendar.class),
             new StaticMessageSource(),
-            mock(BallotSteps.class));
+            mock(BallotSteps.class),
+            mock(AdoptedConditions.class));
 
     @Test
     void voteOptionLabelsStateTheirConsequenceAndKeepTheirValue() throws IOException {
@@ -49,7 +51,10 @@ class BallotLabelsTest {
     private List<FormOption> options(UUID item) throws IOException {
         try (InputStream form = Objects.requireNonNull(getClass().getResourceAsStream(FILE))) {
             FormSchema ballot = FormSchema.read(FILE, new String(form.readAllBytes(), StandardCharsets.UTF_8));
-            return votes.ballot(ballot, item, false).field("vote").orElseThrow().options();
+            return votes.offered(ballot, item, "vote")
+                    .field("vote")
+                    .orElseThrow()
+                    .options();
         }
     }
 }

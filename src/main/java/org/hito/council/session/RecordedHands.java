@@ -1,0 +1,67 @@
+package org.hito.council.session;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.council.round.Ballot;
+import org.hito.council.round.Round;
+import org.hito.council.round.RoundList;
+import org.hito.council.rule.Choice;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Finds the counted votes of a session that one person recorded for another. Callers check access. */
+@Component
+public class RecordedHands {
+
+    public record Hand(UUID person, Round round, Ballot ballot, UUID recordedBy) {
+
+        /** The names of the marked options; null for a yes-or-no matter. */
+        public @Nullable List<String> chosen() {
+            Choice choice = round.item().choice();
+            return choice == null ? null : choice.names(ballot.chosen());
+        }
+    }
+
+    private final SessionTable sessions;
+    private final RoundList rounds;
+
+    RecordedHands(SessionTable sessions, RoundList rounds) {
+        this.sessions = sessions;
+        this.rounds = rounds;
+    }
+
+    public List<Hand> of(UUID session, UUID person) {
+        return of(sessions.get(session), person);
+    }
+
+    public List<Hand> of(Session session, UUID person) {
+        return all(session).stream().filter(it -> it.person().equals(person)).toList();
+    }
+
+    /** In the order of the agenda. */
+    List<Hand> all(Session session) {
+        List<AgendaPoint> points = session.agenda().stream()
+                .filter(it -> it.round() != null && !it.hands().isEmpty())
+                .toList();
+        Map<UUID, Round> voted = rounds
+                .all(points.stream().map(AgendaPoint::round).toList())
+                .stream()
+                .collect(Collectors.toMap(Round::id, it -> it));
+        return points.stream()
+                .flatMap(point -> point.hands().stream()
+                        .flatMap(it -> counted(it, Objects.requireNonNull(voted.get(point.round())))))
+                .toList();
+    }
+
+    private static Stream<Hand> counted(ShownHand hand, Round round) {
+        return round.roll().stream()
+                .filter(it -> it.seat().equals(hand.seat()))
+                .flatMap(it -> Stream.ofNullable(it.counted()))
+                .filter(it -> hand.stands(it) && !it.person().equals(hand.recordedBy()))
+                .map(it -> new Hand(it.person(), round, it, hand.recordedBy()));
+    }
+}
