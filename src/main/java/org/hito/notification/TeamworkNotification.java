@@ -1,5 +1,6 @@
 package org.hito.notification;
 
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -44,28 +45,23 @@ class TeamworkNotification implements NotificationKind {
 
     @EventListener
     void on(ColleaguesAddressed event) {
-        outbox.put(
-                this,
-                UUID.randomUUID().toString(),
-                Map.of(
-                        "event",
-                        event.event(),
-                        "initiative",
-                        event.initiative().toString(),
-                        "to",
-                        event.recipients().stream().map(UUID::toString).collect(Collectors.joining(",")),
-                        "sender",
-                        event.sender(),
-                        "title",
-                        MailRenderer.withLocale(NotificationPreference.SPANISH, event.title()),
-                        "title.en",
-                        MailRenderer.withLocale(Locale.ENGLISH, event.title()),
-                        "path",
-                        event.path(),
-                        "asked",
-                        MailRenderer.withLocale(NotificationPreference.SPANISH, event.asked()),
-                        "asked.en",
-                        MailRenderer.withLocale(Locale.ENGLISH, event.asked())));
+        Map<String, String> facts = new HashMap<>(Map.of(
+                "event",
+                event.event(),
+                "initiative",
+                event.initiative().toString(),
+                "to",
+                event.recipients().stream().map(UUID::toString).collect(Collectors.joining(",")),
+                "sender",
+                event.sender(),
+                "path",
+                event.path()));
+        Map.of("title", event.title(), "asked", event.asked(), "remarks", event.remarks())
+                .forEach((name, text) -> {
+                    facts.put(name, MailRenderer.withLocale(NotificationPreference.SPANISH, text));
+                    facts.put(name + ".en", MailRenderer.withLocale(Locale.ENGLISH, text));
+                });
+        outbox.put(this, UUID.randomUUID().toString(), facts);
     }
 
     @Override
@@ -79,12 +75,15 @@ class TeamworkNotification implements NotificationKind {
                 NotificationContent.of(readers, "notification." + outboxEvent.fact("event"), outboxEvent.fact("path"))
                         .with("sender", outboxEvent.fact("sender"))
                         .with("title", translated(outboxEvent, "title"))
-                        .with(
-                                "asked",
-                                Optional.ofNullable(translated(outboxEvent, "asked"))
-                                        .filter(it -> !it.isEmpty())
-                                        .orElse(null))
+                        .with("remarks", unlessEmpty(outboxEvent, "remarks"))
+                        .with("asked", unlessEmpty(outboxEvent, "asked"))
                         .with("initiative", initiatives.get(initiative).name()));
+    }
+
+    private static @Nullable String unlessEmpty(OutboxEvent event, String fact) {
+        return Optional.ofNullable(translated(event, fact))
+                .filter(it -> !it.isEmpty())
+                .orElse(null);
     }
 
     private static @Nullable String translated(OutboxEvent event, String fact) {

@@ -79,6 +79,21 @@ class RequestDocuments implements FrozenDocuments, FrozenDocumentRenderer, Froze
                 .list();
     }
 
+    /** A vote on a request that the council has decided. */
+    record DecidedVote(UUID request, UUID item, UUID round) {}
+
+    /** Oldest first. */
+    List<DecidedVote> decided(Collection<UUID> requests) {
+        return jdbc.sql(
+                        """
+                        SELECT p.request, p.item, r.id AS round FROM request_paper p JOIN council_round_view r ON r.item = p.item
+                        WHERE p.request = ANY (?) AND r.status = 'CLOSED' ORDER BY p.number
+                        """)
+                .param(requests.toArray(UUID[]::new))
+                .query(DecidedVote.class)
+                .list();
+    }
+
     /** Those of the requests on which the council has yet to decide. */
     Set<UUID> awaitingCouncil(Collection<UUID> requests) {
         return jdbc.sql(

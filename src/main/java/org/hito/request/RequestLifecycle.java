@@ -79,7 +79,7 @@ class RequestLifecycle {
             if (table.end(request.id(), end, outcome, now())) {
                 // Another branch may have ended the process while the council was still voting.
                 votes.withdraw(request, outcome);
-                notifier.ended(request, outcome, label);
+                notifier.ended(table.find(request.id()).orElseThrow(), outcome, label);
             }
         });
     }

@@ -7,10 +7,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.hito.command.ApiView;
 import org.hito.command.Commands;
+import org.hito.council.round.Condition;
 import org.hito.council.round.RoundStatus;
+import org.hito.council.round.web.RoundView;
 import org.hito.council.rule.Outcome;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -24,6 +27,7 @@ import org.hito.workflow.task.AnswerDifference;
 import org.hito.workflow.task.DoneStep;
 import org.hito.workflow.task.StepAnswers;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
@@ -45,6 +49,10 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
      * @param overdue whether one of its open steps is past its due date
      * @param amount the largest amount in its current answers; null if there is none, and outside the team and auditors
      * @param amountLabel the question that it answers
+     * @param outcomeText the label, which also says if the approval has conditions
+     * @param councilDecision that of the last decided vote, with its {@code conditions}, if the user may read that vote
+     * @param reasons for the outcome, without their authors
+     * @param correctionUnseenBy for an approved request, those who sent it back and never saw the correction
      */
     public record RequestSummary(
             UUID id,
@@ -65,7 +73,12 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
             String initiativeName,
             @Nullable BigDecimal amount,
             String currency,
-            String amountLabel) {}
+            String amountLabel,
+            @Nullable String outcomeText,
+            @Nullable Outcome councilDecision,
+            List<Condition> conditions,
+            List<String> reasons,
+            List<String> correctionUnseenBy) {}
 
     /**
      * A vote of the council.
@@ -82,7 +95,8 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
             RoundStatus status,
             @Nullable Outcome decision,
             boolean outdated,
-            List<AnswerDifference> changedSince) {}
+            List<AnswerDifference> changedSince,
+            RoundView.@Nullable DisputeView dispute) {}
 
     /**
      * A request with its steps. The first fields are those of {@link RequestSummary}.
@@ -109,6 +123,12 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
             @Nullable String grounds,
             List<DoneStep> steps,
             List<RequestVote> votes,
+            @Nullable String outcomeText,
+            @Nullable Outcome councilDecision,
+            List<Condition> conditions,
+            List<String> reasons,
+            List<String> correctionUnseenBy,
+            List<RequestOutcomes.SendBack> sendBacks,
             List<String> may) {}
 
     private final Requests requests;
@@ -123,6 +143,8 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
     private final RequestAmounts amounts;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
+    private final RequestOutcomes outcomes;
+    private final MessageSource messages;
 
     RequestViews(
             Requests requests,
@@ -136,7 +158,9 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
             SubmittedRequests submitted,
             RequestAmounts amounts,
             Initiatives initiatives,
-            InitiativeAccess access) {
+            InitiativeAccess access,
+            RequestOutcomes outcomes,
+            MessageSource messages) {
         this.requests = requests;
         this.answers = answers;
         this.documents = documents;
@@ -149,6 +173,8 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
         this.amounts = amounts;
         this.initiatives = initiatives;
         this.access = access;
+        this.outcomes = outcomes;
+        this.messages = messages;
     }
 
     public List<RequestSummary> summaries(List<Request> found) {
@@ -156,15 +182,17 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
                 found.stream().map(Request::initiative).distinct().toList());
         Map<UUID, String> names = owners.stream().collect(Collectors.toMap(Initiative::id, Initiative::name));
         Map<UUID, InitiativeAccess.Sight> sights = access.sights(owners);
-        Map<UUID, RequestedAmount> asked = amounts.of(found.stream()
-                .filter(it -> sights.get(it.initiative()) == InitiativeAccess.Sight.AUDIT
-                        || sights.get(it.initiative()) == InitiativeAccess.Sight.TEAM)
-                .toList());
-        return summaries(found, names, asked);
+        Predicate<Request> follows = it -> sights.get(it.initiative()) == InitiativeAccess.Sight.AUDIT
+                || sights.get(it.initiative()) == InitiativeAccess.Sight.TEAM;
+        return summaries(
+                found, names, amounts.of(found.stream().filter(follows).toList()), outcomes.of(found, follows));
     }
 
     private List<RequestSummary> summaries(
-            List<Request> found, Map<UUID, String> names, Map<UUID, RequestedAmount> asked) {
+            List<Request> found,
+            Map<UUID, String> names,
+            Map<UUID, RequestedAmount> asked,
+            Map<UUID, RequestOutcome> results) {
         Locale locale = LocaleContextHolder.getLocale();
         Map<UUID, PersonView> requesters =
                 people.all(found.stream().map(Request::requester).toList());
@@ -172,6 +200,9 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
         return found.stream()
                 .map(it -> {
                     RequestedAmount amount = asked.get(it.id());
+                    RequestOutcome result = Objects.requireNonNull(results.get(it.id()));
+                    String label =
+                            it.endEvent() == null ? null : models.labelIn(it.definition(), it.endEvent(), locale);
                     return new RequestSummary(
                             it.id(),
                             it.reference(),
@@ -185,7 +216,7 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
                             it.startedAt(),
                             it.status(),
                             it.outcome(),
-                            it.endEvent() == null ? null : models.labelIn(it.definition(), it.endEvent(), locale),
+                            label,
                             it.endedAt(),
                             waiting.getOrDefault(it.id(), RequestHolders.Holders.NONE)
                                     .names(),
@@ -194,7 +225,12 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
                             names.getOrDefault(it.initiative(), ""),
                             amount == null ? null : amount.value(),
                             amount == null ? "" : amount.currency(),
-                            amount == null ? "" : amount.label());
+                            amount == null ? "" : amount.label(),
+                            label == null ? null : result.label(label, messages),
+                            result.councilDecision(),
+                            result.conditions(),
+                            result.reasons(),
+                            result.correctionUnseenBy());
                 })
                 .toList();
     }
@@ -204,7 +240,9 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
         boolean follows = requests.follows(request);
         List<RequestVotes.Vote> shown = follows ? votes.of(request.id()) : votes.readable(request.id());
         // The detail has neither the name of the initiative nor an amount.
-        RequestSummary summary = summaries(List.of(request), Map.of(), Map.of()).get(0);
+        RequestSummary summary = summaries(
+                        List.of(request), Map.of(), Map.of(), outcomes.of(List.of(request), it -> follows))
+                .get(0);
         return new RequestDetail(
                 summary.id(),
                 summary.reference(),
@@ -226,6 +264,12 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
                         ? answers.about(request.id().toString())
                         : documents.steps(shown.get(shown.size() - 1).paper()),
                 shown.stream().map(it -> vote(request, it, follows)).toList(),
+                summary.outcomeText(),
+                summary.councilDecision(),
+                summary.conditions(),
+                summary.reasons(),
+                summary.correctionUnseenBy(),
+                follows ? outcomes.sendBacks(request) : List.of(),
                 commands.may(request));
     }
 
@@ -241,7 +285,8 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
                 vote.round().end().status(),
                 vote.round().end().outcome(),
                 !changes.isEmpty(),
-                changes);
+                changes,
+                votes.isReadable(vote) ? RoundView.DisputeView.of(vote.round(), messages) : null);
     }
 
     /** The answers as the council received them for one vote. */

@@ -4,8 +4,10 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
@@ -50,6 +52,30 @@ class RequestVotes implements ReadGrant {
         Set<UUID> visible = new HashSet<>(rounds.visibleAmong(requests.keySet()));
         visible.removeAll(access.recusedFrom(visible));
         return visible.stream().map(requests::get).toList();
+    }
+
+    /** The decisions that the current user may read, by request and oldest first. */
+    Map<UUID, List<CouncilAnswer>> readableAnswers(Collection<UUID> requests) {
+        List<RequestDocuments.DecidedVote> decided = requests.isEmpty() ? List.of() : documents.decided(requests);
+        if (decided.isEmpty()) {
+            return Map.of();
+        }
+        Set<UUID> readable = new HashSet<>(rounds.visibleAmong(
+                decided.stream().map(RequestDocuments.DecidedVote::item).toList()));
+        readable.removeAll(access.recusedFrom(readable));
+        Map<UUID, Round> byId = rounds
+                .all(decided.stream()
+                        .filter(it -> readable.contains(it.item()))
+                        .map(RequestDocuments.DecidedVote::round)
+                        .toList())
+                .stream()
+                .collect(Collectors.toMap(Round::id, it -> it));
+        return decided.stream()
+                .collect(Collectors.groupingBy(
+                        RequestDocuments.DecidedVote::request,
+                        Collectors.flatMapping(
+                                it -> Optional.ofNullable(byId.get(it.round())).flatMap(CouncilAnswer::of).stream(),
+                                Collectors.toList())));
     }
 
     boolean isReadable(Vote vote) {

@@ -7,7 +7,9 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.initiative.Team;
+import org.hito.platform.web.DateFormatter;
 import org.hito.workflow.task.AnswerDifference;
 import org.hito.workflow.task.AnswerDifferences;
 import org.hito.workflow.task.InAppNotifications;
@@ -16,6 +18,7 @@ import org.hito.workflow.task.StepAnswers;
 import org.hito.workflow.teamwork.Colleagues;
 import org.hito.workflow.teamwork.ColleaguesAddressed;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
@@ -29,6 +32,9 @@ class RequesterNotifier {
     private final AnswerDifferences differences;
     private final InAppNotifications inAppNotifications;
     private final ApplicationEventPublisher events;
+    private final RequestOutcomes outcomes;
+    private final MessageSource messages;
+    private final DateFormatter dateFormatter;
 
     RequesterNotifier(
             Team team,
@@ -36,13 +42,19 @@ class RequesterNotifier {
             StepAnswers answers,
             AnswerDifferences differences,
             InAppNotifications inAppNotifications,
-            ApplicationEventPublisher events) {
+            ApplicationEventPublisher events,
+            RequestOutcomes outcomes,
+            MessageSource messages,
+            DateFormatter dateFormatter) {
         this.team = team;
         this.colleagues = colleagues;
         this.answers = answers;
         this.differences = differences;
         this.inAppNotifications = inAppNotifications;
         this.events = events;
+        this.outcomes = outcomes;
+        this.messages = messages;
+        this.dateFormatter = dateFormatter;
     }
 
     void changed(Request request, List<ReplacedAnswer> replaced) {
@@ -61,7 +73,9 @@ class RequesterNotifier {
     }
 
     /**
-     * The mail also lists the answers to which the outcome applies.
+     * The mail also lists its conditions and reasons, and the answers to which it applies.
+     *
+     * @param request after its end
      *
      * @param label the outcome in a given language
      */
@@ -69,9 +83,12 @@ class RequesterNotifier {
         if (!team.has(request.initiative(), request.requester())) {
             return;
         }
+        RequestOutcome result = outcomes.forRequester(request);
         inAppNotifications.put(
                 List.of(InAppNotifications.key("person", request.requester())),
-                RequestAuditEvents.ENDED,
+                result.approved() && !result.conditions().isEmpty()
+                        ? "request.ended-with-conditions"
+                        : RequestAuditEvents.ENDED,
                 Map.of("reference", request.reference(), "outcome", outcome, "path", request.path()),
                 request.initiative());
         String key = request.id().toString();
@@ -83,8 +100,21 @@ class RequesterNotifier {
                 "",
                 () -> outcome.isEmpty()
                         ? request.reference()
-                        : request.reference() + " · " + label.apply(LocaleContextHolder.getLocale()),
+                        : request.reference() + " · "
+                                + result.label(label.apply(LocaleContextHolder.getLocale()), messages),
                 request.path(),
-                () -> String.join("; ", RequestSummaryLines.of(answers.currentStart(key), answers.about(key)))));
+                () -> String.join("; ", RequestSummaryLines.of(answers.currentStart(key), answers.about(key))),
+                () -> remarks(result)));
+    }
+
+    private String remarks(RequestOutcome result) {
+        Stream<String> conditions = result.conditions().stream()
+                .map(it -> messages.getMessage(
+                        "council.proposed.option",
+                        new Object[] {it.text(), dateFormatter.day(it.due())},
+                        LocaleContextHolder.getLocale()));
+        return Stream.concat(conditions, result.reasons().stream())
+                .map(it -> it.replaceAll("\\s+", " "))
+                .collect(Collectors.joining("; "));
     }
 }

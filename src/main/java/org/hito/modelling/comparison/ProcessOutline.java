@@ -60,6 +60,7 @@ final class ProcessOutline {
         this.expressions = new ExpressionDescriber(comparisonTexts);
         collect(ModelXml.parse(content));
         questionLabels.put(RequestModel.APPROVED, comparisonTexts.text("council-approved"));
+        questionLabels.put(RequestModel.RETURNED, comparisonTexts.text("council-returned"));
         nodes.values().stream()
                 .map(it -> values(it).get("camunda.formRef"))
                 .filter(Objects::nonNull)
@@ -225,7 +226,9 @@ final class ProcessOutline {
     }
 
     private String kind(Element node) {
-        return comparisonTexts.textOr("kind." + ModelXml.name(node), ModelXml.name(node));
+        String type = ModelXml.name(node);
+        boolean joins = type.endsWith("Gateway") && outgoing(node).size() == 1;
+        return comparisonTexts.textOr("kind." + (joins ? "join" : type), type);
     }
 
     String reference(String id) {
@@ -233,18 +236,23 @@ final class ProcessOutline {
         return node == null || isNamed(id) ? name(id) : kind(node) + " " + name(id);
     }
 
-    /** An unnamed element, usually a gateway, is identified by what follows it. */
+    /** An unnamed element, usually a gateway, is identified by its first condition, or else by what follows it. */
     private String name(String id) {
         Element node = nodes.get(id);
         if (node != null && isNamed(id)) {
             return comparisonTexts.quote(
                     comparisonTexts.translate(id.equals(process) ? id : process + "." + id, node.getAttribute("name")));
         }
-        return flowsBySource.getOrDefault(id, List.of()).stream()
-                .map(it -> it.getAttribute("targetRef"))
-                .filter(this::isNamed)
+        List<Element> flows = flowsBySource.getOrDefault(id, List.of());
+        return flows.stream()
+                .flatMap(it -> Stream.ofNullable(flowValues(it).get("conditionExpression")))
                 .findFirst()
-                .map(it -> comparisonTexts.text("unnamed", name(it)))
+                .map(it -> comparisonTexts.text("if", expressions.condition(it, questionLabels)))
+                .or(() -> flows.stream()
+                        .map(it -> it.getAttribute("targetRef"))
+                        .filter(this::isNamed)
+                        .findFirst()
+                        .map(it -> comparisonTexts.text("unnamed", name(it))))
                 .orElse(id);
     }
 

@@ -13,11 +13,12 @@ import org.hito.modelling.release.ReleaseStatus;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.region.ModelFault;
+import org.hito.workflow.region.SendBackCheck;
 import org.springframework.http.HttpStatus;
 
 /**
- * Creates a draft in which corrected requests start over. Earlier releases of the editor led some of them straight back to their
- * review, past the limits and reviews before it.
+ * Creates a draft in which corrected requests start over and return to whoever sent them back. Types that earlier releases of the
+ * editor have drawn can skip a limit or a review after a correction, or end when the council returns them.
  */
 @CommandRoute(
         name = "draft-restarted-requests",
@@ -46,11 +47,13 @@ public class DraftRestartedRequests implements ButtonCommand<ModelRelease, Model
     private List<DraftFile> flawed(ModelRelease release) {
         SortedMap<String, byte[]> own = releases.ownFiles(release.id());
         return releases.problems(release).stream()
-                .filter(ModelFault::isBypass)
+                .filter(it -> SendBackCheck.reports(it)
+                        || (it.isBypass()
+                                && !RequestRestart.shortcuts(texts.graph(new DraftFile(it.file(), own)))
+                                        .isEmpty()))
                 .map(ModelFault::file)
                 .distinct()
                 .map(it -> new DraftFile(it, own))
-                .filter(it -> !RequestRestart.shortcuts(texts.graph(it)).isEmpty())
                 .toList();
     }
 

@@ -57,9 +57,10 @@ class DraftTexts {
         return new ProcessGraph(process.xml(), english(process));
     }
 
-    /** The process with the English texts and the model of the graph, in which corrected requests start over and overlaps are removed. */
+    /** The process with the English texts and the model of the graph, in which corrected requests start over and return to whoever sent them back, and overlaps are removed. */
     DraftFile withGraph(DraftFile process, ProcessGraph graph) {
         RequestRestart.apply(graph);
+        SentBackRequests.apply(graph, this::wording);
         new DiagramRouter(graph).removeOverlaps();
         return withEnglish(process.withContent(graph.model().bytes()), graph.english());
     }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.xml.XMLConstants;
+import org.hito.workflow.region.RequestModel;
 import org.springframework.util.xml.DomUtils;
 import org.w3c.dom.Element;
 
@@ -64,8 +65,16 @@ final class ProcessGraph {
         return !ModelXml.below(task, "multiInstanceLoopCharacteristics").isEmpty();
     }
 
-    /** The condition of a flow without the surrounding {@code ${}}; empty if it has none. */
+    /** The condition of a flow, without what {@link SentBackRequests} adds to it after every change. */
     static String condition(Element flow) {
+        String whole = wholeCondition(flow);
+        return flow.getAttribute("sourceRef").startsWith(RequestModel.SKIP_ID)
+                ? RequestModel.UNLESS_SENT_BACK.matcher(whole).replaceAll("")
+                : whole;
+    }
+
+    /** Without the surrounding {@code ${}}; empty if the flow has none. */
+    static String wholeCondition(Element flow) {
         return ModelXml.text(flow, "conditionExpression").replaceFirst("(?s)^[$#]\\{(.*)}$", "$1");
     }
 

@@ -77,15 +77,16 @@ class RequestProcessGenerator {
         ProcessGraph graph = path.graph;
         Element review = null;
         if (!answers.path("review").asString().equals(NEVER)) {
-            review = path.optional("Review", answers.path("reviewLimit"), () -> path.review(answers));
+            review = path.optional(
+                    "Review", answers.path("review"), answers.path("reviewLimit"), () -> path.review(answers));
         }
         if (!answers.path("vote").asString().equals(NEVER)) {
-            path.optional("Vote", answers.path("voteLimit"), path::vote);
+            path.optional("Vote", answers.path("vote"), answers.path("voteLimit"), path::vote);
         }
         path.end();
         if (review != null) {
-            FormBuilder form =
-                    FormBuilder.create(file.formNamed(file.freeId(file.id() + "-review")), text("review"), Set.of());
+            FormBuilder form = FormBuilder.create(
+                    file.formNamed(file.freeId(file.id() + "-review")), reviewName(answers), Set.of());
             ProcessGraph.useForm(review, form.id());
             reviews.addToRequest(graph, review, reviews.ask(form, true));
             file = file.in(form.save(texts));
@@ -109,6 +110,12 @@ class RequestProcessGenerator {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private BilingualText reviewName(JsonNode answers) {
+        return answers.path("reviewName").asString("").isBlank()
+                ? text("review")
+                : BilingualText.of(answers, "reviewName");
     }
 
     private BilingualText text(String key) {
@@ -135,22 +142,24 @@ class RequestProcessGenerator {
             canvas.drawNode(last, x, MAIN_ROW);
         }
 
-        /** Appends a step, which is skipped up to the limit if there is one. */
-        Element optional(String name, JsonNode limit, Supplier<Element> step) {
+        /** Appends a step, which is skipped below or up to the limit if there is one. */
+        Element optional(String name, JsonNode when, JsonNode limit, Supplier<Element> step) {
             if (!limit.isNumber()) {
                 return step.get();
             }
-            Element split = append(graph.name(add("exclusiveGateway", "Gateway_Needs" + name), text("limit")));
-            condition = flow -> ChangeLimit.set(graph, flow, AMOUNT, ">", limit.decimalValue());
+            boolean from = when.asString().equals("FROM");
+            Element split = append(graph.name(
+                    add("exclusiveGateway", RequestModel.SKIP_ID + name), text(from ? "limit.from" : "limit")));
+            condition = flow -> ChangeLimit.set(graph, flow, AMOUNT, from ? ">=" : ">", limit.decimalValue());
             x += StepLayout.GAP;
             Element appended = step.get();
             Element join = append(add("exclusiveGateway", "Gateway_After" + name));
-            int from = (int) canvas.bounds(split).getCenterX();
+            int left = (int) canvas.bounds(split).getCenterX();
             int top = MAIN_ROW - StepLayout.GATEWAY / 2;
             int above = MAIN_ROW - StepLayout.TASK_HEIGHT - StepLayout.GATEWAY / 2;
             canvas.drawEdge(
                     graph.name(graph.connectOtherwise(split, join), BilingualText.NO),
-                    List.of(new Point(from, top), new Point(from, above), new Point(x, above), new Point(x, top)));
+                    List.of(new Point(left, top), new Point(left, above), new Point(x, above), new Point(x, top)));
             return appended;
         }
 
@@ -158,7 +167,7 @@ class RequestProcessGenerator {
             Element task = graph.addTask(
                     "UserTask_Review",
                     last,
-                    text("review"),
+                    reviewName(answers),
                     text("review.help"),
                     "",
                     answers.path("who").asString());
@@ -169,7 +178,8 @@ class RequestProcessGenerator {
         Element vote() {
             Element vote = append(graph.name(add("callActivity", "CallActivity_Vote"), text("vote")));
             vote.setAttribute("calledElement", RequestModel.VOTE);
-            Element decision = append(graph.name(add("exclusiveGateway", "Gateway_DecisionOnVote"), text("voted")));
+            Element decision =
+                    append(graph.name(add("exclusiveGateway", RequestModel.VOTE_DECISION_ID), text("voted")));
             Element refused = graph.name(add("endEvent", "EndEvent_NotApprovedByCouncil"), text("not-approved"));
             canvas.drawNode(refused, x, SECOND_ROW);
             flows.add(graph.name(graph.connectOtherwise(decision, refused), BilingualText.NO));

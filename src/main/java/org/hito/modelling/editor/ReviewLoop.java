@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 class ReviewLoop {
 
     static final String APPROVE = "APPROVE";
-    private static final String SEND_BACK = "SEND_BACK";
+    private static final String SEND_BACK = RequestModel.SEND_BACK;
     private static final String DENY = "DENY";
     private static final String DECISION = "reviewDecision";
 
@@ -147,7 +147,8 @@ class ReviewLoop {
                 who);
     }
 
-    private static void draw(ProcessGraph graph, Element review, Element correction, Optional<Element> lane) {
+    /** Draws the correction below the step that sends back to it. */
+    static void draw(ProcessGraph graph, Element review, Element correction, Optional<Element> lane) {
         Lanes lanes = new Lanes(graph);
         DiagramCanvas canvas = new DiagramCanvas(graph.model());
         Rectangle box = canvas.bounds(review);

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.workflow.region.RequestModel;
 import org.hito.workflow.region.WaitRules;
 import org.jspecify.annotations.Nullable;
 import org.w3c.dom.Element;
@@ -32,8 +33,9 @@ final class StepInsertion {
                 .collect(Collectors.toSet());
         return graph.model().all("*").stream()
                 .filter(it -> ProcessGraph.is(it, "userTask") || (request && isMilestoneOfRequest(graph, it)))
-                .filter(it ->
-                        !corrections.contains(it) && StepBlock.onward(graph, it).isPresent())
+                .filter(it -> !corrections.contains(it)
+                        && !RequestRestart.isCorrection(graph, it)
+                        && StepBlock.onward(graph, it).isPresent())
                 .filter(it -> WaitRules.allowsStepAfter(it.getAttributeNS(ModelXml.CAMUNDA, "formRef")))
                 .toList();
     }
@@ -67,7 +69,7 @@ final class StepInsertion {
         }
         String name = StepBlock.baseName(task);
         Element split =
-                graph.name(graph.add("exclusiveGateway", "Gateway_Needs" + name, previous), condition.question());
+                graph.name(graph.add("exclusiveGateway", RequestModel.SKIP_ID + name, previous), condition.question());
         Element join = graph.add("exclusiveGateway", "Gateway_After" + name, task);
         lanes.assign(lanes.of(previous), split, join);
         layout.drawSplit(split, layout.freeRow(lanes.of(previous)));

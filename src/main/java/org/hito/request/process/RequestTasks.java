@@ -3,14 +3,17 @@ package org.hito.request.process;
 import java.time.Clock;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.WorkingDays;
 import org.hito.request.Request;
+import org.hito.request.RequestOutcomes;
 import org.hito.request.RequestTable;
 import org.hito.workflow.region.TaskAssignment;
 import org.hito.workflow.task.TaskAside;
@@ -18,6 +21,7 @@ import org.hito.workflow.task.TaskFacts;
 import org.hito.workflow.task.TaskScope;
 import org.hito.workflow.task.TaskScopes;
 import org.hito.workflow.task.TaskSubjects;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -33,12 +37,19 @@ class RequestTasks implements TaskScopes, TaskSubjects, TaskAside {
     private final WorkingDays days;
     private final MessageSource messages;
     private final Clock clock;
+    private final ObjectProvider<RequestOutcomes> outcomes;
 
-    RequestTasks(RequestTable requests, WorkingDays days, MessageSource messages, Clock clock) {
+    RequestTasks(
+            RequestTable requests,
+            WorkingDays days,
+            MessageSource messages,
+            Clock clock,
+            ObjectProvider<RequestOutcomes> outcomes) {
         this.requests = requests;
         this.days = days;
         this.messages = messages;
         this.clock = clock;
+        this.outcomes = outcomes;
     }
 
     @Override
@@ -83,7 +94,23 @@ class RequestTasks implements TaskScopes, TaskSubjects, TaskAside {
         }
         String heading = messages.getMessage("audit.record.request", null, LocaleContextHolder.getLocale());
         return requests.ofProcess(task.businessKey()).stream()
-                .map(it -> new Section(heading, true, List.of(new Line(it.title(), null, it.path()))))
+                .flatMap(it -> Stream.concat(
+                        Stream.of(new Section(heading, true, List.of(new Line(it.title(), null, it.path())))),
+                        sendBacks(it)))
                 .toList();
+    }
+
+    /** Whoever holds a task of a request follows it. The newest reasons come first. */
+    private Stream<Section> sendBacks(Request request) {
+        List<Line> lines = outcomes.getObject().sendBacks(request).stream()
+                .sorted(Comparator.comparing(RequestOutcomes.SendBack::at).reversed())
+                .flatMap(back -> back.reasons().stream().map(it -> new Line(it, back.step(), null)))
+                .toList();
+        return lines.isEmpty()
+                ? Stream.empty()
+                : Stream.of(new Section(
+                        messages.getMessage("requests.send-backs", null, LocaleContextHolder.getLocale()),
+                        true,
+                        lines));
     }
 }

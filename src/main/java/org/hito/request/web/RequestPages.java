@@ -1,6 +1,10 @@
 package org.hito.request.web;
 
+import org.springframework.context.support.DefaultMessageSourceResolvable;
+
 import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.council.round.Condition;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamAccess;
@@ -93,7 +97,19 @@ class RequestPages {
         Column<RequestSummary> status = list.status("status", RequestStatus.class, RequestSummary::status)
                 .sql("status")
                 .filter();
-        list.text("outcome", RequestSummary::outcomeLabel).below(status);
+        list.text("outcome", RequestSummary::outcomeText).below(status);
+        list.text(
+                        "request-conditions",
+                        it -> it.conditions().stream().map(Condition::text).collect(Collectors.joining("; ")))
+                .below(status);
+        list.text("request-reasons", it -> String.join("; ", it.reasons())).below(status);
+        list.text(
+                        "correction-unseen",
+                        it -> it.correctionUnseenBy().isEmpty()
+                                ? null
+                                : new DefaultMessageSourceResolvable(new String[] {"requests.unseen.short"}, new Object[] {String.join(", ", it.correctionUnseenBy())}))
+                .below(status)
+                .lateIf(it -> !it.correctionUnseenBy().isEmpty());
         Column<RequestSummary> holders = list.text("holders", it -> String.join(", ", it.holders()));
         list.text("overdue", it -> it.overdue() ? ListExport.text("requests.overdue") : null)
                 .below(holders)

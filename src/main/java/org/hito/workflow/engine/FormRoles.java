@@ -2,11 +2,14 @@ package org.hito.workflow.engine;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.hito.workflow.region.FormRole;
 import org.hito.workflow.region.RegionModels;
+import org.hito.workflow.region.RequestModel;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Looks up which deployed forms are reviews, and which of their fields repeat earlier answers. */
@@ -14,6 +17,8 @@ import org.springframework.stereotype.Component;
 public class FormRoles {
 
     private final Map<String, Map<String, FormRole>> byDeployment = new ConcurrentHashMap<>();
+    private final Map<String, Set<String>> approvingEnds = new ConcurrentHashMap<>();
+
     private final RepositoryService repository;
 
     FormRoles(RepositoryService repository) {
@@ -43,11 +48,24 @@ public class FormRoles {
     }
 
     /** Loads outside the map's lock, because a thread that waits for it may hold the last database connection. */
+    /** Whether a request that reaches this end event is approved. */
+    public boolean approves(String definition, @Nullable String endEvent) {
+        Set<String> ends = approvingEnds.get(definition);
+        if (ends == null) {
+            ProcessDefinition process = repository.getProcessDefinition(definition);
+            ends = RequestModel.approvingEnds(
+                    process.getResourceName(),
+                    files(process.getDeploymentId()),
+                    ShippedModels.files().keySet());
+            approvingEnds.put(definition, ends);
+        }
+        return ends.contains(endEvent);
+    }
+
     private Map<String, FormRole> in(String deployment) {
         Map<String, FormRole> roles = byDeployment.get(deployment);
         if (roles == null) {
-            Map<String, byte[]> files = new HashMap<>();
-            repository.getDeploymentResources(deployment).forEach(it -> files.put(it.getName(), it.getBytes()));
+            Map<String, byte[]> files = files(deployment);
             roles = FormRole.of(
                     files,
                     RegionModels.regionalNames(files),
@@ -55,5 +73,11 @@ public class FormRoles {
             byDeployment.put(deployment, roles);
         }
         return roles;
+    }
+
+    private Map<String, byte[]> files(String deployment) {
+        Map<String, byte[]> files = new HashMap<>();
+        repository.getDeploymentResources(deployment).forEach(it -> files.put(it.getName(), it.getBytes()));
+        return files;
     }
 }

@@ -35,28 +35,29 @@ final class BypassCheck {
         this.paths = new ProcessPaths(file, reviews);
     }
 
-    /** At most one notice for each step. */
+    /** At most one notice about bypasses for each step, and those of {@link SendBackCheck}. */
     static List<ModelFault> of(String file, ProcessReviews reviews) {
         BypassCheck check = new BypassCheck(file, reviews);
         IneffectiveDecisions decisions = new IneffectiveDecisions(file, reviews, check.paths);
         LimitCheck limits = new LimitCheck(file, reviews, check.paths);
-        return Stream.concat(
-                        reviews.steps().stream()
-                                .flatMap(it -> check
-                                        .at(it)
-                                        .or(() -> check.after(it))
-                                        .or(() -> check.emptyAnswer(it))
-                                        .or(() -> decisions.ofReview(it))
-                                        .or(() -> decisions.ofMembers(it))
-                                        .or(() -> check.newFigure(it))
-                                        .stream()),
-                        reviews.index().nodes().stream()
-                                .flatMap(it -> decisions
-                                        .ofVote(it)
-                                        .or(() -> limits.of(it))
-                                        .or(() -> decisions.interrupted(it))
-                                        .or(() -> decisions.ofRefusal(it))
-                                        .stream()))
+        Stream<ModelFault> bypasses = Stream.concat(
+                reviews.steps().stream()
+                        .flatMap(it -> check
+                                .at(it)
+                                .or(() -> check.after(it))
+                                .or(() -> check.emptyAnswer(it))
+                                .or(() -> decisions.ofReview(it))
+                                .or(() -> decisions.ofMembers(it))
+                                .or(() -> check.newFigure(it))
+                                .stream()),
+                reviews.index().nodes().stream()
+                        .flatMap(it -> decisions
+                                .ofVote(it)
+                                .or(() -> limits.of(it))
+                                .or(() -> decisions.interrupted(it))
+                                .or(() -> decisions.ofRefusal(it))
+                                .stream()));
+        return Stream.concat(bypasses, SendBackCheck.of(file, reviews, check.paths))
                 .toList();
     }
 

@@ -93,7 +93,8 @@ public final class CustomVariables {
 
     private CustomVariables(BpmnModelInstance model, Set<String> hitoVariables) {
         this.hitoVariables = new HashSet<>(hitoVariables);
-        RequestModel.of(model).ifPresent(it -> this.hitoVariables.add(RequestModel.APPROVED));
+        RequestModel.of(model)
+                .ifPresent(it -> this.hitoVariables.addAll(List.of(RequestModel.APPROVED, RequestModel.RETURNED)));
         this.read = new HashSet<>(namesInConditions(model));
     }
 

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What one of a chamber's own forms means for approvals, as its process draws it.
@@ -13,9 +14,27 @@ import java.util.Set;
  * @param repeated the keys of its editable fields that replace an earlier form's answer, each with that form
  * @param figures the keys of its numbers in a request. They are part of what others approve, also in a review
  * @param later the forms of the steps that follow a review, which the review does not cover
+ * @param approvals the favourable answer to each question with which a review decides
  */
 public record FormRole(
-        boolean review, boolean ofRequester, Map<String, String> repeated, Set<String> figures, Set<String> later) {
+        boolean review,
+        boolean ofRequester,
+        Map<String, String> repeated,
+        Set<String> figures,
+        Set<String> later,
+        Map<String, String> approvals) {
+
+    public FormRole(
+            boolean review, boolean ofRequester, Map<String, String> repeated, Set<String> figures, Set<String> later) {
+        this(review, ofRequester, repeated, figures, later, Map.of());
+    }
+
+    /** Whether these answers to a review send back or deny. */
+    public boolean refuses(JsonNode answers) {
+        return approvals.entrySet().stream()
+                .anyMatch(it -> answers.hasNonNull(it.getKey())
+                        && !answers.path(it.getKey()).asString("").equals(it.getValue()));
+    }
 
     public static final FormRole NONE = new FormRole(false, false, Map.of(), Set.of(), Set.of());
 
@@ -50,6 +69,11 @@ public record FormRole(
         Map<String, String> both = new HashMap<>(other.repeated);
         both.putAll(repeated);
         return new FormRole(
-                review || other.review, ofRequester || other.ofRequester, both, figures, review ? later : other.later);
+                review || other.review,
+                ofRequester || other.ofRequester,
+                both,
+                figures,
+                review ? later : other.later,
+                review ? approvals : other.approvals);
     }
 }

@@ -30,6 +30,7 @@ final class LogicCheck {
             "flagged", Kind.BOOLEAN,
             "eligible", Kind.BOOLEAN,
             "councilApproved", Kind.BOOLEAN,
+            "councilReturned", Kind.BOOLEAN,
             "resolution", Kind.TEXT,
             "gateOutcome", Kind.TEXT);
 

@@ -86,7 +86,14 @@ public record ModelFault(
     /** What is wrong and how to fix it. */
     public String message(Locale locale) {
         String text = MESSAGES.getMessage("model-check." + key, arguments.toArray(), locale);
-        return name == null ? text : MESSAGES.getMessage(name, locale) + ": " + text;
+        if (name == null) {
+            return text;
+        }
+        // Councils and users of the guided editor read notices, and do not know the Modeler's names for elements.
+        String element = severity == Severity.NOTICE
+                ? MESSAGES.getMessage("model-check.element.plain", new Object[] {name.name()}, locale)
+                : MESSAGES.getMessage(name, locale);
+        return element + ": " + text;
     }
 
     @Override

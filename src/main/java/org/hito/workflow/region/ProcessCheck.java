@@ -63,7 +63,7 @@ final class ProcessCheck {
         CustomVariables.namesInConditions(model).stream()
                 .filter(it -> MemberCondition.of(it).isPresent())
                 .forEach(readable::add);
-        RequestModel.of(model).ifPresent(it -> readable.add(RequestModel.APPROVED));
+        RequestModel.of(model).ifPresent(it -> readable.addAll(List.of(RequestModel.APPROVED, RequestModel.RETURNED)));
         BpmnAllowList.check(file, drawn, vocabulary, readable, faults);
         ModelFiles.withForms(model).forEach(this::form);
         model.getModelElementsByType(UserTask.class).forEach(this::userTask);

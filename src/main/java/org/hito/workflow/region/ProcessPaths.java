@@ -22,7 +22,7 @@ final class ProcessPaths {
     private final FlowIndex index;
     private final CustomVariables variables;
     private final Map<String, Optional<Object>> approving =
-            new HashMap<>(Map.of(RequestModel.APPROVED, Optional.of(true)));
+            new HashMap<>(Map.of(RequestModel.APPROVED, Optional.of(true), RequestModel.RETURNED, Optional.of(false)));
 
     ProcessPaths(String file, ProcessReviews reviews) {
         this.file = file;

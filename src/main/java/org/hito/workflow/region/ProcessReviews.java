@@ -119,8 +119,26 @@ final class ProcessReviews {
         Stream<Map.Entry<String, FormRole>> ofReviews = reviewForms.entrySet().stream()
                 .flatMap(review -> review.getValue().stream()
                         .map(form -> Map.entry(
-                                form, new FormRole(true, false, Map.of(), figures(form), later(review.getKey())))));
+                                form,
+                                new FormRole(
+                                        true,
+                                        false,
+                                        Map.of(),
+                                        figures(form),
+                                        later(review.getKey()),
+                                        approvals(review.getKey())))));
         return Stream.concat(ofSteps, ofReviews);
+    }
+
+    /** The first option of a decision is the favourable one. */
+    private Map<String, String> approvals(String review) {
+        return own.setBy(review).stream()
+                .filter(it -> !it.values().isEmpty()
+                        && MemberCondition.of(it.name()).isEmpty()
+                        && !repeated.getOrDefault(review, Map.of()).containsKey(it.name())
+                        && decides(review, it))
+                .collect(Collectors.toMap(
+                        Variable::name, it -> String.valueOf(it.values().get(0)), (first, same) -> first));
     }
 
     /** The keys of the answers that a step can replace, each with the form that first asked for it. */

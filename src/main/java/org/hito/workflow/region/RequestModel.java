@@ -1,8 +1,12 @@
 package org.hito.workflow.region;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
@@ -27,6 +31,21 @@ public record RequestModel(List<String> starters, String form) {
 
     /** What conditions can read after a call of {@link #VOTE}. */
     public static final String APPROVED = "councilApproved";
+
+    /** Whether the council's last answer was a return. It is false from the start of a request. */
+    public static final String RETURNED = "councilReturned";
+
+    /** The value with which a review that the editor has drawn sends a request back. */
+    public static final String SEND_BACK = "SEND_BACK";
+
+    /** What the editor appends to a limit, so that it is ignored for whoever sent the request back. Group 1 is a review's decision. */
+    public static final Pattern UNLESS_SENT_BACK =
+            Pattern.compile(" \\|\\| (?:(\\w+) == '" + SEND_BACK + "'|" + RETURNED + ")");
+
+    /** The editor's gateway that skips a step has this id, followed by the step's name. */
+    public static final String SKIP_ID = "Gateway_Needs";
+
+    public static final String VOTE_DECISION_ID = "Gateway_DecisionOnVote";
 
     /** The role of the person who made the request. */
     public static final String REQUESTER = "requester";
@@ -55,6 +74,17 @@ public record RequestModel(List<String> starters, String form) {
                 .map(StartEvent::getCamundaInitiator)
                 .findFirst()
                 .orElse("");
+    }
+
+    /** The end events that a request reaches if its reviewers and the council approve. */
+    public static Set<String> approvingEnds(String file, Map<String, byte[]> files, Set<String> shipped) {
+        ProcessReviews reviews =
+                new ProcessReviews(file, ConnectedModel.read(Objects.requireNonNull(files.get(file))), files, shipped);
+        FlowIndex index = reviews.index();
+        return new ProcessPaths(file, reviews)
+                .reached(index.starts(FlowIndex.PROCESS), Map.of(), it -> false).stream()
+                        .filter(it -> index.node(it).isOutcome())
+                        .collect(Collectors.toSet());
     }
 
     static boolean terminates(FlowNode node) {

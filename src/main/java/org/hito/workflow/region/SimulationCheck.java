@@ -68,7 +68,8 @@ final class SimulationCheck {
                         StepResults.ALL.entries().getOrDefault(process, List.of()).stream()
                                 .filter(index::contains))
                 .flatMap(start -> SimulatedVariables.atStartOf(process)
-                        .map(it -> Marking.at(start, it, steps.containsKey(start)))
+                        .map(it -> Marking.at(start, it, steps.containsKey(start))
+                                .set(SendBackCheck.atStart(model, index)))
                         .map(it -> steps.containsKey(start) ? it.set(unanswered) : it))
                 .toList();
         SimulatedVariables variables = new SimulatedVariables(index, own);

@@ -20,6 +20,7 @@ import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.WorkflowAuditEvents;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
 /** Lets a director give a task that an absent colleague has claimed back to its other holders. */
@@ -36,6 +37,8 @@ public class ReleaseClaimedTask
 
     /** A task of an initiative, whoever holds it. */
     public record Claim(TaskRow task, Initiative initiative) {}
+
+    private static final String NO_OTHER_HOLDER = "problem.task-no-other-holder";
 
     private final TaskTable table;
     private final TaskRouter router;
@@ -65,15 +68,28 @@ public class ReleaseClaimedTask
         this.currentUser = currentUser;
     }
 
-    /** Whether a list of open steps shows the button. */
-    public boolean isOffered(TaskRow task) {
-        if (task.assignee() == null
+    /** What a list of open steps shows the director. */
+    public enum Offer {
+        NOTHING,
+        BUTTON,
+        HOW_TO_ADD_A_HOLDER
+    }
+
+    public Offer offer(@Nullable TaskRow task) {
+        if (task == null
+                || task.assignee() == null
                 || task.initiative() == null
                 || task.assignee().equals(currentUser.person())) {
-            return false;
+            return Offer.NOTHING;
         }
         Claim claim = new Claim(task, initiatives.get(task.initiative()));
-        return permission(claim).isGranted() && precondition(claim).isGranted();
+        if (!permission(claim).isGranted()) {
+            return Offer.NOTHING;
+        }
+        return precondition(claim)
+                .denial()
+                .map(it -> it.messageKey().equals(NO_OTHER_HOLDER) ? Offer.HOW_TO_ADD_A_HOLDER : Offer.NOTHING)
+                .orElse(Offer.BUTTON);
     }
 
     @Override
@@ -115,9 +131,7 @@ public class ReleaseClaimedTask
                         task.seat() != null || Audience.inPerson(audience),
                         () -> new StateConflict("problem.task-personal"))
                 .unless(task.assignee() == null, () -> StateConflict.harmless("problem.task-not-claimed"))
-                .unless(
-                        otherHolders(task, audience).isEmpty(),
-                        () -> new StateConflict("problem.task-no-other-holder"));
+                .unless(otherHolders(task, audience).isEmpty(), () -> new StateConflict(NO_OTHER_HOLDER));
     }
 
     @Override

@@ -37,6 +37,15 @@ public class Reviews {
         return roles.inDefinition(task.processDefinition(), task.form()).review();
     }
 
+    /** Whether the entry is a review that sent back or denied. */
+    public boolean refuses(FormEntry entry) {
+        return role(entry).refuses(entry.data());
+    }
+
+    public boolean isOfRequester(FormEntry entry) {
+        return role(entry).ofRequester();
+    }
+
     public AnswerHistory history(String businessKey) {
         return history(entries.about(businessKey));
     }

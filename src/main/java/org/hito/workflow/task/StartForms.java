@@ -11,6 +11,7 @@ import org.hito.platform.CurrentUser;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.engine.StartableProcess;
+import org.hito.workflow.region.RequestModel;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -96,7 +97,10 @@ public class StartForms {
                 validated.data().toString(),
                 validated.form().idsOf(validated.data()));
         auditLog.record(CompleteTask.entry(row, validated.form(), validated.accepted(), now));
-        processes.start(process.key(), businessKey, Map.of("initiativeId", initiative.toString()));
+        processes.start(
+                process.key(),
+                businessKey,
+                Map.of("initiativeId", initiative.toString(), RequestModel.RETURNED, false));
         jdbc.sql("UPDATE inbox_task SET process_instance = ? WHERE id = ?")
                 .params(processes.node(process.key(), businessKey).orElseThrow().id(), row.id())
                 .update();

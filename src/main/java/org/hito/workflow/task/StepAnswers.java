@@ -115,7 +115,7 @@ public class StepAnswers {
      *
      * @param all the entries of their record, with their earlier versions
      */
-    List<DoneStep> of(List<FormEntry> steps, List<FormEntry> all) {
+    public List<DoneStep> of(List<FormEntry> steps, List<FormEntry> all) {
         UUID initiative = steps.isEmpty() ? null : steps.get(0).initiative();
         if (initiative == null) {
             return List.of();

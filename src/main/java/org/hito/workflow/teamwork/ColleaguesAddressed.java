@@ -11,6 +11,7 @@ import java.util.function.Supplier;
  * @param event the name in the message keys {@code notice.<event>} and {@code notification.<event>.*}
  * @param title in the language that is current when it is called, like {@code asked}
  * @param asked what a request asks for; otherwise empty
+ * @param remarks the conditions and reasons of a request's outcome; otherwise empty
  */
 public record ColleaguesAddressed(
         String event,
@@ -19,4 +20,17 @@ public record ColleaguesAddressed(
         String sender,
         Supplier<String> title,
         String path,
-        Supplier<String> asked) {}
+        Supplier<String> asked,
+        Supplier<String> remarks) {
+
+    public ColleaguesAddressed(
+            String event,
+            UUID initiative,
+            Set<UUID> recipients,
+            String sender,
+            Supplier<String> title,
+            String path,
+            Supplier<String> asked) {
+        this(event, initiative, recipients, sender, title, path, asked, () -> "");
+    }
+}

@@ -188,13 +188,47 @@ class GuidedStepsTest {
                 .isEqualTo("director,secretary");
         assertThat(flows(editor.file(file)))
                 .contains(
-                        "Gateway_NeedsReview > UserTask_Review if amount > 1000",
+                        "Gateway_NeedsReview > UserTask_Review if amount > 1000 || reviewDecision == 'SEND_BACK'",
                         "Gateway_DecisionOnReview > Gateway_AfterReview if reviewDecision == 'APPROVE'",
                         "Gateway_DecisionOnReview > EndEvent_DeniedInReview if reviewDecision == 'DENY'",
                         "Gateway_DecisionOnReview > UserTask_CorrectReview",
                         "UserTask_CorrectReview > Gateway_NeedsReview",
-                        "Gateway_NeedsVote > CallActivity_Vote if amount > 8000000",
+                        "Gateway_NeedsVote > CallActivity_Vote if amount > 8000000 || councilReturned",
+                        "Gateway_DecisionOnVote > UserTask_CorrectVote if councilReturned",
+                        "UserTask_CorrectVote > Gateway_NeedsReview",
                         "Gateway_DecisionOnVote > Gateway_AfterVote if councilApproved");
+    }
+
+    @Test
+    void aLimitCanIncludeItsAmountAndTheReviewHasTheChambersName() {
+        String file = editor.createRequest(SPONSORSHIP.formatted(
+                "review: 'ALWAYS', reviewName: 'Revisión jurídica', vote: 'FROM', voteLimit: 20000000"));
+
+        assertThat(new RegionModels(ShippedModels.files(), editor.files()).faults())
+                .isEmpty();
+        assertThat(flows(editor.file(file)))
+                .contains("Gateway_NeedsVote > CallActivity_Vote if amount >= 20000000 || councilReturned");
+        assertThat(editor.file(file).xml().where("userTask", "name", "Revisión jurídica"))
+                .hasSize(1);
+    }
+
+    @Test
+    void aLimitForgetsARemovedReviewAndKeepsAMovedOne() {
+        String file = editor.createRequest(SPONSORSHIP.formatted(WITH_LIMITS));
+        editor.apply("step", file, "UserTask_Review", review("secretary", "amount >="));
+        editor.apply(
+                "move",
+                file,
+                REVIEW,
+                "{after: '%s'}".formatted(ModelXml.id(editor.file(file).xml().first("startEvent"))));
+        editor.apply("remove", file, "UserTask_Review", "{}");
+
+        assertUsable(file, "the changes");
+        assertThat(flows(editor.file(file)))
+                .filteredOn(it -> it.contains("SEND_BACK"))
+                .singleElement()
+                .asString()
+                .matches("Gateway_NeedsRevisionJuridica > .* if amount >= 7 \\|\\| \\w+ == 'SEND_BACK'");
     }
 
     @Test
@@ -269,7 +303,7 @@ class GuidedStepsTest {
     private static List<String> flows(DraftFile process) {
         return process.xml().all("sequenceFlow").stream()
                 .map(it -> it.getAttribute("sourceRef") + " > " + it.getAttribute("targetRef")
-                        + (ProcessGraph.condition(it).isEmpty() ? "" : " if " + ProcessGraph.condition(it)))
+                        + (ProcessGraph.condition(it).isEmpty() ? "" : " if " + ProcessGraph.wholeCondition(it)))
                 .toList();
     }
 }

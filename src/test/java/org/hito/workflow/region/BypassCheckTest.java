@@ -41,7 +41,7 @@ class BypassCheckTest {
         assertThat(bypasses(request)).singleElement().satisfies(it -> {
             assertThat(it.severity()).isEqualTo(ModelFault.Severity.NOTICE);
             assertThat(it.message(Locale.ENGLISH))
-                    .contains("User Task “Correct”", "the limit “Limit”", "Limit → Boss → Correct → Boss → Yes");
+                    .contains("“Correct”: The answers", "the limit “Limit”", "Limit → Boss → Correct → Boss → Yes");
             assertThat(it.path()).contains("Limit", "Correct", "Yes", "Flow10");
         });
     }

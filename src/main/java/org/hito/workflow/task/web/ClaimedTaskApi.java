@@ -74,6 +74,6 @@ class ClaimedTaskApi {
                         .orElse(""),
                 task.created(),
                 task.due(),
-                release.isOffered(task) ? List.of("release") : List.of());
+                release.offer(task) == ReleaseClaimedTask.Offer.BUTTON ? List.of("release") : List.of());
     }
 }

@@ -1,0 +1,36 @@
+package org.hito.request;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.hito.council.round.Condition;
+import org.hito.council.round.Remark;
+import org.hito.council.round.Round;
+import org.hito.council.rule.Outcome;
+
+/**
+ * What the council decided in one vote on a request. It names no member.
+ *
+ * @param reasons in alphabetical order
+ */
+public record CouncilAnswer(Outcome outcome, Instant at, List<Condition> conditions, List<String> reasons) {
+
+    /** Empty until the council has decided. */
+    static Optional<CouncilAnswer> of(Round round) {
+        Outcome outcome = round.end().outcome();
+        Instant at = round.end().at();
+        List<String> reasons = round.remarks("", "").stream()
+                .map(Remark::grounds)
+                .filter(it -> !it.isEmpty())
+                .distinct()
+                .sorted()
+                .toList();
+        return outcome == null || at == null
+                ? Optional.empty()
+                : Optional.of(new CouncilAnswer(outcome, at, round.conditions(), reasons));
+    }
+
+    boolean refuses() {
+        return outcome == Outcome.RETURNED || outcome == Outcome.REJECTED;
+    }
+}

@@ -1,0 +1,31 @@
+package org.hito.request;
+
+import java.util.List;
+import org.hito.council.round.Condition;
+import org.hito.council.rule.Outcome;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+
+/**
+ * What belongs to the outcome of a request, as one user may read it.
+ *
+ * @param councilDecision of its last decided vote
+ * @param reasons those of the review that refused last, or else of that vote, without their authors
+ * @param correctionUnseenBy for an approved request, the reviews that sent it back and never saw the correction
+ */
+public record RequestOutcome(
+        @Nullable Outcome councilDecision,
+        List<Condition> conditions,
+        List<String> reasons,
+        List<String> correctionUnseenBy,
+        boolean approved) {
+
+    /** An approval with conditions says so. */
+    String label(String endEvent, MessageSource messages) {
+        return approved && !conditions.isEmpty()
+                ? messages.getMessage(
+                        "requests.with-conditions", new Object[] {endEvent}, LocaleContextHolder.getLocale())
+                : endEvent;
+    }
+}

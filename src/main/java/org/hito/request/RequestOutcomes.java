@@ -1,0 +1,158 @@
+package org.hito.request;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.council.rule.Outcome;
+import org.hito.form.FieldType;
+import org.hito.form.FormField;
+import org.hito.workflow.engine.DeployedForms;
+import org.hito.workflow.engine.FormRoles;
+import org.hito.workflow.task.DoneStep;
+import org.hito.workflow.task.FormEntries;
+import org.hito.workflow.task.FormEntry;
+import org.hito.workflow.task.Reviews;
+import org.hito.workflow.task.StepAnswers;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Works out the conditions and reasons of requests, and who has sent them back. */
+@Component
+public class RequestOutcomes {
+
+    /**
+     * One time that a request was sent back.
+     *
+     * @param by null for the council
+     */
+    public record SendBack(String step, @Nullable String by, Instant at, List<String> reasons) {}
+
+    private final RequestVotes votes;
+    private final FormEntries entries;
+    private final Reviews reviews;
+    private final FormRoles roles;
+    private final DeployedForms forms;
+    private final StepAnswers answers;
+    private final MessageSource messages;
+
+    RequestOutcomes(
+            RequestVotes votes,
+            FormEntries entries,
+            Reviews reviews,
+            FormRoles roles,
+            DeployedForms forms,
+            StepAnswers answers,
+            MessageSource messages) {
+        this.votes = votes;
+        this.entries = entries;
+        this.reviews = reviews;
+        this.roles = roles;
+        this.forms = forms;
+        this.answers = answers;
+        this.messages = messages;
+    }
+
+    /**
+     * For the current user.
+     *
+     * @param follows selects the requests whose steps the user may read
+     */
+    Map<UUID, RequestOutcome> of(List<Request> requests, Predicate<Request> follows) {
+        Map<UUID, List<CouncilAnswer>> decided =
+                votes.readableAnswers(requests.stream().map(Request::id).toList());
+        Map<String, List<FormEntry>> steps = entries.about(
+                requests.stream().filter(follows).map(it -> it.id().toString()).toList());
+        return requests.stream()
+                .collect(Collectors.toMap(
+                        Request::id,
+                        it -> outcome(
+                                it,
+                                history(
+                                        steps.getOrDefault(it.id().toString(), List.of()),
+                                        decided.getOrDefault(it.id(), List.of()))),
+                        (first, same) -> first));
+    }
+
+    /** For its requester, whoever has ended it. */
+    RequestOutcome forRequester(Request request) {
+        List<CouncilAnswer> decided = votes.of(request.id()).stream()
+                .map(RequestVotes.Vote::round)
+                .filter(it -> !it.documentsHiddenFrom(request.requester()))
+                .flatMap(it -> CouncilAnswer.of(it).stream())
+                .toList();
+        return outcome(request, history(entries.about(request.id().toString()), decided));
+    }
+
+    /** Oldest first. For those who follow the request. */
+    public List<SendBack> sendBacks(Request request) {
+        List<FormEntry> all = entries.about(request.id().toString());
+        RequestHistory history =
+                history(all, votes.readableAnswers(List.of(request.id())).getOrDefault(request.id(), List.of()));
+        Stream<FormEntry> refusals = Stream.concat(
+                history.sendBacks().stream(),
+                history.lastRefusal().filter(it -> request.status() == RequestStatus.OPEN).stream());
+        Stream<SendBack> ofReviews = refusals.map(it -> {
+            DoneStep step = answers.of(List.of(it), all).get(0);
+            return new SendBack(step.title(), step.author(), it.at(), reasons(it));
+        });
+        Stream<SendBack> ofCouncil = history.votes().stream()
+                .filter(it -> it.outcome() == Outcome.RETURNED)
+                .map(it -> new SendBack(council(), null, it.at(), it.reasons()));
+        return Stream.concat(ofReviews, ofCouncil)
+                .sorted(Comparator.comparing(SendBack::at))
+                .toList();
+    }
+
+    private RequestHistory history(List<FormEntry> steps, List<CouncilAnswer> decided) {
+        return new RequestHistory(steps, decided, reviews::refuses, reviews::isOfRequester);
+    }
+
+    private RequestOutcome outcome(Request request, RequestHistory history) {
+        Optional<CouncilAnswer> vote = history.lastVote();
+        boolean approved =
+                request.status() == RequestStatus.ENDED && roles.approves(request.definition(), request.endEvent());
+        boolean ended = request.status() == RequestStatus.ENDED;
+        List<String> reasons = history.lastRefusal()
+                .map(this::reasons)
+                .or(() -> vote.filter(it -> it.refuses() != approved).map(CouncilAnswer::reasons))
+                .filter(it -> ended)
+                .orElse(List.of());
+        return new RequestOutcome(
+                vote.map(CouncilAnswer::outcome).orElse(null),
+                vote.map(CouncilAnswer::conditions).orElse(List.of()),
+                reasons,
+                approved ? unseenBy(history) : List.of(),
+                approved);
+    }
+
+    private List<String> unseenBy(RequestHistory history) {
+        return Stream.concat(
+                        answers.of(history.unansweredSendBacks(), history.entries()).stream()
+                                .map(DoneStep::title),
+                        Stream.of(council()).filter(it -> history.passedTheCouncilBy()))
+                .toList();
+    }
+
+    /** The texts that a reviewer has written. */
+    private List<String> reasons(FormEntry review) {
+        return FormField.flatten(
+                        forms.in(review.deployment(), review.form()).schema().fields())
+                .stream()
+                .filter(it -> it.type() == FieldType.TEXTAREA && !it.readonly())
+                .map(it -> review.data().path(it.key()).asString("").strip())
+                .filter(it -> !it.isEmpty())
+                .toList();
+    }
+
+    private String council() {
+        return messages.getMessage("requests.with-council", null, LocaleContextHolder.getLocale());
+    }
+}
