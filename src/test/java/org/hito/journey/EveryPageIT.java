@@ -243,10 +243,17 @@ class EveryPageIT {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"council1", "advisor1"})
-    void councilAndAdvisersFindNoConfidentialText(String user) {
-        assertThat(confidential.marksByPath(user)).isEmpty();
+    @Test
+    void advisersFindNoConfidentialText() {
+        assertThat(confidential.marksByPath("advisor1")).isEmpty();
+    }
+
+    @Test
+    void aCouncilMemberFindsOnlyAProposedConditionAndOnlyWithTheVote() {
+        assertThat(confidential.marksByPath("council1")).isNotEmpty().allSatisfy((path, marks) -> {
+            assertThat(marks).as(path).containsExactly(MarkedRecords.PROPOSAL);
+            assertThat(path).matches("(/api)?/(rounds|tasks).*");
+        });
     }
 
     @ParameterizedTest

@@ -22,6 +22,8 @@ final class MarkedRecords {
     static final String MARK = "zqxmarca";
 
     /** Marked amounts are this plus a number below 100. A total of two of them is not marked. */
+    static final String PROPOSAL = MARK + "proposal";
+
     private static final int AMOUNT = 7_654_300;
 
     /** The marks that were stored. */
@@ -57,7 +59,35 @@ final class MarkedRecords {
         charge();
         contact();
         teamwork();
+        proposedCondition();
         new MarkedProjects(this, client, jdbc, initiative).create();
+    }
+
+    /** Until the closing, only those who may vote read it. */
+    private void proposedCondition() {
+        String round = keep(
+                "rounds",
+                jdbc.queryForObject(
+                        """
+                        SELECT r.id::text FROM council_round r JOIN council_item i ON i.id = r.item JOIN initiative n ON n.id = i.initiative
+                        WHERE r.status = 'OPEN' AND n.name = 'Construcción'
+                        """,
+                        String.class));
+        Map<String, String> condition =
+                Map.of("text", PROPOSAL, "due", TestClock.today().plusDays(60).toString());
+        client.put(
+                        "council6",
+                        "/api/rounds/" + round + "/ballot",
+                        Map.of(
+                                "data",
+                                Map.of(
+                                        "vote",
+                                        "APPROVE_WITH_CONDITIONS",
+                                        "grounds",
+                                        "Falta una firma",
+                                        "conditions",
+                                        List.of(condition))))
+                .must(200);
     }
 
     private void firmEvent() {

@@ -51,6 +51,9 @@ final class ApprovalInvariants {
     private void checkRequest(JsonNode request, List<FormEntry> forms) {
         String start = forms.get(0).form();
         Map<String, String> now = content(forms, Instant.MAX);
+        if (is("/type", Releases.NEW_TYPE).and(is("/outcome", "Aprobada")).test(request)) {
+            checkLastWords(request, forms);
+        }
         for (FormEntry review :
                 forms.stream().filter(it -> !it.form().equals(start)).toList()) {
             assertThat(writers(forms, review.at()))
@@ -82,6 +85,22 @@ final class ApprovalInvariants {
     }
 
     /** The start form's answers at a moment. A review changes those that it repeats and does not leave empty. */
+    /** The last word of its reviewer and of its council is an approval. */
+    private static void checkLastWords(JsonNode request, List<FormEntry> forms) {
+        assertThat(forms.stream()
+                        .map(it -> text(it.data(), "/reviewDecision"))
+                        .filter(it -> !it.isEmpty())
+                        .reduce("APPROVE", (earlier, later) -> later))
+                .as("the last review of an approved request")
+                .isEqualTo("APPROVE");
+        assertThat(request.path("votes")
+                        .valueStream()
+                        .map(it -> text(it, "/decision"))
+                        .reduce("APPROVED", (earlier, later) -> later))
+                .as("the last vote on an approved request")
+                .startsWith("APPROVED");
+    }
+
     private static Map<String, String> content(List<FormEntry> forms, Instant moment) {
         Map<String, String> answers = new TreeMap<>();
         for (FormEntry form :

@@ -20,6 +20,8 @@ final class CouncilOperations {
     private static final Predicate<JsonNode> OPEN = is("/status", "OPEN");
     private static final Predicate<JsonNode> ACTIVE = is("/retiredOn", "");
 
+    private static final Predicate<JsonNode> RECORDED = is("/ballot/way", "PHONE", "HAND");
+
     static final List<Operation> VOTES = List.of(
             onOpenRound("/recall", Who.DIRECTOR).grounds().weight(8),
             onOpenRound("/adjourn", Who.CHAIR).groundsAndMaybeUntil(25, 60).offeredAs("adjourn"),
@@ -64,6 +66,23 @@ final class CouncilOperations {
                     .then(post(ROUND + "/phoned-votes/objection")
                             .by("{voter/person}")
                             .grounds()),
+            onOpenRound("/phoned-votes", Who.ANY_SECRETARY)
+                    .with(it -> Map.of("seat", it.id("voter"), "vote", "APPROVE"))
+                    .then(post(ROUND + "/close").by(Who.CHAIR).grounds())
+                    .weight(2),
+            post(ROUND + "/phoned-votes/objection")
+                    .where("round", OPEN.negate().and(it -> it.path("roll")
+                            .valueStream()
+                            .anyMatch(RECORDED)))
+                    .where("voter", RECORDED)
+                    .by("{voter/person}")
+                    .grounds()
+                    .weight(4),
+            put(ROUND + "/ballot")
+                    .where("round", OPEN)
+                    .by("{voter/person}")
+                    .with(CouncilOperations::adoption)
+                    .weight(2),
             post(ROUND + "/reopen")
                     .by(Who.CHAIR)
                     .where("round", is("/status", "CLOSED").and(is("/item/kind", "STRATEGIC")))
@@ -220,5 +239,26 @@ final class CouncilOperations {
                 "choicesInWriting", chamber.chance(50),
                 "shortNotice", true,
                 "conditionsBy", chamber.oneOf("CHAIR", "BODY"));
+    }
+
+    /** Adopts a proposed condition, or proposes the first. */
+    private static Object adoption(Attempt attempt) {
+        List<String> proposed = attempt.chamber
+                .client
+                .get(attempt.person(), attempt.fill(ROUND))
+                .body()
+                .path("proposedConditions")
+                .findValuesAsString("id");
+        return Map.of(
+                "data",
+                proposed.isEmpty()
+                        ? Map.of(
+                                "vote",
+                                "APPROVE_WITH_CONDITIONS",
+                                "grounds",
+                                attempt.grounds(),
+                                "conditions",
+                                List.of(Map.of("text", attempt.grounds(), "due", attempt.chamber.day(60))))
+                        : Map.of("vote", "APPROVE_WITH_CONDITIONS", "adopt", proposed));
     }
 }

@@ -22,6 +22,9 @@ final class Releases {
 
     static final String PHASE_REVIEW = "fiscal";
 
+    /** A type as the editor draws it today. */
+    static final String NEW_TYPE = "request-equipos";
+
     private static final Path TRAVEL_REQUEST = Path.of("src/main/resources/demo/release");
     private static final List<String> OF_OPERATION = List.of(
             "operation/operating-year", "project/project-gating", "project/project-stage", "project/project-gate");
@@ -70,11 +73,14 @@ final class Releases {
     }
 
     /** As earlier releases of the editor drew it: a correction skips the limit. */
-    private static Map<String, byte[]> guidedContract() {
+    private static Map<String, byte[]> guidedTypes() {
         GuidedEditor editor = new GuidedEditor();
         String model = editor.createRequest(
                 "{name:'Convenio',starters:['professional','director'],review:'ABOVE',reviewLimit:5000000,who:'director',"
                         + "vote:'ABOVE',voteLimit:10000000}");
+        editor.createRequest(
+                "{name:'Equipos',starters:['professional','director'],review:'FROM',reviewLimit:6000000,who:'director',"
+                        + "vote:'FROM',voteLimit:9000000}");
         Map<String, byte[]> files = new TreeMap<>(editor.files());
         files.put(
                 model,
@@ -88,7 +94,7 @@ final class Releases {
 
     private static MockMultipartFile zip(Map<String, byte[]> files) {
         files.putAll(purchase().files());
-        files.putAll(guidedContract());
+        files.putAll(guidedTypes());
         try (Stream<Path> paths = Files.walk(TRAVEL_REQUEST)) {
             for (Path file : paths.filter(Files::isRegularFile).toList()) {
                 files.put(TRAVEL_REQUEST.relativize(file).toString().replace('\\', '/'), Files.readAllBytes(file));

@@ -1,13 +1,13 @@
 package org.hito.simulation;
 
+import org.hito.notification.MailTest;
 import org.hito.testing.AtDepth;
 import org.hito.testing.ClassIsolation;
 import org.hito.testing.Depth;
-import org.hito.testing.HitoTest;
 import org.springframework.context.ApplicationContext;
 
 /** Simulates chambers that start with an empty installation. */
-@HitoTest
+@MailTest
 @AtDepth(Depth.CI)
 class SimulatedChamberIT extends SimulationTestBase {
 

@@ -46,6 +46,7 @@ public final class Simulation {
     private final ResubmissionInvariant resubmissions;
     private final DraftInvariant drafts;
     private final RevisionInvariant revisions;
+    private final RecordedVoteInvariants recordedVotes;
     private final EngineInvariants engine;
     private final ApprovalInvariants approvals;
 
@@ -65,6 +66,7 @@ public final class Simulation {
         this.resubmissions = new ResubmissionInvariant(chamber);
         this.drafts = new DraftInvariant(chamber);
         this.revisions = new RevisionInvariant(chamber);
+        this.recordedVotes = new RecordedVoteInvariants(chamber, context);
         this.approvals = new ApprovalInvariants(chamber, context);
     }
 
@@ -111,6 +113,7 @@ public final class Simulation {
                 checkOneInitiative();
                 approvals.check();
                 revisions.check();
+                recordedVotes.check();
             }
             time.pass(chamber.chance(88) ? chamber.between(1, 6) : chamber.between(15, 70));
             engine.check();
@@ -120,6 +123,7 @@ public final class Simulation {
         checkAllMoney();
         approvals.check();
         revisions.check();
+        recordedVotes.check();
         assertThat(chamber.read("/audit/verification")
                         .valueStream()
                         .filter(is("/whole", "false")
