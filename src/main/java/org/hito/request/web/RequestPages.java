@@ -1,7 +1,5 @@
 package org.hito.request.web;
 
-import org.springframework.context.support.DefaultMessageSourceResolvable;
-
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.council.round.Condition;
@@ -21,6 +19,7 @@ import org.hito.request.RequestTypes;
 import org.hito.request.RequestViews;
 import org.hito.request.RequestViews.RequestSummary;
 import org.hito.request.Requests;
+import org.springframework.context.support.DefaultMessageSourceResolvable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -107,7 +106,9 @@ class RequestPages {
                         "correction-unseen",
                         it -> it.correctionUnseenBy().isEmpty()
                                 ? null
-                                : new DefaultMessageSourceResolvable(new String[] {"requests.unseen.short"}, new Object[] {String.join(", ", it.correctionUnseenBy())}))
+                                : new DefaultMessageSourceResolvable(
+                                        new String[] {"requests.unseen.short"},
+                                        new Object[] {String.join(", ", it.correctionUnseenBy())}))
                 .below(status)
                 .lateIf(it -> !it.correctionUnseenBy().isEmpty());
         Column<RequestSummary> holders = list.text("holders", it -> String.join(", ", it.holders()));
