@@ -74,6 +74,6 @@ final class RecordedVoteInvariants {
         recorded.stream().filter(it -> reachable.contains(it.person())).forEach(vote -> assertThat(
                         mailbox.of(vote.person()))
                 .as("the mail about %s", vote)
-                .anyMatch(it -> it.plain().contains("a su nombre") && it.plain().contains(vote.page())));
+                .anyMatch(it -> it.plain().contains(" registrado") && it.plain().contains(vote.page())));
     }
 }

@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -45,6 +46,7 @@ class PostponedVotes {
     private final EndRound endRound;
     private final CouncilAuditWriter auditLog;
     private final Clock clock;
+    private final ApplicationEventPublisher events;
 
     PostponedVotes(
             JdbcClient jdbc,
@@ -52,13 +54,15 @@ class PostponedVotes {
             RoundProcess process,
             EndRound endRound,
             CouncilAuditWriter auditLog,
-            Clock clock) {
+            Clock clock,
+            ApplicationEventPublisher events) {
         this.jdbc = jdbc;
         this.rounds = rounds;
         this.process = process;
         this.endRound = endRound;
         this.auditLog = auditLog;
         this.clock = clock;
+        this.events = events;
     }
 
     void add(Round round, UUID session) {
@@ -92,7 +96,9 @@ class PostponedVotes {
             return;
         }
         UUID now = rounds.lockLast(item).orElseThrow().id();
-        jdbc.sql(KEEP_PHONED).param("now", now).param("before", before.id()).update();
+        if (jdbc.sql(KEEP_PHONED).param("now", now).param("before", before.id()).update() > 0) {
+            events.publishEvent(new PhoneVotesCarriedOver(now));
+        }
         List<UUID> seats = jdbc.sql(KEEP)
                 .param("now", now)
                 .param("before", before.id())

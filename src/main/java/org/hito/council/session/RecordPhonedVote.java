@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import org.hito.command.ApiView;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
@@ -21,6 +20,7 @@ import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundContext;
+import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundPermissions;
 import org.hito.council.rule.Vote;
 import org.hito.form.FieldError;
@@ -62,6 +62,7 @@ class RecordPhonedVote
     private final PhonedVotesOfRound phoned;
     private final RequestOfItem requests;
     private final ItemSteps itemSteps;
+    private final RoundList rounds;
 
     RecordPhonedVote(
             RoundAccess access,
@@ -71,7 +72,8 @@ class RecordPhonedVote
             RecordedVoteNotices notices,
             PhonedVotesOfRound phoned,
             RequestOfItem requests,
-            ItemSteps itemSteps) {
+            ItemSteps itemSteps,
+            RoundList rounds) {
         this.access = access;
         this.sessions = sessions;
         this.votes = votes;
@@ -80,6 +82,7 @@ class RecordPhonedVote
         this.phoned = phoned;
         this.requests = requests;
         this.itemSteps = itemSteps;
+        this.rounds = rounds;
     }
 
     /** A person who votes in the round may not record the votes of others, and nobody records those on their own request. */
@@ -161,11 +164,11 @@ class RecordPhonedVote
                 .filter(it -> it.seat().equals(seatId))
                 .findFirst()
                 .orElseThrow(() -> new NotFound("problem.seat-not-found"));
-        if (!free(round).contains(seatId)) {
-            throw new StateConflict(
-                    seat.voted()
-                            ? "problem.seat-has-voted"
-                            : seat.awaited() ? "problem.phone-vote-objected" : "problem.seat-does-not-vote");
+        if (!seat.awaited()) {
+            throw new StateConflict(seat.voted() ? "problem.seat-has-voted" : "problem.seat-does-not-vote");
+        }
+        if (hasObjected(round, seat)) {
+            throw new StateConflict("problem.phone-vote-objected");
         }
         UUID holder = Objects.requireNonNull(seat.holder());
         PhonedVote recorded = new PhonedVote(seatId, holder, vote, grounds, steps, reader.person(), reader.now(), null);
@@ -188,13 +191,12 @@ class RecordPhonedVote
                         || sessions.canActAsSecretary(person, round.item().body()));
     }
 
-    /** The seats that may vote, and have neither voted nor objected. */
-    private static Set<UUID> free(Round round) {
-        return round.roll().stream()
-                .filter(RollSeat::awaited)
-                .map(RollSeat::seat)
-                .filter(seat ->
-                        round.objections().stream().noneMatch(it -> it.seat().equals(seat)))
-                .collect(Collectors.toSet());
+    /** A member's objection also holds when the council is called again on the matter. */
+    private boolean hasObjected(Round round, RollSeat seat) {
+        return round.objections().stream().anyMatch(it -> it.seat().equals(seat.seat()))
+                || rounds.ofItem(round.item().id()).stream()
+                        .filter(it -> !it.call().inSession())
+                        .flatMap(it -> it.objections().stream())
+                        .anyMatch(it -> it.person().equals(seat.holder()));
     }
 }

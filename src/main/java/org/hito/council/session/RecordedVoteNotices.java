@@ -13,6 +13,7 @@ import org.hito.council.CouncilAuditEvents;
 import org.hito.council.round.Ballot;
 import org.hito.council.round.DecisionDisputed;
 import org.hito.council.round.Objections;
+import org.hito.council.round.PhoneVotesCarriedOver;
 import org.hito.council.round.PhonedVotes;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAdjourned;
@@ -47,6 +48,7 @@ public class RecordedVoteNotices {
     private final AccountMail mail;
     private final ApplicationEventPublisher events;
     private final Clock clock;
+    private final PhonedVotes phoneVotes;
 
     RecordedVoteNotices(
             InAppNotifications inAppNotifications,
@@ -57,7 +59,8 @@ public class RecordedVoteNotices {
             People people,
             AccountMail mail,
             ApplicationEventPublisher events,
-            Clock clock) {
+            Clock clock,
+            PhonedVotes phoneVotes) {
         this.inAppNotifications = inAppNotifications;
         this.objections = objections;
         this.hands = hands;
@@ -67,6 +70,7 @@ public class RecordedVoteNotices {
         this.mail = mail;
         this.events = events;
         this.clock = clock;
+        this.phoneVotes = phoneVotes;
     }
 
     /** Those who have no address, or all if this installation sends no mail. */
@@ -93,6 +97,13 @@ public class RecordedVoteNotices {
     public void notMailed(UUID member, UUID recordedBy, String path) {
         String name = people.find(member).map(PersonView::displayName).orElse("");
         inAppNotifications.put(List.of(key(recordedBy)), NOT_MAILED, Map.of("name", name, "path", path), null);
+    }
+
+    /** The members can object only in the new round, so they need its link. */
+    @EventListener
+    void on(PhoneVotesCarriedOver event) {
+        Round round = rounds.get(event.round());
+        phoneVotes.of(round.id()).forEach(it -> phoned(round, it));
     }
 
     @EventListener

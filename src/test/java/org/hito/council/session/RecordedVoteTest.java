@@ -213,6 +213,24 @@ class RecordedVoteTest {
         assertThat(read().at("/dispute/votes").asInt()).isEqualTo(2);
     }
 
+    @Test
+    @AtDepth(Depth.CI)
+    void aVoteThatReturnsFromASessionKeepsItsObjectionsAndTellsItsMembersAgain() {
+        mailbox.create(member(2));
+        phone(200, 1);
+        phone(200, 2);
+        object(200, 1);
+        SessionClient client = new SessionClient(mvc, tokens, jdbc, JsonMapper.shared());
+        String session = client.convened(secretary, council.body());
+
+        api.call(200, secretary, "POST " + session + "/cancel", Map.of("grounds", "No hay sala"));
+
+        assertThat(fixture.last(council).number()).isEqualTo(2);
+        phone(409, 1);
+        assertThat(notices(member(2))).contains("council.vote-phoned");
+        assertThat(mails(2)).anySatisfy(it -> assertThat(it).contains("Voto registrado", round()));
+    }
+
     private void decideByPhone(int... seats) {
         IntStream.of(seats).forEach(it -> phone(200, it));
         api.call(200, council.chair(), "POST /api" + round() + "/close", Map.of("grounds", "Ya votaron"));

@@ -168,7 +168,7 @@ class GuidedChangesIT extends ReleaseTestBase {
         send(creation, 422);
         send(creation.param("voteLimit", "5000000"), 302);
 
-        assertThat(text(request)).contains("${amount &gt; 5000000}", "professional,secretary");
+        assertThat(text(request)).contains("${amount &gt; 5000000 || councilReturned}", "professional,secretary");
         assertThat(send(get("/edit/elements", request), 200)).contains("change=limit", "change=remove", startForm);
         send(get("/preview", request).param("element", "StartEvent_Requested"), 200);
         assertThat(send(get("/edit/elements", startForm), 200)).contains("change=new-question");
