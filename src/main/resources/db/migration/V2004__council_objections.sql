@@ -7,15 +7,17 @@ CREATE TABLE council_objection (
   grounds text NOT NULL,
   at      timestamptz NOT NULL,
   late    boolean NOT NULL,
+  -- the vote and the chosen options of the disputed hand
+  hand    text,
   FOREIGN KEY (round, seat) REFERENCES council_round_seat (round, seat)
 );
 CREATE INDEX council_objection_of_seat ON council_objection (round, seat);
 
-INSERT INTO council_objection (id, round, seat, person, grounds, at, late)
-SELECT gen_random_uuid(), round, seat, person, objection, objected_at, false
+INSERT INTO council_objection (id, round, seat, person, grounds, at, late, hand)
+SELECT gen_random_uuid(), round, seat, person, objection, objected_at, false, NULL
 FROM council_phoned_vote WHERE objection IS NOT NULL
 UNION ALL
-SELECT gen_random_uuid(), b.round, b.seat, b.person, h.objection, h.objected_at, false
+SELECT gen_random_uuid(), b.round, b.seat, b.person, h.objection, h.objected_at, false, concat(b.vote, b.chosen)
 FROM council_session_hand h JOIN council_session_point p USING (session, number)
 JOIN council_ballot b ON b.round = p.round AND b.seat = h.seat
 WHERE h.objection IS NOT NULL;

@@ -4,16 +4,19 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.hito.council.round.Condition;
+import org.hito.council.round.Dispute;
 import org.hito.council.round.Remark;
 import org.hito.council.round.Round;
 import org.hito.council.rule.Outcome;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the council decided in one vote on a request. It names no member.
  *
  * @param reasons in alphabetical order
  */
-public record CouncilAnswer(Outcome outcome, Instant at, List<Condition> conditions, List<String> reasons) {
+public record CouncilAnswer(
+        Outcome outcome, Instant at, List<Condition> conditions, List<String> reasons, @Nullable Dispute dispute) {
 
     /** Empty until the council has decided. */
     static Optional<CouncilAnswer> of(Round round) {
@@ -27,7 +30,7 @@ public record CouncilAnswer(Outcome outcome, Instant at, List<Condition> conditi
                 .toList();
         return outcome == null || at == null
                 ? Optional.empty()
-                : Optional.of(new CouncilAnswer(outcome, at, round.conditions(), reasons));
+                : Optional.of(new CouncilAnswer(outcome, at, round.conditions(), reasons, round.dispute()));
     }
 
     boolean refuses() {

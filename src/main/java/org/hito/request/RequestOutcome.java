@@ -2,6 +2,7 @@ package org.hito.request;
 
 import java.util.List;
 import org.hito.council.round.Condition;
+import org.hito.council.round.Dispute;
 import org.hito.council.rule.Outcome;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -19,7 +20,8 @@ public record RequestOutcome(
         List<Condition> conditions,
         List<String> reasons,
         List<String> correctionUnseenBy,
-        boolean approved) {
+        boolean approved,
+        @Nullable Dispute dispute) {
 
     /** An approval with conditions says so. */
     String label(String endEvent, MessageSource messages) {

@@ -130,7 +130,8 @@ public class RequestOutcomes {
                 vote.map(CouncilAnswer::conditions).orElse(List.of()),
                 reasons,
                 approved ? unseenBy(history) : List.of(),
-                approved);
+                approved,
+                vote.map(CouncilAnswer::dispute).orElse(null));
     }
 
     private List<String> unseenBy(RequestHistory history) {

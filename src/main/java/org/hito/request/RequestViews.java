@@ -78,7 +78,8 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
             @Nullable Outcome councilDecision,
             List<Condition> conditions,
             List<String> reasons,
-            List<String> correctionUnseenBy) {}
+            List<String> correctionUnseenBy,
+            RoundView.@Nullable DisputeView dispute) {}
 
     /**
      * A vote of the council.
@@ -128,6 +129,7 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
             List<Condition> conditions,
             List<String> reasons,
             List<String> correctionUnseenBy,
+            RoundView.@Nullable DisputeView dispute,
             List<RequestOutcomes.SendBack> sendBacks,
             List<String> may) {}
 
@@ -230,7 +232,8 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
                             result.councilDecision(),
                             result.conditions(),
                             result.reasons(),
-                            result.correctionUnseenBy());
+                            result.correctionUnseenBy(),
+                            RoundView.DisputeView.of(result.dispute(), messages));
                 })
                 .toList();
     }
@@ -269,6 +272,7 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
                 summary.conditions(),
                 summary.reasons(),
                 summary.correctionUnseenBy(),
+                summary.dispute(),
                 follows ? outcomes.sendBacks(request) : List.of(),
                 commands.may(request));
     }

@@ -110,11 +110,15 @@ class RequesterNotifier {
     private String remarks(RequestOutcome result) {
         Stream<String> conditions = result.conditions().stream()
                 .map(it -> messages.getMessage(
-                        "council.proposed.option",
+                        "requests.mail.condition",
                         new Object[] {it.text(), dateFormatter.day(it.due())},
                         LocaleContextHolder.getLocale()));
-        return Stream.concat(conditions, result.reasons().stream())
+        return Stream.concat(
+                        conditions,
+                        result.reasons().stream()
+                                .map(it -> messages.getMessage(
+                                        "requests.mail.reason", new Object[] {it}, LocaleContextHolder.getLocale())))
                 .map(it -> it.replaceAll("\\s+", " "))
-                .collect(Collectors.joining("; "));
+                .collect(Collectors.joining(" "));
     }
 }

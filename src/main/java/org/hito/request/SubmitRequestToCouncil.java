@@ -33,7 +33,11 @@ import org.springframework.stereotype.Component;
 public class SubmitRequestToCouncil implements TitleTemplates {
 
     private static final String PAPER = "requests.item.paper";
-    private static final String EFFECT = "requests.item.effect";
+    private static final String EFFECT = "requests.item.consequence";
+
+    /** Stored questions of earlier releases end with it. */
+    private static final String EARLIER_EFFECT = "requests.item.effect";
+
     private static final String CHANGED = "requests.item.changed";
     private static final String OUTDATED = "requests.item.outdated";
 
@@ -117,7 +121,7 @@ public class SubmitRequestToCouncil implements TitleTemplates {
 
     @Override
     public List<String> lines(Locale language) {
-        return MessageLineTemplates.of(messages, language, CHANGED, OUTDATED, EFFECT);
+        return MessageLineTemplates.of(messages, language, CHANGED, OUTDATED, EFFECT, EARLIER_EFFECT);
     }
 
     private String text(String key, Object... args) {

@@ -30,8 +30,6 @@ import org.hito.testing.ReleaseTestBase;
 import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -202,15 +200,12 @@ class RequestsTest extends ReleaseTestBase {
         assertThat(differences()).contains("request", "request-paper");
     }
 
-    @ParameterizedTest
-    @EnumSource(
-            value = Vote.class,
-            names = {"RETURN", "REJECT"})
-    void withoutApprovalTheRequestIsDenied(Vote vote) {
+    @Test
+    void aRejectionDeniesTheRequest() {
         String id = start(201, professional, LARGE).path("id").asString();
         review(stage.director(), "APPROVE");
 
-        creation.council(stage, vote);
+        creation.council(stage, Vote.REJECT);
 
         assertThat(read(professional, "/api/requests/" + id).path("outcome").asString())
                 .isEqualTo("Negado");

@@ -13,7 +13,6 @@ import org.hito.council.round.Ballot;
 import org.hito.council.round.Ballot.Way;
 import org.hito.council.round.Condition;
 import org.hito.council.round.Dispute;
-import org.hito.council.round.Objection;
 import org.hito.council.round.RecusalClaim;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
@@ -153,13 +152,13 @@ final class VoteStatements {
         return Stream.concat(toConsent, toHands);
     }
 
-    /** Objections after the closing, and what depends on all disputed votes. */
+    /** Objections to phone votes and after the closing, and what depends on all disputed votes. */
     private Stream<String> dispute() {
         return Stream.concat(
                 round.objections().stream()
-                        .filter(Objection::late)
+                        .filter(it -> it.late() || !round.call().inSession())
                         .map(it -> formatter.message(
-                                "objected.late",
+                                it.late() ? "objected.late" : "objected.phone",
                                 formatter.name(it.person()),
                                 round.seat(it.seat()).institution(),
                                 formatter.moment(it.at()),

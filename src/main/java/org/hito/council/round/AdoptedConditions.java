@@ -54,7 +54,9 @@ public class AdoptedConditions {
         return options.isEmpty()
                 ? ballot
                 : ballot.withChecklist(KEY, text("council.proposed.adopt"), options)
-                        .withHelp(KEY, text("council.proposed.adopt.hint"))
+                        .withHelp(
+                                ballot.field("grounds").isPresent() ? "grounds" : KEY,
+                                text("council.proposed.grounds.hint"))
                         .hiding(KEY, "=vote != \"APPROVE_WITH_CONDITIONS\"")
                         .movingAfter(KEY, "vote")
                         .allowingEmpty(OWN)

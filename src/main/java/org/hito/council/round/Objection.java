@@ -11,12 +11,10 @@ import java.util.UUID;
  */
 public record Objection(UUID seat, UUID person, String grounds, Instant at, boolean late, boolean standing) {
 
-    /** SQL for {@link #standing} of the row {@code o}. Recording a hand again answers the objection to it. */
+    /** SQL for {@link #standing} of the row {@code o}. Only recording another vote answers an objection to a hand. */
     public static final String STANDING =
             """
-            (o.late OR EXISTS (SELECT 1 FROM council_session_point p JOIN council_session_hand h USING (session, number)
-              JOIN council_ballot kept ON kept.round = p.round AND kept.seat = h.seat
-              WHERE p.round = o.round AND h.seat = o.seat AND h.objected_at = o.at AND h.objection = o.grounds
-                AND kept.way = 'HAND' AND kept.withdrawn_at IS NULL))
+            (o.late OR EXISTS (SELECT 1 FROM council_ballot kept WHERE kept.round = o.round AND kept.seat = o.seat
+              AND kept.way = 'HAND' AND kept.withdrawn_at IS NULL AND concat(kept.vote, kept.chosen) = o.hand))
             """;
 }

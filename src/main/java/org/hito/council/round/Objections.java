@@ -82,7 +82,11 @@ public class Objections {
 
     private void insert(UUID round, Objection it) {
         jdbc.sql(
-                        "INSERT INTO council_objection (id, round, seat, person, grounds, at, late) VALUES (?, ?, ?, ?, ?, ?, ?)")
+                        """
+                        INSERT INTO council_objection (id, round, seat, person, grounds, at, late, hand)
+                        VALUES (?, ?, ?, ?, ?, ?, ?,
+                          (SELECT concat(vote, chosen) FROM council_ballot WHERE round = ? AND seat = ? AND way = 'HAND'))
+                        """)
                 .params(
                         UUID.randomUUID(),
                         round,
@@ -90,7 +94,9 @@ public class Objections {
                         it.person(),
                         it.grounds(),
                         Timestamp.from(it.at()),
-                        it.late())
+                        it.late(),
+                        round,
+                        it.seat())
                 .update();
     }
 }

@@ -1,5 +1,6 @@
 package org.hito.council.session;
 
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -7,6 +8,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.round.Ballot;
+import org.hito.council.round.Objections;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
 import org.hito.council.rule.Choice;
@@ -28,18 +30,30 @@ public class RecordedHands {
 
     private final SessionTable sessions;
     private final RoundList rounds;
+    private final Objections objections;
+    private final Clock clock;
 
-    RecordedHands(SessionTable sessions, RoundList rounds) {
+    RecordedHands(SessionTable sessions, RoundList rounds, Objections objections, Clock clock) {
         this.sessions = sessions;
         this.rounds = rounds;
+        this.objections = objections;
+        this.clock = clock;
     }
 
     public List<Hand> of(UUID session, UUID person) {
-        return of(sessions.get(session), person);
+        return all(sessions.get(session)).stream()
+                .filter(it -> it.person().equals(person))
+                .toList();
     }
 
-    public List<Hand> of(Session session, UUID person) {
-        return all(session).stream().filter(it -> it.person().equals(person)).toList();
+    /** Those to which the person can still object. */
+    public List<Hand> open(Session session, UUID person) {
+        return all(session).stream()
+                .filter(it -> it.person().equals(person)
+                        && objections
+                                .latePermission(it.round(), person, clock.instant())
+                                .isGranted())
+                .toList();
     }
 
     /** In the order of the agenda. */

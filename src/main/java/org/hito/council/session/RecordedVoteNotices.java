@@ -21,6 +21,7 @@ import org.hito.council.round.RoundClosed;
 import org.hito.council.round.RoundLapsed;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundRecalled;
+import org.hito.council.round.SessionLookup;
 import org.hito.identity.AccountMail;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -49,6 +50,7 @@ public class RecordedVoteNotices {
     private final ApplicationEventPublisher events;
     private final Clock clock;
     private final PhonedVotes phoneVotes;
+    private final SessionLookup sessionLookup;
 
     RecordedVoteNotices(
             InAppNotifications inAppNotifications,
@@ -60,7 +62,8 @@ public class RecordedVoteNotices {
             AccountMail mail,
             ApplicationEventPublisher events,
             Clock clock,
-            PhonedVotes phoneVotes) {
+            PhonedVotes phoneVotes,
+            SessionLookup sessionLookup) {
         this.inAppNotifications = inAppNotifications;
         this.objections = objections;
         this.hands = hands;
@@ -71,6 +74,7 @@ public class RecordedVoteNotices {
         this.events = events;
         this.clock = clock;
         this.phoneVotes = phoneVotes;
+        this.sessionLookup = sessionLookup;
     }
 
     /** Those who have no address, or all if this installation sends no mail. */
@@ -89,14 +93,29 @@ public class RecordedVoteNotices {
         events.publishEvent(new PhoneVoteRecorded(round.id(), round.item().id(), vote));
     }
 
+    /** Withdraws the member's notice once nothing is left to object to, and tells whoever recorded a vote by phone. */
     void objected(Round round, UUID member) {
+        if (round.call().inSession()) {
+            sessionLookup
+                    .of(round.id(), round.item().id())
+                    .filter(it -> hands.open(sessions.get(it), member).isEmpty())
+                    .ifPresent(it -> inAppNotifications.withdraw(key(member), HANDS, "/sessions/" + it));
+            return;
+        }
         inAppNotifications.withdraw(key(member), CouncilAuditEvents.VOTE_PHONED, path(round.id()));
+        phoneVotes.of(round.id()).stream()
+                .filter(it -> it.person().equals(member))
+                .forEach(it -> tell(it.writtenBy(), CouncilAuditEvents.VOTE_PHONED_OBJECTED, member, path(round.id())));
     }
 
     /** Asks whoever recorded a vote to tell the member in another way. */
     public void notMailed(UUID member, UUID recordedBy, String path) {
+        tell(recordedBy, NOT_MAILED, member, path);
+    }
+
+    private void tell(UUID recordedBy, String event, UUID member, String path) {
         String name = people.find(member).map(PersonView::displayName).orElse("");
-        inAppNotifications.put(List.of(key(recordedBy)), NOT_MAILED, Map.of("name", name, "path", path), null);
+        inAppNotifications.put(List.of(key(recordedBy)), event, Map.of("name", name, "path", path), null);
     }
 
     /** The members can object only in the new round, so they need its link. */
@@ -158,6 +177,12 @@ public class RecordedVoteNotices {
                     Map.of("title", event.item().title()),
                     "/decisions/" + event.round(),
                     CommunityCalendar.NEVER);
+            inAppNotifications.putLatest(
+                    List.of(key(event.item().submitter())),
+                    "council.own-matter-disputed",
+                    Map.of("title", event.item().title()),
+                    path(event.round()) + "#objections",
+                    objections.deadline(clock.instant()));
         }
     }
 

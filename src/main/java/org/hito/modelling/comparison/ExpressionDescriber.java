@@ -4,9 +4,11 @@ import java.text.NumberFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.hito.workflow.region.RequestModel;
 
 /**
  * Describes conditions, table cells and durations in plain language. Anything that it does not recognise stays as it was
@@ -52,7 +54,9 @@ final class ExpressionDescriber {
             }
         }
         String text = String.join(" ", words).replace("( ", "(").replace(" )", ")");
-        return words.size() == 1 ? comparisonTexts.text("is-true", text) : text;
+        boolean isStatement =
+                Set.of(RequestModel.APPROVED, RequestModel.RETURNED).contains(body.strip());
+        return words.size() == 1 && !isStatement ? comparisonTexts.text("is-true", text) : text;
     }
 
     private String constant(String token) {

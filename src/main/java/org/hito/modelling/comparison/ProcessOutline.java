@@ -227,6 +227,9 @@ final class ProcessOutline {
 
     private String kind(Element node) {
         String type = ModelXml.name(node);
+        if (node.getAttribute("calledElement").equals(RequestModel.VOTE)) {
+            return comparisonTexts.text("kind.vote");
+        }
         boolean joins = type.endsWith("Gateway") && outgoing(node).size() == 1;
         return comparisonTexts.textOr("kind." + (joins ? "join" : type), type);
     }

@@ -95,8 +95,8 @@ class RequestTasks implements TaskScopes, TaskSubjects, TaskAside {
         String heading = messages.getMessage("audit.record.request", null, LocaleContextHolder.getLocale());
         return requests.ofProcess(task.businessKey()).stream()
                 .flatMap(it -> Stream.concat(
-                        Stream.of(new Section(heading, true, List.of(new Line(it.title(), null, it.path())))),
-                        sendBacks(it)))
+                        sendBacks(it),
+                        Stream.of(new Section(heading, true, List.of(new Line(it.title(), null, it.path()))))))
                 .toList();
     }
 

@@ -3,6 +3,7 @@ package org.hito.request.web;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.council.round.Condition;
+import org.hito.council.round.web.RoundView;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamAccess;
@@ -97,6 +98,9 @@ class RequestPages {
                 .sql("status")
                 .filter();
         list.text("outcome", RequestSummary::outcomeText).below(status);
+        list.text("disputed-votes", RequestSummary::dispute, RoundView.DisputeView::text)
+                .below(status)
+                .lateIf(it -> it.dispute() != null);
         list.text(
                         "request-conditions",
                         it -> it.conditions().stream().map(Condition::text).collect(Collectors.joining("; ")))

@@ -151,6 +151,7 @@ class RecordedVoteTest {
         assertThat(flags(auditor, "LATE_OBJECTION"))
                 .contains(council.initiative().toString());
         assertThat(notices(council.chair())).contains("council.decision-disputed");
+        assertThat(notices(council.director())).contains("council.own-matter-disputed");
         assertThat(mails(0)).anySatisfy(it -> assertThat(it).contains(noQuorum, "lleve el asunto al consejo"));
     }
 
@@ -193,7 +194,12 @@ class RecordedVoteTest {
                 "POST " + session + "/items/1/show-of-hands",
                 Map.of("data", Map.of("hands", Collections.nCopies(4, Map.of("vote", "APPROVE")))));
         api.call(200, member(1), "POST " + session + "/items/1/objections", Map.of("grounds", "Insisto en que no"));
-        api.call(200, council.chair(), "POST " + session + "/items/1/count", null);
+        api.call(
+                200,
+                secretary,
+                "POST " + session + "/items/1/show-of-hands",
+                Map.of("data", Map.of("hands", Collections.nCopies(4, Map.of("vote", "APPROVE")))));
+        api.call(200, secretary, "POST " + session + "/items/1/count", null);
         api.call(200, secretary, "POST " + session + "/close", Map.of("data", Map.of()));
 
         assertThat(read().path("objections").findValuesAsString("grounds"))
@@ -211,6 +217,7 @@ class RecordedVoteTest {
                 .contains("Votos registrados a su nombre", "Un voto registrado fue objetado");
         object(200, 2);
         assertThat(read().at("/dispute/votes").asInt()).isEqualTo(2);
+        assertThat(notices(member(2))).doesNotContain("council.hands-recorded");
     }
 
     @Test

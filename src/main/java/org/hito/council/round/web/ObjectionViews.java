@@ -1,8 +1,10 @@
 package org.hito.council.round.web;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.council.round.Ballot;
 import org.hito.council.round.Objection;
 import org.hito.council.round.RollSeat;
@@ -18,9 +20,13 @@ record ObjectionViews(Round round, RoundPermissions reader, Map<UUID, PersonView
         return round.objections().stream().map(this::view).toList();
     }
 
+    /** The last one for each seat. */
     List<RoundView.ObjectionView> toCountedVotes() {
         return round.objections().stream()
                 .filter(it -> it.standing() && !round.open())
+                .collect(Collectors.toMap(Objection::seat, it -> it, (earlier, later) -> later, LinkedHashMap::new))
+                .values()
+                .stream()
                 .map(this::view)
                 .toList();
     }

@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.council.body.Position;
@@ -130,7 +131,11 @@ public record RoundView(
     public record DisputeView(int votes, Dependence dependence, String text) {
 
         public static @Nullable DisputeView of(Round round, MessageSource texts) {
-            return Dispute.of(round)
+            return of(round.dispute(), texts);
+        }
+
+        public static @Nullable DisputeView of(@Nullable Dispute dispute, MessageSource texts) {
+            return Optional.ofNullable(dispute)
                     .map(it -> new DisputeView(
                             it.votes(), it.dependence(), it.sentence().in(texts, LocaleContextHolder.getLocale())))
                     .orElse(null);

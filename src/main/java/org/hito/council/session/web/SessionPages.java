@@ -83,7 +83,9 @@ class SessionPages {
         agenda.addTo(model, session, meeting);
         model.addAttribute(
                 "myHands",
-                session.status() == SessionStatus.CLOSED ? recordedHands.of(session, currentUser.person()) : List.of());
+                session.status() == SessionStatus.CLOSED
+                        ? recordedHands.open(session, currentUser.person())
+                        : List.of());
         if (meeting.may("move")) {
             model.addAttribute(
                     "shortNotice", bodies.get(session.body()).rule().shortNotice() && access.chairs(session.body()));
