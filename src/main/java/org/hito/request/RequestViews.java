@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import org.hito.command.ApiView;
 import org.hito.command.Commands;
 import org.hito.council.round.Condition;
+import org.hito.council.round.DisputeView;
 import org.hito.council.round.RoundStatus;
-import org.hito.council.round.web.RoundView;
 import org.hito.council.rule.Outcome;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -79,7 +79,7 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
             List<Condition> conditions,
             List<String> reasons,
             List<String> correctionUnseenBy,
-            RoundView.@Nullable DisputeView dispute) {}
+            @Nullable DisputeView dispute) {}
 
     /**
      * A vote of the council.
@@ -97,7 +97,7 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
             @Nullable Outcome decision,
             boolean outdated,
             List<AnswerDifference> changedSince,
-            RoundView.@Nullable DisputeView dispute) {}
+            @Nullable DisputeView dispute) {}
 
     /**
      * A request with its steps. The first fields are those of {@link RequestSummary}.
@@ -129,7 +129,7 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
             List<Condition> conditions,
             List<String> reasons,
             List<String> correctionUnseenBy,
-            RoundView.@Nullable DisputeView dispute,
+            @Nullable DisputeView dispute,
             List<RequestOutcomes.SendBack> sendBacks,
             List<String> may) {}
 
@@ -233,7 +233,7 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
                             result.conditions(),
                             result.reasons(),
                             result.correctionUnseenBy(),
-                            RoundView.DisputeView.of(result.dispute(), messages));
+                            DisputeView.of(result.dispute(), messages));
                 })
                 .toList();
     }
@@ -290,7 +290,7 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
                 vote.round().end().outcome(),
                 !changes.isEmpty(),
                 changes,
-                votes.isReadable(vote) ? RoundView.DisputeView.of(vote.round(), messages) : null);
+                votes.isReadable(vote) ? DisputeView.of(vote.round(), messages) : null);
     }
 
     /** The answers as the council received them for one vote. */

@@ -81,6 +81,7 @@ public class ComparedColumnsTest {
             council_minutes_signature | provider
             council_opinion_request | project
             council_question | item asked_by asked_at text answered_by answered_at answer
+            council_objection | round seat person grounds at late
             council_recusal_claim | round seat claimed_by grounds claimed_at upheld ruled_by reasons ruled_at
             council_round | item secret_votes secret_steps
             council_seat | body retired_on
@@ -138,6 +139,7 @@ public class ComparedColumnsTest {
             council_opinion | ordinal | positions, versions, search texts and times of recording
             council_opinion_request | phase | the phase of a consultation
             council_phoned_vote | * | the notes of votes by phone
+            council_objection | hand | objections made while a vote was open
             council_round_seat | ordinal | positions, versions, search texts and times of recording
             council_rule | made_by made_at | who recorded, convened or decided something
             council_seat | ordinal | positions, versions, search texts and times of recording

@@ -12,6 +12,7 @@ import org.hito.council.round.Objections;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
 import org.hito.council.rule.Choice;
+import org.hito.platform.CurrentUser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -32,12 +33,15 @@ public class RecordedHands {
     private final RoundList rounds;
     private final Objections objections;
     private final Clock clock;
+    private final CurrentUser currentUser;
 
-    RecordedHands(SessionTable sessions, RoundList rounds, Objections objections, Clock clock) {
+    RecordedHands(
+            SessionTable sessions, RoundList rounds, Objections objections, Clock clock, CurrentUser currentUser) {
         this.sessions = sessions;
         this.rounds = rounds;
         this.objections = objections;
         this.clock = clock;
+        this.currentUser = currentUser;
     }
 
     public List<Hand> of(UUID session, UUID person) {
@@ -46,8 +50,13 @@ public class RecordedHands {
                 .toList();
     }
 
+    /** Those to which the current user can still object, once the session has ended. */
+    public List<Hand> mine(Session session) {
+        return session.status() == SessionStatus.CLOSED ? open(session, currentUser.person()) : List.of();
+    }
+
     /** Those to which the person can still object. */
-    public List<Hand> open(Session session, UUID person) {
+    List<Hand> open(Session session, UUID person) {
         return all(session).stream()
                 .filter(it -> it.person().equals(person)
                         && objections

@@ -3,7 +3,7 @@ package org.hito.request.web;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.council.round.Condition;
-import org.hito.council.round.web.RoundView;
+import org.hito.council.round.DisputeView;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamAccess;
@@ -98,7 +98,7 @@ class RequestPages {
                 .sql("status")
                 .filter();
         list.text("outcome", RequestSummary::outcomeText).below(status);
-        list.text("disputed-votes", RequestSummary::dispute, RoundView.DisputeView::text)
+        list.text("disputed-votes", RequestSummary::dispute, DisputeView::text)
                 .below(status)
                 .lateIf(it -> it.dispute() != null);
         list.text(

@@ -9,7 +9,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.hito.audit.Difference;
+import org.hito.audit.RecordCheck;
 import org.hito.council.round.CouncilFixture;
 import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.rule.Vote;
@@ -153,6 +156,27 @@ class RecordedVoteTest {
         assertThat(notices(council.chair())).contains("council.decision-disputed");
         assertThat(notices(council.director())).contains("council.own-matter-disputed");
         assertThat(mails(0)).anySatisfy(it -> assertThat(it).contains(noQuorum, "lleve el asunto al consejo"));
+    }
+
+    @Test
+    @AtDepth(Depth.CI)
+    void theTamperCheckFindsALateObjectionThatNobodyMade(@Autowired RecordCheck records) {
+        decideByPhone(1, 2, 3);
+        object(200, 1);
+        Supplier<List<Difference>> differences =
+                () -> records.differences(it -> it.name().equals("vote-objection"));
+        assertThat(differences.get()).isEmpty();
+
+        jdbc.sql(
+                        "INSERT INTO council_objection (id, round, seat, person, grounds, at, late) VALUES (?, ?, ?, ?, 'Falsa', now(), true)")
+                .params(
+                        UUID.randomUUID(),
+                        fixture.last(council).id(),
+                        council.seats().get(2),
+                        member(2))
+                .update();
+
+        assertThat(differences.get()).hasSize(1);
     }
 
     @Test

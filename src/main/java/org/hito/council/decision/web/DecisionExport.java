@@ -9,7 +9,7 @@ import java.util.List;
 import org.hito.council.decision.Decision;
 import org.hito.council.decision.DecisionFilter;
 import org.hito.council.decision.DecisionRegister;
-import org.hito.council.round.web.RoundView;
+import org.hito.council.round.DisputeView;
 import org.hito.council.rule.Vote;
 import org.hito.platform.BadInput;
 import org.hito.platform.PageLimit;
@@ -109,7 +109,7 @@ class DecisionExport {
     private String line(DecisionView it) {
         Decision.About about = it.initiative();
         DecisionView.ReviewView review = it.review();
-        RoundView.DisputeView dispute = it.dispute();
+        DisputeView dispute = it.dispute();
         return Csv.downloadLine(
                 it.decidedAt(),
                 it.outcome(),

@@ -6,7 +6,7 @@ import org.hito.council.body.Bodies;
 import org.hito.council.decision.DecisionFilter;
 import org.hito.council.decision.DecisionRegister;
 import org.hito.council.item.ItemTitles;
-import org.hito.council.round.web.RoundView;
+import org.hito.council.round.DisputeView;
 import org.hito.council.rule.Outcome;
 import org.hito.initiative.InitiativeChoice;
 import org.hito.initiative.InitiativeChoices;
@@ -89,8 +89,7 @@ class DecisionListPage {
                 .drawnBy("council/decisions :: review");
         list.text("warning", DecisionView::integrityWarning).exportOnly();
         list.number("recorded-by-others", DecisionView::recordedByOthers).exportOnly();
-        list.text("disputed-votes", DecisionView::dispute, RoundView.DisputeView::text)
-                .exportOnly();
+        list.text("disputed-votes", DecisionView::dispute, DisputeView::text).exportOnly();
     }
 
     private void filters(RecordList<?> list, InitiativeChoice choice) {

@@ -20,7 +20,7 @@ import org.hito.council.decision.DecisionFilter;
 import org.hito.council.decision.DecisionRegister;
 import org.hito.council.decision.DecisionWarnings;
 import org.hito.council.decision.ElectionWinners;
-import org.hito.council.round.web.RoundView;
+import org.hito.council.round.DisputeView;
 import org.hito.identity.People;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -97,7 +97,7 @@ class DecisionRegisterPdf {
         } while (next != null && found.size() < LONGEST);
         Map<UUID, List<String>> chosen = electionWinners.all(found);
         Map<UUID, String> warned = warnings.of(found);
-        Map<UUID, RoundView.DisputeView> disputed = disputes.of(found);
+        Map<UUID, DisputeView> disputed = disputes.of(found);
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("language", language.getLanguage());
         values.put("asked", describeFilter(filter));
@@ -155,8 +155,7 @@ class DecisionRegisterPdf {
                 .orElse(id.toString());
     }
 
-    private Line line(
-            Decision it, @Nullable List<String> chosen, boolean warned, RoundView.@Nullable DisputeView dispute) {
+    private Line line(Decision it, @Nullable List<String> chosen, boolean warned, @Nullable DisputeView dispute) {
         Decision.About about = it.initiative();
         return new Line(
                 it.title(),

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.council.decision.Decision;
 import org.hito.council.item.ItemKind;
+import org.hito.council.round.DisputeView;
 import org.hito.council.round.EndedBy;
 import org.hito.council.round.web.RoundView;
 import org.hito.council.rule.Outcome;
@@ -59,7 +60,7 @@ public record DecisionView(
         @Nullable List<String> chosen,
         boolean papersClosed,
         int recordedByOthers,
-        RoundView.@Nullable DisputeView dispute,
+        @Nullable DisputeView dispute,
         List<String> may,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String integrityWarning) {
 

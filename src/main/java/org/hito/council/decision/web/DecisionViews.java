@@ -15,6 +15,7 @@ import org.hito.council.decision.DecisionReviewerRoles;
 import org.hito.council.decision.DecisionWarnings;
 import org.hito.council.decision.ElectionWinners;
 import org.hito.council.decision.ReviewDecision;
+import org.hito.council.round.DisputeView;
 import org.hito.council.round.web.RoundView;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -62,7 +63,7 @@ class DecisionViews implements ApiView<ReviewDecision.Reviewed, DecisionView> {
         Map<UUID, PersonView> names = names(decisions);
         Map<UUID, List<String>> chosen = electionWinners.all(decisions);
         Map<UUID, String> warned = warnings.of(decisions);
-        Map<UUID, RoundView.DisputeView> disputed = disputes.of(decisions);
+        Map<UUID, DisputeView> disputed = disputes.of(decisions);
         DecisionReviewerRoles reader = review.reviewer(decisions);
         return decisions.stream()
                 .map(it -> view(
@@ -93,7 +94,7 @@ class DecisionViews implements ApiView<ReviewDecision.Reviewed, DecisionView> {
             @Nullable List<String> chosen,
             List<String> may,
             @Nullable String warning,
-            RoundView.@Nullable DisputeView dispute) {
+            @Nullable DisputeView dispute) {
         return new DecisionView(
                 it.id(),
                 it.item(),

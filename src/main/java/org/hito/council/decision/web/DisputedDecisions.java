@@ -5,9 +5,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.council.decision.Decision;
+import org.hito.council.round.DisputeView;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
-import org.hito.council.round.web.RoundView;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
@@ -24,13 +24,13 @@ class DisputedDecisions {
     }
 
     /** By decision id; undisputed ones are left out. */
-    Map<UUID, RoundView.DisputeView> of(Collection<Decision> decisions) {
-        Map<UUID, RoundView.DisputeView> disputes = new HashMap<>();
+    Map<UUID, DisputeView> of(Collection<Decision> decisions) {
+        Map<UUID, DisputeView> disputes = new HashMap<>();
         for (Round round : rounds.all(decisions.stream()
                 .filter(it -> it.disputed() > 0)
                 .map(Decision::id)
                 .toList())) {
-            disputes.computeIfAbsent(round.id(), id -> RoundView.DisputeView.of(round, texts));
+            disputes.computeIfAbsent(round.id(), id -> DisputeView.of(round, texts));
         }
         return disputes;
     }

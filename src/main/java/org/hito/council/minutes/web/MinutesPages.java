@@ -3,7 +3,6 @@ package org.hito.council.minutes.web;
 import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.command.Target;
-import org.hito.council.minutes.DisputesInMinutes;
 import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesDraftService;
 import org.hito.council.minutes.MinutesList;
@@ -50,7 +49,6 @@ class MinutesPages {
     private final IdentityChecks checks;
     private final PasswordConfirmation passwordConfirmation;
     private final Lists lists;
-    private final DisputesInMinutes disputes;
 
     MinutesPages(
             MinutesList list,
@@ -62,8 +60,7 @@ class MinutesPages {
             MinutesDraftService draft,
             IdentityChecks checks,
             PasswordConfirmation passwordConfirmation,
-            Lists lists,
-            DisputesInMinutes disputes) {
+            Lists lists) {
         this.list = list;
         this.views = views;
         this.minutesPdf = minutesPdf;
@@ -74,7 +71,6 @@ class MinutesPages {
         this.checks = checks;
         this.passwordConfirmation = passwordConfirmation;
         this.lists = lists;
-        this.disputes = disputes;
     }
 
     @GetMapping
@@ -116,7 +112,7 @@ class MinutesPages {
         model.addAttribute("closing", minutesPdf.signatureBlock(minutes, LocaleContextHolder.getLocale()));
         model.addAttribute("commentsUntil", draft.commentsUntil(minutes).orElse(null));
         model.addAttribute("demo", demo.on());
-        model.addAttribute("disputes", disputes.of(minutes));
+        model.addAttribute("disputes", views.disputes(minutes));
         return "council/minutes";
     }
 

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.command.ApiView;
 import org.hito.command.Commands;
+import org.hito.council.minutes.DisputesInMinutes;
 import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesContext;
 import org.hito.council.minutes.MinutesId;
@@ -35,6 +36,7 @@ public class MinutesViews {
     private final MinutesContext.Loader contexts;
     private final Commands commands;
     private final VotingLogAccess logs;
+    private final DisputesInMinutes disputes;
 
     MinutesViews(
             MinutesPdf minutesPdf,
@@ -43,7 +45,8 @@ public class MinutesViews {
             CommunityCalendar calendar,
             MinutesContext.Loader contexts,
             Commands commands,
-            VotingLogAccess logs) {
+            VotingLogAccess logs,
+            DisputesInMinutes disputes) {
         this.minutesPdf = minutesPdf;
         this.votes = votes;
         this.people = people;
@@ -51,6 +54,7 @@ public class MinutesViews {
         this.contexts = contexts;
         this.commands = commands;
         this.logs = logs;
+        this.disputes = disputes;
     }
 
     MinutesView of(Minutes minutes) {
@@ -161,5 +165,9 @@ public class MinutesViews {
         public MinutesView view(MinutesId result) {
             return views.of(list.visible(result.id()));
         }
+    }
+
+    List<DisputesInMinutes.Note> disputes(Minutes minutes) {
+        return disputes.of(minutes);
     }
 }

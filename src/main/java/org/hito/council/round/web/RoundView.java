@@ -5,7 +5,6 @@ import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.council.body.Position;
@@ -17,14 +16,12 @@ import org.hito.council.item.LapseConsequence;
 import org.hito.council.item.SupersededDecisions;
 import org.hito.council.round.Ballot.Way;
 import org.hito.council.round.Condition;
-import org.hito.council.round.Dispute;
+import org.hito.council.round.DisputeView;
 import org.hito.council.round.EndedBy;
 import org.hito.council.round.ProposedCondition;
 import org.hito.council.round.RecusalKind;
-import org.hito.council.round.Round;
 import org.hito.council.round.RoundStatus;
 import org.hito.council.round.SecretRemark;
-import org.hito.council.rule.Dependence;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.TieBreak;
 import org.hito.council.rule.Vote;
@@ -33,8 +30,6 @@ import org.hito.initiative.Phase;
 import org.hito.platform.AsOfTime;
 import org.hito.workflow.task.AnswerDifference;
 import org.jspecify.annotations.Nullable;
-import org.springframework.context.MessageSource;
-import org.springframework.context.i18n.LocaleContextHolder;
 
 /**
  * A voting round as the current user may see it. While it is open, other members' ballots may be shown only as
@@ -122,29 +117,6 @@ public record RoundView(
             OffsetDateTime at,
             boolean late,
             @JsonIgnore String statusKey) {}
-
-    /**
-     * The counted votes that their members dispute.
-     *
-     * @param dependence what would be different without them
-     */
-    public record DisputeView(int votes, Dependence dependence, String text) {
-
-        public static @Nullable DisputeView of(Round round, MessageSource texts) {
-            return of(round.dispute(), texts);
-        }
-
-        public static @Nullable DisputeView of(@Nullable Dispute dispute, MessageSource texts) {
-            return Optional.ofNullable(dispute)
-                    .map(it -> new DisputeView(
-                            it.votes(), it.dependence(), it.sentence().in(texts, LocaleContextHolder.getLocale())))
-                    .orElse(null);
-        }
-
-        public boolean decisive() {
-            return dependence != Dependence.NONE;
-        }
-    }
 
     /** A counted vote that was recorded for the user, who can still object to it. */
     public record RecordedVoteView(UUID seat, OffsetDateTime objectUntil) {}

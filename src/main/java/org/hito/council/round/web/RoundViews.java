@@ -19,6 +19,7 @@ import org.hito.council.body.Body;
 import org.hito.council.item.Item;
 import org.hito.council.round.CastBallot.BallotContent;
 import org.hito.council.round.ClaimRecusal;
+import org.hito.council.round.DisputeView;
 import org.hito.council.round.Objection;
 import org.hito.council.round.Objections;
 import org.hito.council.round.ProposedCondition;
@@ -197,7 +198,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
                 ProposedCondition.readBy(reader.person(), round),
                 objected.all(),
                 objected.toCountedVotes(),
-                RoundView.DisputeView.of(round, texts),
+                DisputeView.of(round, texts),
                 recordedVote(round, reader),
                 List.copyOf(may),
                 parts,

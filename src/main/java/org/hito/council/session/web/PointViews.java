@@ -14,6 +14,7 @@ import org.hito.council.item.Item;
 import org.hito.council.item.ItemDocument;
 import org.hito.council.item.ItemKind;
 import org.hito.council.round.ChairCandidates;
+import org.hito.council.round.DisputeView;
 import org.hito.council.round.ObjectToConsent;
 import org.hito.council.round.PresenceQuorum;
 import org.hito.council.round.ProposeConsent;
@@ -154,7 +155,7 @@ class PointViews {
                         ? List.of()
                         : presentNames(session, own, it -> it.votesInRoom() && !it.voted(), names),
                 own == null || !own.open() ? List.of() : presentNames(session, own, it -> !it.votesInRoom(), names),
-                own == null ? null : RoundView.DisputeView.of(own, texts),
+                own == null ? null : DisputeView.of(own, texts),
                 may(session, point, own, sessionRoles));
     }
 

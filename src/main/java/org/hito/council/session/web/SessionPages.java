@@ -2,7 +2,6 @@ package org.hito.council.session.web;
 
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Clock;
-import java.util.List;
 import java.util.TreeMap;
 import org.hito.council.body.Bodies;
 import org.hito.council.session.AttendanceChoice;
@@ -14,7 +13,6 @@ import org.hito.council.session.SessionMode;
 import org.hito.council.session.SessionOfficers;
 import org.hito.council.session.SessionStatus;
 import org.hito.council.session.TakeAttendance;
-import org.hito.platform.CurrentUser;
 import org.hito.platform.Ids;
 import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +41,6 @@ class SessionPages {
     private final Clock clock;
     private final SessionAgendaSection agenda;
     private final RecordedHands recordedHands;
-    private final CurrentUser currentUser;
 
     SessionPages(
             SessionAccess access,
@@ -55,8 +52,7 @@ class SessionPages {
             SessionOfficers officers,
             Clock clock,
             SessionAgendaSection agenda,
-            RecordedHands recordedHands,
-            CurrentUser currentUser) {
+            RecordedHands recordedHands) {
         this.access = access;
         this.views = views;
         this.attendance = attendance;
@@ -67,7 +63,6 @@ class SessionPages {
         this.clock = clock;
         this.agenda = agenda;
         this.recordedHands = recordedHands;
-        this.currentUser = currentUser;
     }
 
     @GetMapping
@@ -81,11 +76,7 @@ class SessionPages {
         model.addAttribute("meeting", meeting);
         model.addAttribute("advisory", bodies.get(session.body()).advisory());
         agenda.addTo(model, session, meeting);
-        model.addAttribute(
-                "myHands",
-                session.status() == SessionStatus.CLOSED
-                        ? recordedHands.open(session, currentUser.person())
-                        : List.of());
+        model.addAttribute("myHands", recordedHands.mine(session));
         if (meeting.may("move")) {
             model.addAttribute(
                     "shortNotice", bodies.get(session.body()).rule().shortNotice() && access.chairs(session.body()));

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import org.hito.council.body.Position;
 import org.hito.council.item.ItemDocument;
 import org.hito.council.item.ItemKind;
+import org.hito.council.round.DisputeView;
 import org.hito.council.round.RecusalKind;
 import org.hito.council.round.web.RoundView;
 import org.hito.council.rule.Outcome;
@@ -185,7 +186,7 @@ public record SessionView(
             RoundView.@Nullable ChoiceView choice,
             List<String> awaited,
             List<String> silent,
-            RoundView.@Nullable DisputeView dispute,
+            @Nullable DisputeView dispute,
             List<String> may) {
 
         public boolean may(String act) {
