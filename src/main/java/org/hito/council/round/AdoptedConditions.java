@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
 @Component
 public class AdoptedConditions {
 
-    private static final String KEY = "adopt";
+    public static final String KEY = "adopt";
     private static final String OWN = "conditions";
 
     private final RoundTable rounds;

@@ -29,14 +29,14 @@ public class RecordedHands {
         }
     }
 
-    private final SessionTable sessions;
+    private final SessionReader sessions;
     private final RoundList rounds;
     private final Objections objections;
     private final Clock clock;
     private final CurrentUser currentUser;
 
     RecordedHands(
-            SessionTable sessions, RoundList rounds, Objections objections, Clock clock, CurrentUser currentUser) {
+            SessionReader sessions, RoundList rounds, Objections objections, Clock clock, CurrentUser currentUser) {
         this.sessions = sessions;
         this.rounds = rounds;
         this.objections = objections;
@@ -45,7 +45,7 @@ public class RecordedHands {
     }
 
     public List<Hand> of(UUID session, UUID person) {
-        return all(sessions.get(session)).stream()
+        return all(sessions.of(session)).stream()
                 .filter(it -> it.person().equals(person))
                 .toList();
     }

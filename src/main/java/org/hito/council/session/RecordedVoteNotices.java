@@ -43,7 +43,7 @@ public class RecordedVoteNotices {
     private final InAppNotifications inAppNotifications;
     private final Objections objections;
     private final RecordedHands hands;
-    private final SessionTable sessions;
+    private final SessionReader sessions;
     private final RoundList rounds;
     private final People people;
     private final AccountMail mail;
@@ -56,7 +56,7 @@ public class RecordedVoteNotices {
             InAppNotifications inAppNotifications,
             Objections objections,
             RecordedHands hands,
-            SessionTable sessions,
+            SessionReader sessions,
             RoundList rounds,
             People people,
             AccountMail mail,
@@ -98,7 +98,7 @@ public class RecordedVoteNotices {
         if (round.call().inSession()) {
             sessionLookup
                     .of(round.id(), round.item().id())
-                    .filter(it -> hands.open(sessions.get(it), member).isEmpty())
+                    .filter(it -> hands.open(sessions.of(it), member).isEmpty())
                     .ifPresent(it -> inAppNotifications.withdraw(key(member), HANDS, "/sessions/" + it));
             return;
         }
@@ -148,7 +148,7 @@ public class RecordedVoteNotices {
     @EventListener
     void on(SessionClosed event) {
         String path = "/sessions/" + event.session();
-        Map<UUID, List<RecordedHands.Hand>> byMember = hands.all(sessions.get(event.session())).stream()
+        Map<UUID, List<RecordedHands.Hand>> byMember = hands.all(sessions.of(event.session())).stream()
                 .collect(Collectors.groupingBy(RecordedHands.Hand::person));
         byMember.keySet().forEach(member -> {
             inAppNotifications.putLatest(List.of(key(member)), HANDS, Map.of(), path, objections.deadline(event.at()));

@@ -236,7 +236,7 @@ final class ProcessOutline {
 
     String reference(String id) {
         Element node = nodes.get(id);
-        return node == null || isNamed(id) ? name(id) : kind(node) + " " + name(id);
+        return node == null || isNamed(id) || condition(id).isPresent() ? name(id) : kind(node) + " " + name(id);
     }
 
     /** An unnamed element, usually a gateway, is identified by its first condition, or else by what follows it. */
@@ -246,17 +246,20 @@ final class ProcessOutline {
             return comparisonTexts.quote(
                     comparisonTexts.translate(id.equals(process) ? id : process + "." + id, node.getAttribute("name")));
         }
-        List<Element> flows = flowsBySource.getOrDefault(id, List.of());
-        return flows.stream()
-                .flatMap(it -> Stream.ofNullable(flowValues(it).get("conditionExpression")))
-                .findFirst()
-                .map(it -> comparisonTexts.text("if", expressions.condition(it, questionLabels)))
-                .or(() -> flows.stream()
+        return condition(id)
+                .or(() -> flowsBySource.getOrDefault(id, List.of()).stream()
                         .map(it -> it.getAttribute("targetRef"))
                         .filter(this::isNamed)
                         .findFirst()
                         .map(it -> comparisonTexts.text("unnamed", name(it))))
                 .orElse(id);
+    }
+
+    private Optional<String> condition(String id) {
+        return flowsBySource.getOrDefault(id, List.of()).stream()
+                .flatMap(it -> Stream.ofNullable(flowValues(it).get("conditionExpression")))
+                .findFirst()
+                .map(it -> comparisonTexts.text("if", expressions.condition(it, questionLabels)));
     }
 
     private boolean isNamed(String id) {

@@ -77,7 +77,7 @@ class RoundPageTest {
 
     /** A member's conditions are shown next to the vote, to anyone who may see individual votes. */
     @Test
-    void proposedConditionsAreShownOnlyToThoseWhoMaySeeTheBallot() throws Exception {
+    void onlyVotersReadAProposedConditionWithoutItsBallot() throws Exception {
         SubmittedMilestone council = fixture.council(5);
         UUID round = fixture.last(council).id();
         UUID auditor = fixture.person("auditor", "AUDITOR");
@@ -95,7 +95,9 @@ class RoundPageTest {
                 .contains("Condición propuesta", "Firmar con el puerto", "para el 1 mar 2199");
         assertThat(page(200, get(page).cookie(as.cookie(council.members().get(2)))))
                 .as("while it is open others read no ballots")
-                .doesNotContain("Firmar con el puerto");
+                .contains("Firmar con el puerto")
+                .doesNotContain("Falta un socio");
+        assertThat(page(200, get(page).cookie(as.cookie(council.director())))).doesNotContain("Firmar con el puerto");
         assertThat(page(
                         200,
                         get("/audit/search.csv?kind=council&person=member1-"

@@ -17,6 +17,7 @@ import org.hito.council.round.CouncilFixture;
 import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.rule.Vote;
 import org.hito.identity.Tokens;
+import org.hito.initiative.InitiativeStatus;
 import org.hito.notification.Mail;
 import org.hito.notification.MailTest;
 import org.hito.notification.Mailbox;
@@ -162,6 +163,8 @@ class RecordedVoteTest {
     @AtDepth(Depth.CI)
     void theTamperCheckFindsALateObjectionThatNobodyMade(@Autowired RecordCheck records) {
         decideByPhone(1, 2, 3);
+        // The end of the initiative does not take the right to object away.
+        fixture.status(council.initiative(), InitiativeStatus.CLOSED);
         object(200, 1);
         Supplier<List<Difference>> differences =
                 () -> records.differences(it -> it.name().equals("vote-objection"));
@@ -176,7 +179,9 @@ class RecordedVoteTest {
                         member(2))
                 .update();
 
-        assertThat(differences.get()).hasSize(1);
+        assertThat(differences.get())
+                .extracting(Difference::field)
+                .containsExactlyInAnyOrder("objection", "objectedAt", "actor");
     }
 
     @Test

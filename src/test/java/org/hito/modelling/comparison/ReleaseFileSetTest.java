@@ -84,10 +84,10 @@ class ReleaseFileSetTest {
             R3/P1W          | R/P2D           | Repeats: At intervals of 1 week, 3 times → At intervals of 2 days, with no limit
             cancelActivity="false" | ``       | Event during a step “Late”; Interrupts the step: No → Yes
             </endEvent>     | <terminateEventDefinition/></endEvent> | Technical setting (terminateEventDefinition): Not set → Yes
-            exclusiveGateway | inclusiveGateway | Type: Junction of alternative paths → Junction of optional paths
+            exclusiveGateway | inclusiveGateway | Type: Decision → Decision that can take several paths
             ${urgent}       | ${risk == 'HIGH' or cost >= 5} | → “Review”, if “Risk” is “High” or “Cost” is at least 5
             default="no"    | ``              | “Done”, in all other cases → “Review”, if “Urgent?” is Yes
-            targetRef="choice" | targetRef="end" | Continues with: Junction of alternative paths before “Review” → “Done”
+            targetRef="choice" | targetRef="end" | Continues with: if “Urgent?” is Yes → “Done”
             "required": true, | ``            | Question “Cost”; Required: Yes → No
             "max": 10       | "max": 20       | Question “Cost”; Maximum value: 10 → 20
             "Cost"          | "Price"         | Question “Price”; Wording: Cost → Price

@@ -25,6 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.command.CommandRoute;
+import org.hito.council.round.AdoptedConditions;
 import org.hito.council.round.BallotSteps;
 import org.hito.testing.Declared;
 import org.hito.workflow.task.FormCommand;
@@ -138,6 +139,11 @@ class ModelCodeTest {
                 .collect(Collectors.toMap(RecordComponent::getName, part -> part));
         if (Set.of("VoteOnMilestoneForm", "ShowOfHandsForm").contains(type.getSimpleName())) {
             assertThat(parts.remove(BallotSteps.KEY))
+                    .as("the field that is added at run time")
+                    .isNotNull();
+        }
+        if (type.getSimpleName().equals("VoteOnMilestoneForm")) {
+            assertThat(parts.remove(AdoptedConditions.KEY))
                     .as("the field that is added at run time")
                     .isNotNull();
         }

@@ -254,7 +254,7 @@ class OrdinaryBpmnTest {
 
         assertThat(faults(phase)).singleElement().satisfies(it -> {
             assertThat(it.blocksUpload()).isFalse();
-            assertThat(it.message(Locale.ENGLISH)).contains("Timer Boundary Event", side.getName(), "waits");
+            assertThat(it.message(Locale.ENGLISH)).contains("Once this event", side.getName(), "waits");
         });
     }
 
