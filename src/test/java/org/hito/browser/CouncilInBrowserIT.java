@@ -73,6 +73,8 @@ class CouncilInBrowserIT {
             member.page
                     .locator("input[name=vote][value=APPROVE_WITH_CONDITIONS]")
                     .check();
+            // Another member has proposed a condition, so her own list starts empty.
+            member.page.getByText("Agregar condición").click();
             condition(member).fill("Firmar el convenio.");
             member.page.locator("input[name=vote][value=RETURN]").check();
             onPage(condition(member)).hasCount(0);

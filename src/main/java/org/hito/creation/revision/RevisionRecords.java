@@ -31,6 +31,7 @@ class RevisionRecords implements RecordDeclaration {
                     REVISION, "creation_revision", StrategyRevision::initiative)
             .readableBy(ReadRule.TEAM)
             .listedOn(LIST)
+            .notSearchable("The search finds its initiative, and the decision on it")
             .events(
                     CreationAuditEvents.REVISION_OPENED,
                     CreationAuditEvents.REVISION_STEPS_CHOSEN,
