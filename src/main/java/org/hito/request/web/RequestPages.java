@@ -7,6 +7,7 @@ import org.hito.council.round.DisputeView;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamAccess;
+import org.hito.platform.Excerpts;
 import org.hito.platform.Ids;
 import org.hito.platform.list.Column;
 import org.hito.platform.list.Lists;
@@ -32,6 +33,9 @@ import org.springframework.web.bind.annotation.PathVariable;
  */
 @Controller
 class RequestPages {
+
+    /** In characters. The request's page has them whole. */
+    private static final int LISTED_REASONS = 300;
 
     private final Requests requests;
     private final RequestTypes types;
@@ -104,8 +108,9 @@ class RequestPages {
         list.text(
                         "request-conditions",
                         it -> it.conditions().stream().map(Condition::text).collect(Collectors.joining("; ")))
-                .below(status);
-        list.text("request-reasons", it -> String.join("; ", it.reasons())).below(status);
+                .below(subject);
+        list.text("request-reasons", it -> Excerpts.within(String.join("; ", it.reasons()), LISTED_REASONS))
+                .below(subject);
         list.text(
                         "correction-unseen",
                         it -> it.correctionUnseenBy().isEmpty()
