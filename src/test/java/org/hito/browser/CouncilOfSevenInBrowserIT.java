@@ -75,7 +75,7 @@ class CouncilOfSevenInBrowserIT {
         clock.advance(Duration.ofMinutes(38));
         there(Map.of("council5", "IN_PERSON"));
         conditional("substitute", "Sumar dos universidades");
-        conditional("council5", "Firmar el convenio");
+        adopt("council5", "Firmar el convenio");
         count(1);
 
         open(2);
@@ -198,9 +198,20 @@ class CouncilOfSevenInBrowserIT {
         visitor.key("Enter");
     }
 
+    private void adopt(String member, String text) {
+        vote(member, "APPROVE_WITH_CONDITIONS");
+        phone(member).page.getByLabel(text).check();
+        cast(member);
+    }
+
     private void conditional(String member, String text) {
         vote(member, "APPROVE_WITH_CONDITIONS");
         Visitor visitor = phone(member);
+        visitor.page.waitForSelector("input[name=adopt], textarea[name='conditions[0].text']");
+        if (visitor.page.locator("input[name=adopt]").count() > 0) {
+            visitor.page.click("form.ballot button[name=_action][value^=add]");
+            visitor.page.waitForSelector("textarea[name='conditions[0].text']");
+        }
         visitor.page.fill("form.ballot textarea[name=grounds]", "Con esta condición.");
         visitor.page.fill("textarea[name='conditions[0].text']", text);
         visitor.page.fill(

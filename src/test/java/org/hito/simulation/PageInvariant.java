@@ -20,6 +20,9 @@ record PageInvariant(Chamber chamber) {
 
     private static final int LINKS_FOLLOWED = 2;
 
+    /** A rehearsal refuses the transaction in which buttons are tried. It is an operation of its own. */
+    private static final String OWN_TRANSACTION = "/migration/rehearsal";
+
     void check(String person, String path) {
 
         Reply page = chamber.client.page(person, path);
@@ -65,6 +68,7 @@ record PageInvariant(Chamber chamber) {
                 .map(MatchResult::group)
                 .filter(it -> attribute(it, "method").equals("post")
                         && attribute(it, "inert").isEmpty()
+                        && !attribute(it, "action").endsWith(OWN_TRANSACTION)
                         && asksOnlyForReasons(it))
                 .forEach(form -> press(person, path, form));
     }

@@ -176,9 +176,9 @@ class GuidedChangesIT extends ReleaseTestBase {
         guided(startForm, "", "new-question", "label=Clase", "type=LIST", "options=Feria\nCongreso");
         guided(request, "", "starters", "starters=director");
         guided(request, "Flow_ToVote", "limit", "value=800.000");
-        assertThat(text(request)).contains("${amount &gt; 800000}");
+        assertThat(text(request)).contains("${amount &gt; 800000 || councilReturned}");
         guided(request, "Flow_ToVote", "limit", "value=$ 8 millones");
-        assertThat(text(request)).contains("${amount &gt; 8000000}");
+        assertThat(text(request)).contains("${amount &gt; 8000000 || councilReturned}");
         guided(
                 request,
                 "UserTask_Review",
