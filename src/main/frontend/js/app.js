@@ -20,6 +20,7 @@ import "./names.js";
 import "./filters.js";
 import "./passkey.js";
 import "./pictures.js";
+import "./print.js";
 import "./refresh.js";
 import "./row-edit.js";
 import "./search.js";

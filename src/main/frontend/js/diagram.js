@@ -4,6 +4,11 @@ import { write } from "./diagram-notes.js";
 
 const COLOURS = { defaultFillColor: "var(--surface)", defaultStrokeColor: "var(--ink-2)", defaultLabelColor: "var(--ink)" };
 
+// A history is read without zooming: 14 px at the smallest scale are 11 px on the screen.
+const HISTORY_FONT_SIZE = 14;
+const READABLE_SCALE = 0.785;
+const HISTORY_MARGIN = 64;
+
 const shown = new WeakSet();
 document.addEventListener("htmx:load", showAll);
 showAll();
@@ -25,7 +30,7 @@ async function show(place) {
     if (!answer.ok) {
       throw new Error(String(answer.status));
     }
-    const viewer = new NavigatedViewer({ container, bpmnRenderer: COLOURS, textRenderer: textRenderer(container) });
+    const viewer = new NavigatedViewer({ container, bpmnRenderer: COLOURS, textRenderer: textRenderer(container, isHistory(place) ? HISTORY_FONT_SIZE : undefined) });
     await loadFont(container);
     await viewer.importXML(await answer.text());
     wait.remove();
@@ -37,6 +42,10 @@ async function show(place) {
   } catch {
     wait.textContent = place.dataset.failed;
   }
+}
+
+function isHistory(place) {
+  return place.querySelector(".step-table") !== null;
 }
 
 function mark(viewer, place) {
@@ -75,8 +84,9 @@ function connect(viewer, place) {
   for (const step of place.querySelectorAll("[data-step]")) {
     if (registry.get(step.dataset.step)) {
       canvas.addMarker(step.dataset.step, "is-step");
-      if (step.closest("li").matches(".is-before")) {
-        canvas.addMarker(step.dataset.step, "is-before");
+      const { state } = step.closest("tr").dataset;
+      if (state === "BEFORE" || state === "CANCELLED") {
+        canvas.addMarker(step.dataset.step, `is-${state.toLowerCase()}`);
       }
     }
     for (const [type, act] of [["mouseenter", "addMarker"], ["focus", "addMarker"], ["mouseleave", "removeMarker"], ["blur", "removeMarker"]]) {
@@ -85,6 +95,12 @@ function connect(viewer, place) {
     step.addEventListener("click", () => {
       place.querySelectorAll("[data-step][aria-current]").forEach((other) => other.removeAttribute("aria-current"));
       step.setAttribute("aria-current", "true");
+    });
+  }
+  for (const note of place.querySelectorAll(".is-history[data-note]")) {
+    note.addEventListener("click", (event) => {
+      event.preventDefault();
+      line(note.dataset.note).click();
     });
   }
   const panel = place.querySelector("#step-panel");
@@ -105,6 +121,10 @@ function fit(viewer, place) {
   if (!outer.width || !outer.height) {
     return;
   }
+  if (isHistory(place)) {
+    fitHistory(viewer, place);
+    return;
+  }
   const scale = 0.96 * Math.min(1, outer.width / inner.width, outer.height / inner.height);
   const noted = [...place.querySelectorAll("[data-note]:not(.is-passed, .is-path)")].map((note) => note.dataset.note);
   const last = ids(place.dataset.finished).slice(-1);
@@ -114,6 +134,28 @@ function fit(viewer, place) {
   } else {
     centre(canvas, inner, outer, scale);
   }
+}
+
+/** Shows the whole diagram if its labels stay readable, and otherwise the part around the chosen, active or last step. */
+function fitHistory(viewer, place) {
+  const canvas = viewer.get("canvas");
+  const { inner, outer } = canvas.viewbox();
+  const whole = Math.min(1, (outer.width - 12) / inner.width);
+  const scale = Math.max(whole, READABLE_SCALE);
+  place.style.setProperty("--diagram-height", `${Math.round(inner.height * scale + HISTORY_MARGIN)}px`);
+  place.querySelector(".diagram-cropped").hidden = scale === whole;
+  const chosen = place.querySelector("[data-step][aria-current]")?.dataset.step;
+  const [focus = inner] = [chosen, ...ids(place.dataset.active), ...ids(place.dataset.finished).reverse()]
+    .map((id) => id && viewer.get("elementRegistry").get(id))
+    .filter((shape) => shape?.width);
+  const x = within(focus.x + focus.width / 2, inner.x, inner.width, (outer.width - 12) / scale);
+  const y = within(focus.y + focus.height / 2, inner.y, inner.height, (outer.height - 12) / scale);
+  centre(canvas, { x, y, width: 0, height: 0 }, outer, scale);
+}
+
+/** The middle of a view that is as near to a point as it can be without leaving the diagram. */
+function within(point, start, length, view) {
+  return view >= length ? start + length / 2 : Math.min(Math.max(point, start + view / 2), start + length - view / 2);
 }
 
 /** Set at once: zooming in two steps goes wrong before the browser has laid the first one out. */

@@ -78,12 +78,14 @@ public class History {
         Cursor cursor = Cursor.parse(after, 1);
         String wanted = (cursor == null ? "" : query.newestFirst() ? " AND e.seq < :after" : " AND e.seq > :after")
                 + actors(query.actors())
+                + (query.without().isEmpty() ? "" : " AND e.event <> ALL (:without)")
                 + (query.from() == null ? "" : " AND e.at >= :from")
                 + (query.until() == null ? "" : " AND e.at < :until");
         String first = " ORDER BY seq " + (query.newestFirst() ? "DESC" : "ASC") + " LIMIT :limit";
         boolean few = query.event() != null || query.actors() != null;
         var sql = jdbc.sql(few ? BY_EVENT.formatted(SELECT, wanted + first, first) : SELECT + wanted + first)
                 .param("stream", query.stream().name())
+                .param("without", query.without().toArray(String[]::new))
                 .param("limit", limit + 1);
         sql = cursor == null ? sql : sql.param("after", cursor.number(0));
         sql = query.actors() == null
@@ -144,6 +146,15 @@ public class History {
                 .list();
     }
 
+    /** All entries of these events, oldest first. */
+    public List<HistoryEntry> of(AuditStream stream, Collection<String> events) {
+        return jdbc.sql(SELECT + " AND e.event = ANY (:events) ORDER BY e.seq")
+                .param("stream", stream.name())
+                .param("events", events.toArray(String[]::new))
+                .query((row, n) -> entry(row))
+                .list();
+    }
+
     /** The first entry of an event that has this value, unless it has been erased. */
     public Optional<HistoryEntry> find(AuditStream stream, String event, String key, String value) {
         return jdbc.sql(
@@ -179,14 +190,21 @@ public class History {
      * The entries of a stream that mention one of these records, in the requested order. Erased entries never match.
      *
      * @param things record ids, each with the key under which entries store it
+     * @param without events to leave out
      */
     public PageOf<HistoryEntry> about(
-            AuditStream stream, Map<String, String> things, boolean newestFirst, @Nullable String after, int limit) {
+            AuditStream stream,
+            Map<String, String> things,
+            Set<String> without,
+            boolean newestFirst,
+            @Nullable String after,
+            int limit) {
         List<String> ids = List.copyOf(things.keySet());
         Cursor cursor = Cursor.parse(after, 1);
         return PageOf.cut(
                 jdbc.sql(SELECT
                                 + (newestFirst ? " AND e.seq < :after" : " AND e.seq > :after")
+                                + " AND e.event <> ALL (:without)"
                                 + " AND EXISTS (SELECT 1 FROM (SELECT audit_readable(v.data) AS d OFFSET 0) told"
                                 + " JOIN unnest(CAST(:keys AS text[]), CAST(:ids AS text[])) AS asked (key, id)"
                                 + " ON told.d ->> asked.key = asked.id) ORDER BY e.seq "
@@ -194,6 +212,7 @@ public class History {
                                 + " LIMIT :limit")
                         .param("stream", stream.name())
                         .param("after", cursor == null ? (newestFirst ? Long.MAX_VALUE : 0) : cursor.number(0))
+                        .param("without", without.toArray(String[]::new))
                         .param("keys", ids.stream().map(things::get).toArray(String[]::new))
                         .param("ids", ids.toArray(String[]::new))
                         .param("limit", limit + 1)

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param event one event, or a whole category such as {@code task.}
  * @param from the start, inclusive
  * @param until the end, exclusive
+ * @param without events to leave out
  */
 public record HistoryQuery(
         AuditStream stream,
@@ -19,7 +20,18 @@ public record HistoryQuery(
         @Nullable String event,
         @Nullable Instant from,
         @Nullable Instant until,
-        boolean newestFirst) {
+        boolean newestFirst,
+        Set<String> without) {
+
+    public HistoryQuery(
+            AuditStream stream,
+            @Nullable Set<UUID> actors,
+            @Nullable String event,
+            @Nullable Instant from,
+            @Nullable Instant until,
+            boolean newestFirst) {
+        this(stream, actors, event, from, until, newestFirst, Set.of());
+    }
 
     public static HistoryQuery all(AuditStream stream) {
         return new HistoryQuery(stream, null, null, null, null, false);

@@ -101,6 +101,8 @@ class AuditSentences {
 
     /** Events that have another sentence, {@code trail.<event>.<field>}, for when this field has a value. */
     private static final Map<String, String> VARIANTS = Map.of(
+            ProjectAuditEvents.GATE_DECIDED,
+            "warnings",
             SharedAuditEvents.INITIATIVE_EARLIER_MILESTONE_CORRECTED,
             "undocumented",
             SharedAuditEvents.INITIATIVE_EARLIER_LAUNCH_CORRECTED,
@@ -118,6 +120,7 @@ class AuditSentences {
     private static final Map<String, String> TYPES = Map.ofEntries(
             Map.entry("about", "business.asked"),
             Map.entry("area", "NeedArea"),
+            Map.entry("warnings", "GateWarning"),
             Map.entry("chainLinks", "ChainLink"),
             Map.entry("conditionsBy", "WaivedBy"),
             Map.entry("consequence", "LapseConsequence"),

@@ -28,6 +28,7 @@ import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
 import org.hito.platform.past.AsOfReader;
 import org.hito.project.register.Projects;
+import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.task.TaskCaptions;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -71,6 +72,13 @@ public class InitiativeHistory {
 
         public static final Filter OLDEST_FIRST = new Filter(null, null, null, null, false);
     }
+
+    /** What activity lists fold away: entries that only say where a task was. */
+    public static final Set<String> ROUTINE = Set.of(
+            WorkflowAuditEvents.TASK_CREATED,
+            WorkflowAuditEvents.TASK_CLAIMED,
+            WorkflowAuditEvents.TASK_GIVEN_BACK,
+            WorkflowAuditEvents.TASK_REMINDER_SENT);
 
     /** A phase that has not begun has no entries. */
     private static final Instant NEVER = Instant.parse("9999-01-01T00:00:00Z");
@@ -122,9 +130,24 @@ public class InitiativeHistory {
 
     @Transactional(readOnly = true)
     public PageOf<DescribedEntry> page(UUID id, Filter filter, @Nullable String after, int limit) {
+        return page(id, filter, Set.of(), after, limit);
+    }
+
+    /** @param without events to leave out */
+    @Transactional(readOnly = true)
+    public PageOf<DescribedEntry> page(UUID id, Filter filter, Set<String> without, @Nullable String after, int limit) {
         Initiative initiative = access.visible(id);
-        return history.page(query(initiative, filter), after, limit)
+        return history.page(query(initiative, filter, without), after, limit)
                 .with(found -> describe(found, redactor.on(initiative)));
+    }
+
+    /** All entries of these events, oldest first. Those whose content the user may not read are left out. */
+    @Transactional(readOnly = true)
+    public List<DescribedEntry> all(UUID id, Set<String> events) {
+        HistoryRedactor.Visibility visibility = redactor.on(access.visible(id));
+        return describe(history.of(AuditStream.initiative(id), events), visibility).stream()
+                .filter(it -> it.entry().data() == null || !it.entry().data().containsKey(HistoryRedactor.WITHHELD))
+                .toList();
     }
 
     /** @param seq as given in the URL; anything but a number is not found */
@@ -256,7 +279,7 @@ public class InitiativeHistory {
         return String.valueOf(entry.data() == null ? null : entry.data().get("task"));
     }
 
-    private static HistoryQuery query(Initiative initiative, Filter filter) {
+    private static HistoryQuery query(Initiative initiative, Filter filter, Set<String> without) {
         AuditStream stream = AuditStream.initiative(initiative.id());
         Phase phase = filter.phase();
         Instant begun = phase == null ? null : begun(initiative, phase);
@@ -264,7 +287,7 @@ public class InitiativeHistory {
         Instant from = begun == null || since != null && since.isAfter(begun) ? since : begun;
         Instant until = phase == null ? null : ended(initiative, phase);
         String event = filter.kind() == null ? null : filter.kind() + ".";
-        return new HistoryQuery(stream, filter.people(), event, from, until, filter.newestFirst());
+        return new HistoryQuery(stream, filter.people(), event, from, until, filter.newestFirst(), without);
     }
 
     /** A phase lasts from the decision on the milestone before it to the decision on its own. */

@@ -2,6 +2,7 @@ package org.hito.history;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.History;
@@ -47,7 +48,7 @@ public class ProjectHistory {
 
     @Transactional(readOnly = true)
     public PageOf<InitiativeHistory.DescribedEntry> page(
-            UUID id, boolean newestFirst, @Nullable String after, int limit) {
+            UUID id, Set<String> without, boolean newestFirst, @Nullable String after, int limit) {
         Project project = access.visible(id);
         if (!access.seesWork(project)) {
             throw new NotAllowed("problem.history-not-visible");
@@ -55,7 +56,7 @@ public class ProjectHistory {
         UUID initiative = project.initiative();
         Map<String, String> things = new HashMap<>(Map.of(id.toString(), "project"));
         if (!access.seesWorkOf(initiative)) {
-            return history.about(AuditStream.initiative(initiative), things, newestFirst, after, limit)
+            return history.about(AuditStream.initiative(initiative), things, without, newestFirst, after, limit)
                     .with(found -> initiativeHistory.describeInProject(
                             found.stream().map(redactor::outsideTheTeam).toList()));
         }
@@ -67,7 +68,7 @@ public class ProjectHistory {
                     things.put(it.item().id().toString(), "item");
                 });
         HistoryRedactor.Visibility visibility = redactor.on(initiatives.get(initiative));
-        return history.about(AuditStream.initiative(initiative), things, newestFirst, after, limit)
+        return history.about(AuditStream.initiative(initiative), things, without, newestFirst, after, limit)
                 .with(found -> initiativeHistory.describeInProject(HistoryRedactor.redact(found, visibility)));
     }
 }

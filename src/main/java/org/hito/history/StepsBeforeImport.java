@@ -1,9 +1,10 @@
 package org.hito.history;
 
+import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.Locale;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.Optional;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Milestone;
 import org.hito.initiative.Phase;
@@ -18,14 +19,17 @@ final class StepsBeforeImport {
 
     private StepsBeforeImport() {}
 
-    static Set<String> of(Initiative initiative) {
-        Set<String> steps = initiative.milestones().stream()
-                .filter(Milestone::broughtIn)
-                .map(it -> name(it.phase()))
-                .flatMap(it -> Stream.of("CallActivity_" + it, "CallActivity_Approve" + it))
-                .collect(Collectors.toSet());
+    /** Returns each step with its date, if that is known. */
+    static Map<String, Optional<LocalDate>> of(Initiative initiative) {
+        Map<String, Optional<LocalDate>> steps = new HashMap<>();
+        initiative.milestones().stream().filter(Milestone::broughtIn).forEach(it -> {
+            steps.put("CallActivity_" + name(it.phase()), Optional.empty());
+            steps.put(
+                    "CallActivity_Approve" + name(it.phase()),
+                    it.undocumented() ? Optional.empty() : Optional.of(it.planned()));
+        });
         if (!steps.isEmpty() && initiative.launchedOn() != null) {
-            steps.add(LAUNCH);
+            steps.put(LAUNCH, Optional.ofNullable(initiative.launchedOn()));
         }
         return steps;
     }

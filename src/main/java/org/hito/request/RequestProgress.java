@@ -34,17 +34,12 @@ public class RequestProgress {
             TaskRow task, String name, List<String> holders, @Nullable Instant due, boolean overdue, boolean mine) {}
 
     /**
-     * The process instance, and the flows that it has taken.
+     * What a request waits for.
      *
      * @param automatic the names of the external tasks and timers that it waits for
      * @param passedToDirector the names of the steps that went to the director because they had no other holder
      */
-    public record Progress(
-            Processes.ProcessNode node,
-            List<String> flows,
-            List<Waiting> waiting,
-            List<String> automatic,
-            List<String> passedToDirector) {}
+    public record Progress(List<Waiting> waiting, List<String> automatic, List<String> passedToDirector) {}
 
     private final Processes processes;
     private final Models models;
@@ -85,8 +80,6 @@ public class RequestProgress {
         Map<String, List<String>> audiences = taskList.audiences(ids);
         Set<String> mine = myTasks.doable(ids);
         return new Progress(
-                node,
-                models.flowsWalked(node),
                 open.stream()
                         .map(it -> new Waiting(
                                 it,

@@ -11,6 +11,8 @@
             "council :: session",
             "document",
             "form",
+            "history",
+            "history::diagram",
             "identity",
             "initiative",
             "initiative :: document",

@@ -108,6 +108,13 @@ public enum RedFlag {
             """
             CROSS JOIN (SELECT NULL::bigint AS seq, NULL::text AS day) other
             WHERE e.event IN ('council.vote-objected-late', 'council.round-closed') AND d -> 'dependence' IS NOT NULL
+            """),
+
+    /** A project passed a gate although its records contradicted a high rating. */
+    GATE_WARNING(
+            """
+            CROSS JOIN (SELECT NULL::bigint AS seq, NULL::text AS day) other
+            WHERE e.event = 'project.gate-decided' AND d ->> 'decision' = 'GO' AND d ->> 'warnings' IS NOT NULL
             """);
 
     /** Hito's own choice: recording something within a month is normal. */

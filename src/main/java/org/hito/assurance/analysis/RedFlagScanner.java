@@ -67,6 +67,8 @@ class RedFlagScanner {
             "",
             RedFlag.LATE_OBJECTION,
             "",
+            RedFlag.GATE_WARNING,
+            "",
             RedFlag.NO_RECEIPT,
             "AND d -> 'documents' = '[]'",
             RedFlag.LATE,

@@ -6,10 +6,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.audit.History;
 import org.hito.audit.History.EntryRef;
@@ -31,6 +34,14 @@ import org.springframework.stereotype.Component;
 @Component
 public class RedFlags {
 
+    /** The entry and the values of a stored red flag {@code c}. */
+    private static final String VALUES =
+            """
+            JOIN audit_entry e ON e.stream = c.stream AND e.seq = c.seq
+            JOIN audit_value v ON v.stream = c.stream AND v.seq = c.seq
+            CROSS JOIN LATERAL (SELECT audit_readable(v.data) AS d) told
+            """;
+
     /**
      * Reads in list order, so that only one page of entries is evaluated again. Hiding the limit from the planner makes it
      * use the index instead of sorting all rows.
@@ -41,10 +52,14 @@ public class RedFlags {
               to_jsonb(other) ->> 'firm' AS firm, (to_jsonb(other) ->> 'registered')::boolean AS registered
             FROM (SELECT * FROM portfolio_clue c WHERE c.clue = :clue AND c.at >= :from AND c.at < :until%s
               ORDER BY c.at DESC, c.stream, c.seq DESC LIMIT (SELECT 2147483647)) c
-            JOIN audit_entry e ON e.stream = c.stream AND e.seq = c.seq
-            JOIN audit_value v ON v.stream = c.stream AND v.seq = c.seq
-            CROSS JOIN LATERAL (SELECT audit_readable(v.data) AS d) told
-            """;
+            """
+                    + VALUES;
+
+    /** The kinds that an annulment or a new date can take back, so that counting them must test them again. */
+    private static final Set<RedFlag> CAN_CLEAR = Set.of(RedFlag.NO_RECEIPT, RedFlag.LATE);
+
+    private static final String COUNTS =
+            Stream.of(RedFlag.values()).map(RedFlags::countSql).collect(Collectors.joining(" UNION ALL "));
 
     /** @param to the last day, inclusive */
     public record Filter(RedFlag clue, LocalDate from, LocalDate to) {}
@@ -105,6 +120,33 @@ public class RedFlags {
     public boolean scanNew(Duration atMost) {
         auditLogBrowser.requireAuditor();
         return scanner.scanNew(atMost);
+    }
+
+    /**
+     * Counts the red flags found since a day, by kind, without the kinds that have none.
+     *
+     * @param most counting a kind stops here
+     */
+    public Map<RedFlag, Integer> counts(LocalDate from, int most) {
+        auditLogBrowser.requireAuditor();
+        Map<RedFlag, Integer> counts = new EnumMap<>(RedFlag.class);
+        jdbc.sql(COUNTS)
+                .param("from", Timestamp.from(calendar.startOf(from)))
+                .param("zone", calendar.zone().getId())
+                .param("most", most)
+                .query(row -> {
+                    counts.put(RedFlag.valueOf(row.getString(1)), row.getInt(2));
+                });
+        counts.values().removeIf(it -> it == 0);
+        return counts;
+    }
+
+    private static String countSql(RedFlag kind) {
+        String stored = "SELECT * FROM portfolio_clue c WHERE c.clue = '%s' AND c.at >= :from".formatted(kind);
+        String rows = CAN_CLEAR.contains(kind)
+                ? "SELECT 1 FROM (" + stored + " OFFSET 0) c " + VALUES + kind.condition
+                : stored;
+        return "SELECT '%s', count(*) FROM (%s LIMIT (SELECT :most)) found".formatted(kind, rows);
     }
 
     /** The red flags found so far, newest first. */

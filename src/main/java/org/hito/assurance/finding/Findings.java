@@ -45,6 +45,12 @@ public class Findings implements SubjectLoader<Finding> {
         return table.source(reader.has(Role.AUDITOR) ? null : reader.id());
     }
 
+    /** Those that are not closed, oldest first. For auditors. */
+    public List<Finding> open() {
+        people.require(Role.AUDITOR);
+        return table.open();
+    }
+
     public Finding get(UUID id) {
         return asOfReader.readExisting("finding", id, () -> visible(id));
     }

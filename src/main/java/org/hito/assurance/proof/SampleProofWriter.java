@@ -28,6 +28,7 @@ import org.hito.council.decision.Decision;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.rule.Outcome;
 import org.hito.platform.ActingUser;
+import org.hito.platform.BadInput;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.StateConflict;
 import org.hito.platform.web.DateFormatter;
@@ -94,6 +95,9 @@ public class SampleProofWriter {
 
     /** Checks the permission now. The decisions are drawn when the proof is written, as the requesting user. */
     public Proofs.Proof of(SampleCriteria criteria) {
+        if (criteria.subject() == SampleCriteria.Subject.GATES) {
+            throw new BadInput("problem.gate-sample-has-no-file");
+        }
         if (criteria.ofExpenses()) {
             return expenseProof.of(criteria);
         }

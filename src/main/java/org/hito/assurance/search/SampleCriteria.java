@@ -1,20 +1,36 @@
 package org.hito.assurance.search;
 
 import java.time.LocalDate;
-import java.util.UUID;
+import java.util.Locale;
 import org.hito.platform.BadInput;
 import org.hito.platform.Sha256;
 
 /**
  * What an auditor's sample is drawn from.
  *
- * @param ofExpenses false for a sample of decisions
+ *
  * @param size the maximum number to draw
  * @param to the last day, inclusive
  */
-public record SampleCriteria(boolean ofExpenses, String seed, int size, LocalDate from, LocalDate to) {
+public record SampleCriteria(Subject subject, String seed, int size, LocalDate from, LocalDate to) {
 
     public static final int MAX_SIZE = 100;
+
+    /** What is drawn: the councils' decisions, gate decisions or expenses. */
+    public enum Subject {
+        DECISIONS,
+        GATES,
+        EXPENSES;
+
+        /** The value of the query parameter {@code of}. */
+        public String parameter() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    public boolean ofExpenses() {
+        return subject == Subject.EXPENSES;
+    }
 
     void requireValidSize() {
         if (size < 1 || size > MAX_SIZE) {
@@ -23,7 +39,7 @@ public record SampleCriteria(boolean ofExpenses, String seed, int size, LocalDat
     }
 
     /** The SHA-256 (hex) of {@code seed:id}. */
-    String hash(UUID id) {
+    String hash(Object id) {
         return Sha256.hex(seed + ":" + id);
     }
 }

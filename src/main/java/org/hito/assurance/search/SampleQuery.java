@@ -1,8 +1,8 @@
 package org.hito.assurance.search;
 
 import java.time.LocalDate;
-import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
@@ -20,18 +20,27 @@ public record SampleQuery(
         @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate to) {
 
     public static final String EXPENSES = "expenses";
+    public static final String GATES = "gates";
     private static final int SIZE = 10;
 
     public SampleCriteria asked(CommunityCalendar calendar) {
-        if (of != null && !List.of("", "decisions", EXPENSES).contains(of)) {
-            throw new BadInput("problem.bad-sample-subject");
-        }
+
         LocalDate last = to == null ? calendar.today().minusDays(1) : to;
         return new SampleCriteria(
-                EXPENSES.equals(of),
+                subject(),
                 seed == null ? "" : seed.strip(),
                 Objects.requireNonNullElse(size, SIZE),
                 from == null ? last.minusYears(1).plusDays(1) : from,
                 last);
+    }
+
+    private SampleCriteria.Subject subject() {
+        if (of == null || of.isEmpty()) {
+            return SampleCriteria.Subject.DECISIONS;
+        }
+        return Stream.of(SampleCriteria.Subject.values())
+                .filter(it -> it.parameter().equals(of))
+                .findFirst()
+                .orElseThrow(() -> new BadInput("problem.bad-sample-subject"));
     }
 }

@@ -111,6 +111,17 @@ public class RoundList {
                 .set();
     }
 
+    /** The rounds on these matters that the current user may open, newest first. */
+    public List<Round> visibleOn(Collection<UUID> items) {
+        return items.isEmpty()
+                ? List.of()
+                : rounds.all(visibility
+                        .bind(jdbc.sql(VISIBLE + " AND i.id = ANY (:items)"))
+                        .param("items", items.toArray(UUID[]::new))
+                        .query(UUID.class)
+                        .list());
+    }
+
     /** Returns the latest rounds closed since this time, in the initiatives on whose teams the current user is. */
     public List<Round> decidedInMine(Instant since, int limit) {
         return rounds.all(visibility

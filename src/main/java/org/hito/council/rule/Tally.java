@@ -54,16 +54,19 @@ public record Tally(
                                     ? RuleMessage.of("council.tally.lapsed.present", present, seats, quorumNeeded)
                                     : RuleMessage.of("council.tally.lapsed", cast, seats, quorumNeeded));
         }
-        return List.of(
-                RuleMessage.of("council.tally.closed." + outcome),
-                RuleMessage.of(
-                        "council.tally.votes",
-                        count(Vote.APPROVE),
-                        count(Vote.APPROVE_WITH_CONDITIONS),
-                        count(Vote.RETURN),
-                        count(Vote.REJECT),
-                        count(Vote.ABSTAIN),
-                        uncast()));
+        return List.of(RuleMessage.of("council.tally.closed." + outcome), voteCounts());
+    }
+
+    /** The sentence that says how many votes of each kind there are. */
+    public RuleMessage voteCounts() {
+        return RuleMessage.of(
+                "council.tally.votes",
+                count(Vote.APPROVE),
+                count(Vote.APPROVE_WITH_CONDITIONS),
+                count(Vote.RETURN),
+                count(Vote.REJECT),
+                count(Vote.ABSTAIN),
+                uncast());
     }
 
     /** The sentence for an agenda item without a quorum: too few were present, or too few of them voted. */

@@ -112,4 +112,10 @@ class DashboardMenu {
     SectionPage diagramSectionPage() {
         return SectionPage.of(InitiativeSection.HISTORY, 20, "menu.initiative.diagram", "/diagram");
     }
+
+    @Bean
+    SectionPage storySectionPage() {
+        return SectionPage.of(InitiativeSection.HISTORY, 5, "story.title", "/story")
+                .when(Reader::seesDecisions);
+    }
 }

@@ -2,6 +2,7 @@ package org.hito.dashboard.web;
 
 import java.util.List;
 import java.util.UUID;
+import org.hito.assurance.overview.AuditorOverview;
 import org.hito.dashboard.Achievements;
 import org.hito.dashboard.StartPage;
 import org.hito.history.web.AuditPages;
@@ -15,7 +16,7 @@ import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 
-/** The home page: a summary of the initiatives, then pending work and what needs attention. */
+/** The home page: a summary of the initiatives, then pending work and what needs attention. An auditor's own work comes first. */
 @Controller
 class HomePage {
 
@@ -27,6 +28,7 @@ class HomePage {
     private final ForgottenPassword forgottenPassword;
     private final Achievements achievements;
     private final RecentResults results;
+    private final AuditorOverview auditorOverview;
 
     HomePage(
             StartPage start,
@@ -34,13 +36,15 @@ class HomePage {
             SetupChecklist setupChecklist,
             ForgottenPassword forgottenPassword,
             Achievements achievements,
-            RecentResults results) {
+            RecentResults results,
+            AuditorOverview auditorOverview) {
         this.start = start;
         this.rows = rows;
         this.setupChecklist = setupChecklist;
         this.forgottenPassword = forgottenPassword;
         this.achievements = achievements;
         this.results = results;
+        this.auditorOverview = auditorOverview;
     }
 
     @GetMapping("/")
@@ -52,7 +56,7 @@ class HomePage {
         model.addAttribute("steps", content.person().has(Role.ADMINISTRATOR) ? setupChecklist.statuses() : List.of());
         HomeSummary summary = summary(content.initiatives());
         model.addAttribute("summary", summary);
-        // An auditor does not act on alerts, so the audit tools follow the summary directly.
+        // An auditor does not act on alerts.
         boolean audits = content.audit() != null;
         model.addAttribute("attention", audits ? List.of() : summary.attention());
         model.addAttribute("withoutAlerts", audits ? List.of() : summary.withoutAlerts());
@@ -63,6 +67,7 @@ class HomePage {
                         .filter(it -> !isShownInSummary(it, summary.lines()))
                         .toList());
         if (content.audit() != null) {
+            model.addAttribute("auditWork", auditorOverview.read());
             model.addAttribute(
                     "entries",
                     content.audit().entries().stream()

@@ -2,6 +2,7 @@ package org.hito.dashboard.web;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.hito.command.Commands;
 import org.hito.dashboard.next.NextSteps;
@@ -9,6 +10,7 @@ import org.hito.document.DocumentView;
 import org.hito.document.Documents;
 import org.hito.finance.ledger.Spending;
 import org.hito.finance.ledger.Spendings;
+import org.hito.history.InitiativeHistory;
 import org.hito.history.LiveDiagram;
 import org.hito.history.ProjectHistory;
 import org.hito.history.web.HistoryLineGrouper;
@@ -16,6 +18,7 @@ import org.hito.initiative.TeamAccess;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
+import org.hito.project.decision.GateRegister;
 import org.hito.project.document.GateProgress;
 import org.hito.project.document.ProjectView;
 import org.hito.project.document.ReadProject;
@@ -51,6 +54,7 @@ class ProjectPage {
     private final HistoryLineGrouper historyLineGrouper;
     private final LiveDiagram diagrams;
     private final TeamAccess team;
+    private final GateRegister gates;
 
     ProjectPage(
             ReadProject read,
@@ -62,7 +66,8 @@ class ProjectPage {
             ProjectHistory history,
             HistoryLineGrouper historyLineGrouper,
             LiveDiagram diagrams,
-            TeamAccess team) {
+            TeamAccess team,
+            GateRegister gates) {
         this.read = read;
         this.access = access;
         this.spendings = spendings;
@@ -73,6 +78,7 @@ class ProjectPage {
         this.historyLineGrouper = historyLineGrouper;
         this.diagrams = diagrams;
         this.team = team;
+        this.gates = gates;
     }
 
     @GetMapping
@@ -80,6 +86,7 @@ class ProjectPage {
         Project project = visible(id);
         ProjectView view = addProjectToModel(project, model);
         model.addAttribute("way", GateProgress.of(view));
+        model.addAttribute("gates", gates.of(project));
         model.addAttribute(
                 "steps", access.seesWork(project) ? nextSteps.ofProject(project.initiative(), project.id()) : null);
         PageOf<Spending> spent =
@@ -93,10 +100,16 @@ class ProjectPage {
     }
 
     @GetMapping("/history")
-    String history(@PathVariable String id, @RequestParam(required = false) @Nullable String after, Model model) {
+    String history(
+            @PathVariable String id,
+            @RequestParam(defaultValue = "false") boolean routine,
+            @RequestParam(required = false) @Nullable String after,
+            Model model) {
         Project project = visible(id);
         addProjectToModel(project, model);
-        var page = history.page(project.id(), true, after, PageLimit.DEFAULT);
+        var page = history.page(
+                project.id(), routine ? Set.of() : InitiativeHistory.ROUTINE, true, after, PageLimit.DEFAULT);
+        model.addAttribute("routine", routine);
         String path = "/initiatives/" + project.initiative() + "/history/";
         model.addAttribute("lines", historyLineGrouper.lines(page.items(), it -> path + it.seq()));
         model.addAttribute("next", page.next());

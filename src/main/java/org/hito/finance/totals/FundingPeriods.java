@@ -102,6 +102,18 @@ public class FundingPeriods {
                                 () -> readsEntries(it))));
     }
 
+    /** How the cash changed in each year that has a receipt or an expense. */
+    public Map<Integer, List<PeriodCash>> cashByYear(UUID initiative) {
+        LocalDate today = calendar.today();
+        List<MovementSum> movements = movements(List.of(initiative), today).getOrDefault(initiative, List.of());
+        return movements.stream()
+                .map(MovementSum::year)
+                .distinct()
+                .collect(Collectors.toMap(
+                        it -> it, year -> FundingPeriod.of(year, null, false, List.of(), movements, today, () -> false)
+                                .cash()));
+    }
+
     private boolean readsEntries(UUID initiative) {
         PersonView person = people.current();
         return person.has(Role.AUDITOR)

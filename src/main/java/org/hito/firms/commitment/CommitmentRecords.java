@@ -105,6 +105,7 @@ class CommitmentRecords implements RecordDeclaration {
                 .about(
                         stream,
                         Map.of(id, COMMITMENT),
+                        Set.of(),
                         true,
                         Cursor.of(entry.seq()).encoded(),
                         1)

@@ -1,6 +1,7 @@
 package org.hito.history.web;
 
 import java.util.List;
+import java.util.Set;
 import org.hito.audit.AuditLogAlarm;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Checkpoints;
@@ -53,11 +54,14 @@ class HistoryPages {
     String history(
             @PathVariable String id,
             InitiativeHistoryQuery asked,
+            @RequestParam(defaultValue = "false") boolean routine,
             @RequestParam(required = false) @Nullable String after,
             Model model) {
         InitiativeFrame frame = frames.of(Ids.ofInitiative(id));
         Filter filter = asked.filter(calendar, true);
-        var page = history.page(frame.id(), filter, after, PageLimit.DEFAULT);
+        var page = history.page(
+                frame.id(), filter, routine ? Set.of() : InitiativeHistory.ROUTINE, after, PageLimit.DEFAULT);
+        model.addAttribute("routine", routine);
         model.addAttribute("initiative", frame);
         model.addAttribute("alarms", alarms(frame));
         model.addAttribute("filter", filter);

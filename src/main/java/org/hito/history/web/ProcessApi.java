@@ -3,6 +3,7 @@ package org.hito.history.web;
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import org.hito.history.LiveDiagram;
+import org.hito.history.diagram.Lifecycle;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.Ids;
 import org.hito.project.register.ProjectAccess;
@@ -62,7 +63,7 @@ class ProcessApi {
         return tree(diagrams.of(projects.visible(Ids.of(id, "problem.project-not-found"))));
     }
 
-    private ProcessJson tree(LiveDiagram.Lifecycle lifecycle) {
+    private ProcessJson tree(Lifecycle lifecycle) {
         return ProcessJson.of(diagrams.root(lifecycle));
     }
 }

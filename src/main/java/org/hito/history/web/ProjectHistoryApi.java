@@ -1,6 +1,7 @@
 package org.hito.history.web;
 
 import io.swagger.v3.oas.annotations.Operation;
+import java.util.Set;
 import org.hito.history.ProjectHistory;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
@@ -30,7 +31,7 @@ class ProjectHistoryApi {
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
-        return history.page(Ids.of(id, "problem.project-not-found"), false, after, PageLimit.of(limit))
+        return history.page(Ids.of(id, "problem.project-not-found"), Set.of(), false, after, PageLimit.of(limit))
                 .map(it -> AuditEntryJson.of(it, calendar));
     }
 }

@@ -105,7 +105,10 @@ class PlanImportReversal implements ImportReversal {
     private boolean isChanged(OperatingYear operatingYear, List<YearAction> plan) {
         Map<String, String> ids =
                 plan.stream().collect(Collectors.toMap(it -> it.id().toString(), it -> PlanActionAudit.ID));
-        return history.about(AuditStream.initiative(operatingYear.initiative()), ids, true, null, 1).items().stream()
+        return history
+                .about(AuditStream.initiative(operatingYear.initiative()), ids, Set.of(), true, null, 1)
+                .items()
+                .stream()
                 .anyMatch(it -> !it.event().equals(SharedAuditEvents.ACTION_PLANNED));
     }
 

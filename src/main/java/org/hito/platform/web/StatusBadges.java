@@ -7,6 +7,8 @@ class StatusBadges {
     private static final Badge PLAIN = new Badge("circle", "quiet");
 
     private static final Map<String, Badge> BY_STATUS = Map.ofEntries(
+            Map.entry("DIRECTOR", new Badge("user-check", "brand")),
+            Map.entry("MONEY", new Badge("coins", "quiet")),
             Map.entry("REGISTERED", new Badge("flag-3", "quiet")),
             Map.entry("IN_CREATION", new Badge("route", "brand")),
             Map.entry("ON_HOLD", new Badge("player-pause", "warm")),

@@ -43,10 +43,17 @@ public class Assessments {
         return new StoredAssessment(Sha256.hex(content), now);
     }
 
+    /** @param number its position among the project's assessments */
+    public record Numbered(int number, Assessment content) {}
+
     public Optional<Assessment> last(UUID project) {
-        return jdbc.sql("SELECT finding FROM project_assessment WHERE project = ? ORDER BY number DESC LIMIT 1")
+        return latest(project).map(Numbered::content);
+    }
+
+    Optional<Numbered> latest(UUID project) {
+        return jdbc.sql("SELECT number, finding FROM project_assessment WHERE project = ? ORDER BY number DESC LIMIT 1")
                 .param(project)
-                .query((row, n) -> json.readValue(row.getString(1), Assessment.class))
+                .query((row, n) -> new Numbered(row.getInt(1), json.readValue(row.getString(2), Assessment.class)))
                 .optional();
     }
 }

@@ -8,6 +8,7 @@ import org.hito.platform.Rows;
 import org.hito.project.register.GateOutcome;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Stores the gate decisions of projects in order. The table is append-only. */
 @Component
@@ -16,9 +17,11 @@ public class GateDecisions {
     private static final Rows<GateDecision> ROW = Rows.of(GateDecision.class);
 
     private final JdbcClient jdbc;
+    private final JsonMapper json;
 
-    GateDecisions(JdbcClient jdbc) {
+    GateDecisions(JdbcClient jdbc, JsonMapper json) {
         this.jdbc = jdbc;
+        this.json = json;
     }
 
     /** Oldest first. */
@@ -56,12 +59,15 @@ public class GateDecisions {
     }
 
     /** Stores a decision. The caller must have locked the project's row. */
-    public void store(UUID project, GateDecision decision) {
+    public void store(UUID project, GateDecision decision, GateBasis basis) {
+        List<String> warnings = basis.storedWarnings();
         jdbc.sql(
                         """
                         INSERT INTO project_decision
-                          (project, number, gate, outcome, grounds, held_until, decided_by, rule, item, released, at, before_gate)
-                        SELECT :project, count(*) + 1, :gate, :outcome, :grounds, :until, :by, :rule, :item, :released, :at, :beforeGate
+                          (project, number, gate, outcome, grounds, held_until, decided_by, rule, item, released, at, before_gate,
+                           facts, warnings, assessment)
+                        SELECT :project, count(*) + 1, :gate, :outcome, :grounds, :until, :by, :rule, :item, :released, :at, :beforeGate,
+                          :facts, CAST(:warnings AS text[]), :assessment
                         FROM project_decision WHERE project = :project
                         """)
                 .param("project", project)
@@ -75,6 +81,9 @@ public class GateDecisions {
                 .param("released", decision.released())
                 .param("at", Timestamp.from(decision.at()))
                 .param("beforeGate", decision.beforeGate())
+                .param("facts", json.writeValueAsString(basis.facts()))
+                .param("warnings", warnings == null ? null : warnings.toArray(String[]::new))
+                .param("assessment", basis.assessmentNumber())
                 .update();
     }
 }

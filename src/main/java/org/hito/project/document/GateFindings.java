@@ -9,7 +9,10 @@ import org.hito.council.advisory.OpinionRequest;
 import org.hito.council.advisory.OutdatedOpinions;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
+import org.hito.project.assessment.Assessment;
 import org.hito.project.assessment.Assessments;
+import org.hito.project.assessment.GateBasis;
+import org.hito.project.assessment.GateBasisReader;
 import org.hito.project.assessment.ScopeFlags;
 import org.hito.project.register.Gate;
 import org.hito.project.register.Project;
@@ -18,55 +21,80 @@ import org.hito.workflow.task.AnswerDifference;
 import org.springframework.stereotype.Component;
 
 /**
- * Writes the briefing for the person who decides whether a project passes to its next stage: the assessment, warnings
+ * Writes the briefing for the person who decides whether a project passes to its next stage: the assessment, the facts from the records, warnings
  * about its scope, advisers' opinions and the starting values of its indicators.
  */
 @Component
 public class GateFindings {
 
     private final Projects projects;
-    private final Assessments assessments;
+    private final GateBasisReader bases;
     private final ScopeFlags flags;
     private final Consultations consultations;
     private final People people;
     private final PromisedBaselines baselines;
     private final ProjectTexts projectTexts;
     private final OutdatedOpinions outdated;
+    private final GateFactTexts factTexts;
 
     GateFindings(
             Projects projects,
-            Assessments assessments,
+            GateBasisReader bases,
             ScopeFlags flags,
             Consultations consultations,
             People people,
             PromisedBaselines baselines,
             ProjectTexts projectTexts,
-            OutdatedOpinions outdated) {
+            OutdatedOpinions outdated,
+            GateFactTexts factTexts) {
         this.projects = projects;
-        this.assessments = assessments;
+        this.bases = bases;
         this.flags = flags;
         this.consultations = consultations;
         this.people = people;
         this.baselines = baselines;
         this.projectTexts = projectTexts;
         this.outdated = outdated;
+        this.factTexts = factTexts;
     }
 
+    /** The whole briefing as text, for the form's field. */
     public String of(UUID id) {
         Project project = projects.get(id);
+        GateBasis basis = bases.of(project);
         List<String> lines = new ArrayList<>();
-        assessments.last(id).ifPresent(found -> {
-            boolean met = found.mandatoryCriteriaMet() && !project.stopped();
-            lines.add(projectTexts.text(met ? "project.findings.met" : "project.findings.unmet"));
-            projectTexts.unmet(found).forEach(it -> lines.add("• " + it));
-            project.stops().forEach(it -> lines.add("• " + projectTexts.text("project.findings.stop", it.text())));
-            lines.add(projectTexts.text("project.findings.score", found.score()));
+        Assessments.Numbered assessment = basis.assessment();
+        if (assessment != null) {
+            lines.addAll(requirements(project, assessment.content()));
+            lines.add(projectTexts.text(
+                    "project.findings.score", assessment.content().score()));
             projectTexts
-                    .criteria(found)
+                    .criteria(assessment.content())
                     .forEach(it -> lines.add("• "
                             + projectTexts.text(
                                     "project.findings.part", it.criterion(), it.rating(), it.points(), it.weight())));
-        });
+        }
+        basis.warnings().forEach(it -> lines.add(projectTexts.text("gate.warning", factTexts.warning(it))));
+        lines.add(projectTexts.text("gate.facts") + ":");
+        factTexts.facts(basis.facts()).forEach(it -> lines.add("• " + it.label() + ": " + it.value()));
+        lines.addAll(remarks(project));
+        return String.join("\n", lines);
+    }
+
+    /** Whether the mandatory criteria are met, and which are not. */
+    public List<String> requirements(Project project, Assessment assessment) {
+        List<String> lines = new ArrayList<>();
+        boolean met = assessment.mandatoryCriteriaMet() && !project.stopped();
+        lines.add(projectTexts.text(met ? "project.findings.met" : "project.findings.unmet"));
+        projectTexts.unmet(assessment).forEach(it -> lines.add("• " + it));
+        project.stops().forEach(it -> lines.add("• " + projectTexts.text("project.findings.stop", it.text())));
+        return lines;
+    }
+
+    /** The scope flags and, at the funding gate, the baselines and the advisers' opinions. */
+    public List<String> remarks(Project project) {
+        UUID id = project.id();
+        List<String> lines = new ArrayList<>();
         for (ProjectView.Flag flag : projectTexts.flags(flags.of(id))) {
             lines.add("• " + flag.flag());
             if (flag.answer() != null) {
@@ -81,11 +109,7 @@ public class GateFindings {
                             + projectTexts.text("project.findings.baseline", it.indicator(), it.value(), it.source())));
             consultations.ofProject(id).stream().limit(1).forEach(it -> lines.addAll(advice(it)));
         }
-        lines.add(projectTexts.text(
-                "project.findings.money",
-                project.budget().released(),
-                project.budget().total()));
-        return String.join("\n", lines);
+        return lines;
     }
 
     /** Lists each adviser's opinion, and the advisers who did not answer. */

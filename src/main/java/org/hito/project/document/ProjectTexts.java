@@ -60,7 +60,7 @@ public class ProjectTexts {
     }
 
     /** Falls back to the key, because a region may add criteria that have no translation. */
-    String text(String key, Object... args) {
+    public String text(String key, Object... args) {
         return Objects.requireNonNullElse(messages.getMessage(key, args, key, LocaleContextHolder.getLocale()), key);
     }
 

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.audit.AuditLog;
@@ -11,8 +12,9 @@ import org.hito.council.condition.DropObsoleteConditions;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.project.ProjectAuditEvents;
-import org.hito.project.assessment.Assessment;
 import org.hito.project.assessment.Assessments;
+import org.hito.project.assessment.GateBasis;
+import org.hito.project.assessment.GateBasisReader;
 import org.hito.project.assessment.GateDecision;
 import org.hito.project.assessment.GateDecisions;
 import org.hito.project.document.PromisedBaselines;
@@ -33,6 +35,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Records and applies the decision of a person or council at a project's current gate (the review that ends a stage):
@@ -43,7 +46,7 @@ public class DecideGate {
 
     private final Projects projects;
     private final ProjectSheets sheets;
-    private final Assessments assessments;
+    private final GateBasisReader bases;
     private final ProjectFunding funding;
     private final PromisedBaselines promisedBaselines;
     private final GateDecisions decisions;
@@ -55,11 +58,12 @@ public class DecideGate {
     private final GateNotifications notifications;
     private final CurrentUser currentUser;
     private final LeftoverCash leftoverCash;
+    private final JsonMapper json;
 
     DecideGate(
             Projects projects,
             ProjectSheets sheets,
-            Assessments assessments,
+            GateBasisReader bases,
             ProjectFunding funding,
             PromisedBaselines promisedBaselines,
             GateDecisions decisions,
@@ -70,10 +74,11 @@ public class DecideGate {
             ObjectProvider<ReleaseCondition> conditions,
             GateNotifications notifications,
             CurrentUser currentUser,
-            LeftoverCash leftoverCash) {
+            LeftoverCash leftoverCash,
+            JsonMapper json) {
         this.projects = projects;
         this.sheets = sheets;
-        this.assessments = assessments;
+        this.bases = bases;
         this.funding = funding;
         this.promisedBaselines = promisedBaselines;
         this.decisions = decisions;
@@ -85,6 +90,7 @@ public class DecideGate {
         this.notifications = notifications;
         this.currentUser = currentUser;
         this.leftoverCash = leftoverCash;
+        this.json = json;
     }
 
     /** The outcome, the decider and the reason. */
@@ -109,13 +115,14 @@ public class DecideGate {
         return projects.change(id, project -> {
             Gate gate = project.gate();
             GateRule rule = rule(project, verdict.person());
+            GateBasis basis = bases.of(project);
             boolean freed = approved && project.liftAllStops();
             // Checked only for a person's decision: a council approves by voting, and a ballot must not fail.
             if (verdict.person() != null && verdict.outcome() == GateOutcome.GO) {
                 toRelease(project).require();
             }
             GateResult gateResult =
-                    project.decide(verdict.outcome(), verdict.until(), mandatoryCriteriaMet(project), now);
+                    project.decide(verdict.outcome(), verdict.until(), mandatoryCriteriaMet(project, basis), now);
             if (gate == Gate.G2 && verdict.outcome() == GateOutcome.GO) {
                 promisedBaselines.freeze(project);
             }
@@ -136,7 +143,8 @@ public class DecideGate {
                             item,
                             gateResult.released(),
                             now,
-                            false));
+                            false),
+                    basis);
             return gateResult;
         });
     }
@@ -148,6 +156,7 @@ public class DecideGate {
         dropObsoleteConditions.dropAll(sheets.items(id));
         projects.changeEvenIfInactive(id, project -> {
             project.mustBeRunning().require();
+            GateBasis basis = bases.of(project);
             project.kill(now);
             record(
                     project,
@@ -162,13 +171,14 @@ public class DecideGate {
                             null,
                             BigDecimal.ZERO,
                             now,
-                            beforeGate));
+                            beforeGate),
+                    beforeGate ? basis.withoutAssessment() : basis);
             return project;
         });
     }
 
-    private void record(Project project, GateDecision decision) {
-        decisions.store(project.id(), decision);
+    private void record(Project project, GateDecision decision, GateBasis basis) {
+        decisions.store(project.id(), decision, basis);
         leftoverCash.review(project);
         auditLog.record(ProjectAuditWriter.moved(project, ProjectAuditEvents.GATE_DECIDED)
                 .with("gate", decision.gate().name())
@@ -182,7 +192,10 @@ public class DecideGate {
                 .with("decidedAt", decision.at().toString())
                 .with("decidedBy", Objects.toString(decision.decidedBy(), null))
                 .with("item", Objects.toString(decision.item(), null))
-                .with("beforeGate", decision.beforeGate()));
+                .with("beforeGate", decision.beforeGate())
+                .with("gateFacts", json.convertValue(basis.facts(), Map.class))
+                .with("warnings", basis.storedWarnings())
+                .with("assessmentNumber", basis.assessmentNumber()));
         notifications.send(project, decision);
     }
 
@@ -210,15 +223,10 @@ public class DecideGate {
     }
 
     /** Whether the assessment found all mandatory criteria met and, at G2, a firm still contributes. */
-    private boolean mandatoryCriteriaMet(Project project) {
-        return passedAssessment(project) && (project.gate() != Gate.G2 || funding.hasFirmContribution(project));
-    }
-
-    private boolean passedAssessment(Project project) {
-        return assessments
-                .last(project.id())
-                .filter(it -> it.gate() == project.gate())
-                .map(Assessment::mandatoryCriteriaMet)
-                .orElse(false);
+    private boolean mandatoryCriteriaMet(Project project, GateBasis basis) {
+        Assessments.Numbered assessment = basis.assessment();
+        return assessment != null
+                && assessment.content().mandatoryCriteriaMet()
+                && (project.gate() != Gate.G2 || funding.hasFirmContribution(project));
     }
 }

@@ -186,6 +186,8 @@ class ProjectRecords implements RecordDeclaration {
                         .events(ProjectAuditEvents.GATE_DECIDED, ProjectAuditEvents.GATE_PASSED_ON)
                         .with(gateEvents())
                         .processes(READERS, "project-gate")
+                        .page("/gate-decisions")
+                        .shownOn(PageContent.list("/gate-decisions", "project", "gate", "assessment"))
                         .retainedAs(DECISIONS),
                 RecordType.of("spending", "project_spending")
                         .comparedAs("spending")
@@ -332,6 +334,9 @@ class ProjectRecords implements RecordDeclaration {
                                         "decidedBy",
                                         "gateRule",
                                         "beforeGate",
+                                        "gateFacts",
+                                        "warnings",
+                                        "assessmentNumber",
                                         NUMBER),
                                 EACH,
                                 of(
@@ -339,11 +344,23 @@ class ProjectRecords implements RecordDeclaration {
                                         SELECT d.project, d.gate, d.outcome AS decision, d.released, d.grounds, d.held_until AS until, d.item,
                                           d.at AS "decidedAt", d.decided_by AS "decidedBy", d.rule AS "gateRule",
                                           d.before_gate AS "beforeGate", p.initiative,
+                                          d.facts AS "gateFacts:json", to_jsonb(d.warnings) AS "warnings:json", d.assessment AS "assessmentNumber",
                                           CASE WHEN d.number <> (SELECT count(*) FROM project_decision o
                                             WHERE o.project = d.project AND (o.at, o.number) <= (d.at, d.number)) THEN d.number END AS number
                                         FROM project_decision d JOIN project p ON p.id = d.project ORDER BY d.project, d.number
-                                        """))
-                        .since("decidedAt", "decidedBy", "gateRule", "beforeGate"),
+                                        """),
+                                (event, value) ->
+                                        value instanceof Map && ErasureTerms.areMarkedIn(String.valueOf(value))
+                                                ? UNTOLD
+                                                : value)
+                        .since(
+                                "decidedAt",
+                                "decidedBy",
+                                "gateRule",
+                                "beforeGate",
+                                "gateFacts",
+                                "warnings",
+                                "assessmentNumber"),
                 new Comparison(
                         PROJECT,
                         Set.of(ProjectAuditEvents.STAGE_ENTERED, ProjectAuditEvents.IMPORTED),

@@ -249,7 +249,8 @@ public class Project {
                         .orElse(BigDecimal.ZERO);
     }
 
-    private boolean needsAnotherCycle() {
+    /** Whether passing the gate starts another cycle of execution, because a deliverable is still in progress. */
+    public boolean needsAnotherCycle() {
         return gate() == Gate.G3 && deliverables.stream().anyMatch(Deliverable::open);
     }
 

@@ -166,6 +166,14 @@ public class ProjectAccess {
             """
                     .formatted(Team.TODAY, ItemVisibilitySql.RECUSED, Exclusion.listed("p.initiative"));
 
+    /** The SQL condition that the current user sees the work of {@code project p}. {@link #bindWork} sets its parameters. */
+    public static final String WORK_SEEN = SEEN;
+
+    /** A seat in a council is not enough to see a project's work. */
+    public StatementSpec bindWork(StatementSpec statement) {
+        return bind(statement).param("bodies", new UUID[0]);
+    }
+
     StatementSpec bind(StatementSpec statement) {
         PersonView person = people.current();
         Set<UUID> decided = decided();

@@ -216,8 +216,8 @@ public class ProjectList {
     Set<UUID> atWork(Collection<UUID> projects) {
         return projects.isEmpty()
                 ? Set.of()
-                : visibleQuery("SELECT p.id FROM project p", " AND " + IdConditions.ids("p.id", "projects"))
-                        .param("bodies", new UUID[0])
+                : access.bindWork(jdbc.sql("SELECT p.id FROM project p WHERE " + ProjectAccess.WORK_SEEN + " AND "
+                                + IdConditions.ids("p.id", "projects")))
                         .param("projects", projects.toArray(UUID[]::new))
                         .query(UUID.class)
                         .set();

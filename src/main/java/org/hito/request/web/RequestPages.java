@@ -4,6 +4,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.council.round.Condition;
 import org.hito.council.round.DisputeView;
+import org.hito.history.LiveDiagram;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamAccess;
@@ -45,6 +46,7 @@ class RequestPages {
     private final Initiatives initiatives;
     private final TeamAccess team;
     private final Lists lists;
+    private final LiveDiagram diagrams;
 
     RequestPages(
             Requests requests,
@@ -54,7 +56,8 @@ class RequestPages {
             InitiativeFrames frames,
             Initiatives initiatives,
             TeamAccess team,
-            Lists lists) {
+            Lists lists,
+            LiveDiagram diagrams) {
         this.requests = requests;
         this.types = types;
         this.views = views;
@@ -63,6 +66,7 @@ class RequestPages {
         this.initiatives = initiatives;
         this.team = team;
         this.lists = lists;
+        this.diagrams = diagrams;
     }
 
     @GetMapping("/initiatives/{id}/requests")
@@ -134,7 +138,10 @@ class RequestPages {
     String one(@PathVariable String id, Model model) {
         Request request = requests.visible(id);
         model.addAttribute("it", views.view(request));
-        model.addAttribute("progress", requests.follows(request) ? progress.of(request) : null);
+        if (requests.follows(request)) {
+            model.addAttribute("progress", progress.of(request));
+            model.addAttribute("diagram", diagrams.show(RequestDiagramPages.lifecycle(request), null));
+        }
         model.addAttribute(
                 "initiativeName", initiatives.get(request.initiative()).name());
         model.addAttribute("listed", team.readsConfidential(request.initiative()));

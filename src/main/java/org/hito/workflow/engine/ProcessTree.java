@@ -1,12 +1,14 @@
 package org.hito.workflow.engine;
 
 import java.sql.Timestamp;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.hito.workflow.engine.Processes.ProcessNode;
+import org.hito.workflow.engine.Processes.StepRun;
 import org.hito.workflow.engine.Processes.Visits;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -18,7 +20,7 @@ public class ProcessTree {
 
     private static final String PROCESSES =
             """
-            SELECT p.id, p.key, p.definition, d.version_, p.state, p.caller FROM engine_process p JOIN act_re_procdef d ON d.id_ = p.definition
+            SELECT p.id, p.key, p.definition, d.version_, p.state, p.caller, p.about FROM engine_process p JOIN act_re_procdef d ON d.id_ = p.definition
             """;
 
     private final JdbcClient jdbc;
@@ -87,12 +89,13 @@ public class ProcessTree {
                 row.definition,
                 row.definitionId,
                 row.version,
+                row.businessKey,
                 state(row.state),
                 call,
                 List.copyOf(own.active.keySet()),
                 List.copyOf(own.finished.keySet()),
                 Map.copyOf(own.visits),
-                List.copyOf(own.order),
+                List.copyOf(own.runs),
                 byParent.getOrDefault(row.id, List.of()).stream()
                         .map(it -> node(it, tokens, byParent))
                         .toList());
@@ -114,7 +117,8 @@ public class ProcessTree {
                         row.getString(3),
                         row.getInt(4),
                         row.getString(5),
-                        row.getString(6)))
+                        row.getString(6),
+                        row.getString(7)))
                 .list();
     }
 
@@ -130,11 +134,10 @@ public class ProcessTree {
                     Tokens own = tokens.computeIfAbsent(row.getString(1), key -> new Tokens());
                     String element = row.getString(2);
                     Timestamp left = row.getTimestamp(3);
-                    own.order.add(element);
-                    own.visits.merge(
-                            element,
-                            new Visits(row.getTimestamp(6).toInstant(), left == null ? null : left.toInstant()),
-                            Visits::and);
+                    Instant reached = row.getTimestamp(6).toInstant();
+                    Instant gone = left == null ? null : left.toInstant();
+                    own.runs.add(new StepRun(element, reached, gone, row.getInt(4) == CANCELLED, row.getString(5)));
+                    own.visits.merge(element, new Visits(reached, gone), Visits::and);
                     if (left == null) {
                         own.active.put(element, true);
                     } else if (row.getInt(4) != CANCELLED) {
@@ -151,13 +154,19 @@ public class ProcessTree {
     private static final int CANCELLED = 2;
 
     private record Row(
-            String id, String definition, String definitionId, int version, String state, @Nullable String parent) {}
+            String id,
+            String definition,
+            String definitionId,
+            int version,
+            String state,
+            @Nullable String parent,
+            @Nullable String businessKey) {}
 
     private static class Tokens {
         final Map<String, Boolean> active = new LinkedHashMap<>();
         final Map<String, Boolean> finished = new LinkedHashMap<>();
         final Map<String, Visits> visits = new HashMap<>();
-        final List<String> order = new ArrayList<>();
+        final List<StepRun> runs = new ArrayList<>();
         final Map<String, String> calls = new HashMap<>();
     }
 }

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,20 +64,31 @@ public interface Processes {
      * @param activeElements the ids of the elements that hold a token now
      * @param finishedElements the ids of the elements that were left
      * @param visits when each element was reached and left
-     * @param order every element that was reached, in order and with repetitions
+     * @param runs each time that an element was reached, in order
      */
     record ProcessNode(
             String id,
             String definition,
             String definitionId,
             int version,
+            @Nullable String businessKey,
             String state,
             @Nullable String callElement,
             List<String> activeElements,
             List<String> finishedElements,
             Map<String, Visits> visits,
-            List<String> order,
+            List<StepRun> runs,
             List<ProcessNode> children) {
+
+        /** Every element that was reached, in order and with repetitions. */
+        public List<String> order() {
+            return runs.stream().map(StepRun::element).toList();
+        }
+
+        /** This instance and all that it called, directly or not. */
+        public Stream<ProcessNode> withDescendants() {
+            return Stream.concat(Stream.of(this), children.stream().flatMap(ProcessNode::withDescendants));
+        }
 
         /**
          * Whether a token moved from one element to the next. The engine does not record flows, so a backward flow counts as
@@ -97,7 +109,7 @@ public interface Processes {
          */
         public boolean chose(String gateway, Collection<String> ways, String element) {
             boolean passed = false;
-            for (String entered : order) {
+            for (String entered : order()) {
                 if (passed && ways.contains(entered)) {
                     if (entered.equals(element)) {
                         return true;
@@ -109,6 +121,15 @@ public interface Processes {
             return false;
         }
     }
+
+    /**
+     * One stay of a token at an element.
+     *
+     * @param left null while the token is there
+     * @param called the id of the process instance that it called, or null
+     */
+    record StepRun(
+            String element, Instant reached, @Nullable Instant left, boolean cancelled, @Nullable String called) {}
 
     /** @param firstLeft null if the element has never been left */
     record Visits(Instant lastEntered, @Nullable Instant firstLeft) {

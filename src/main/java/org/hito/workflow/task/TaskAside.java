@@ -16,7 +16,18 @@ public interface TaskAside {
     /** @param path the link target, or null */
     record Line(String text, @Nullable String note, @Nullable String path) {}
 
+    /**
+     * What a module shows above a task's form, in place of a read-only field that says the same as text.
+     *
+     * @param template has a fragment {@code briefing} with the content as its parameter
+     */
+    record Briefing(String template, Object content, String replacedField) {}
+
     List<Section> beside(TaskFacts task);
+
+    default Optional<Briefing> briefing(TaskFacts task) {
+        return Optional.empty();
+    }
 
     /** What the user needs to do the task, such as the number to call. The page shows it above the form. */
     default List<Line> essentials(TaskFacts task) {

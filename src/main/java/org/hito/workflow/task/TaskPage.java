@@ -54,7 +54,8 @@ public class TaskPage {
             @Nullable String obstacle,
             @Nullable Instant reviewedUpTo,
             @Nullable LocalDate target,
-            @Nullable String phasePage) {}
+            @Nullable String phasePage,
+            TaskAside.@Nullable Briefing briefing) {}
 
     /** The task's state for the current user, who can work on it if it is FREE or MINE. */
     public enum State {
@@ -135,9 +136,10 @@ public class TaskPage {
         List<TaskAside> visible = guest ? List.of() : asides;
         Optional<UUID> creating = Optional.ofNullable(row.initiative()).filter(it -> row.createsInitiative() && !guest);
         Optional<StepOwners.Owner> owner = creating.map(it -> owners.byForm(it).get(row.form()));
+        State state = state(row);
         return new TaskDetails(
                 myTasks.view(id),
-                state(row),
+                state,
                 owner.filter(it -> row.assignee() == null)
                         .map(it -> List.of(it.name()))
                         .orElseGet(() -> holders(row)),
@@ -175,7 +177,12 @@ public class TaskPage {
                         .orElse(null),
                 context.reviewedUpTo(row).orElse(null),
                 owner.map(StepOwners.Owner::target).orElse(null),
-                creating.map(it -> "/initiatives/" + it).orElse(null));
+                creating.map(it -> "/initiatives/" + it).orElse(null),
+                visible.stream()
+                        .filter(it -> state.workable())
+                        .flatMap(it -> it.briefing(row.facts()).stream())
+                        .findFirst()
+                        .orElse(null));
     }
 
     private List<Models.Next> next(TaskRow row) {

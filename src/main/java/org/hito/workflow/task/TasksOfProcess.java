@@ -51,6 +51,22 @@ public class TasksOfProcess {
                 .list();
     }
 
+    /** Somebody who completed a task at an element. */
+    public record Performer(String processInstance, String element, UUID person) {}
+
+    /** Who did the tasks of these processes, in the order in which they first did. Ballots and opinions are left out. */
+    public List<Performer> performers(Collection<String> processInstances) {
+        return jdbc.sql(
+                        """
+                        SELECT process_instance, element, done_by AS person FROM inbox_task
+                        WHERE process_instance = ANY (?) AND state = 'DONE' AND done_by IS NOT NULL AND seat IS NULL
+                        GROUP BY 1, 2, 3 ORDER BY min(done_at), 3
+                        """)
+                .param(processInstances.toArray(String[]::new))
+                .query(Rows.of(Performer.class))
+                .list();
+    }
+
     /** A task of a process instance, with its creation time. */
     public record TaskOf(String id, String processInstance, String element, Instant created) {}
 

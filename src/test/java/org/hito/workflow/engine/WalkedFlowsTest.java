@@ -58,6 +58,19 @@ class WalkedFlowsTest {
 
     private static ProcessNode node(Map<String, Visits> visits, List<String> order) {
         return new ProcessNode(
-                "1", "project-gating", "d", 1, "ACTIVE", null, List.of(), List.of(), visits, order, List.of());
+                "1",
+                "project-gating",
+                "d",
+                1,
+                "key",
+                "ACTIVE",
+                null,
+                List.of(),
+                List.of(),
+                visits,
+                order.stream()
+                        .map(it -> new Processes.StepRun(it, Instant.EPOCH, null, false, null))
+                        .toList(),
+                List.of());
     }
 }

@@ -14,6 +14,7 @@ import org.hito.audit.record.KnownDifferences;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
+import org.hito.platform.web.DurationFormatter;
 import org.hito.platform.web.ExpensiveExport;
 import org.hito.workflow.engine.StepTimes.StepDuration;
 import org.jspecify.annotations.Nullable;

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.assurance.search.DecisionSample;
 import org.hito.assurance.search.ExpenseSample;
+import org.hito.assurance.search.GateSample;
 import org.hito.assurance.search.SampleCriteria;
 import org.hito.assurance.search.SampleQuery;
 import org.hito.council.rule.Outcome;
@@ -34,11 +35,13 @@ class SamplePages {
     private final DecisionSample sample;
     private final CommunityCalendar calendar;
     private final ExpenseSample expenseSample;
+    private final GateSample gateSample;
 
-    SamplePages(DecisionSample sample, CommunityCalendar calendar, ExpenseSample expenseSample) {
+    SamplePages(DecisionSample sample, CommunityCalendar calendar, ExpenseSample expenseSample, GateSample gateSample) {
         this.sample = sample;
         this.calendar = calendar;
         this.expenseSample = expenseSample;
+        this.gateSample = gateSample;
     }
 
     @GetMapping("/audit/sample")
@@ -48,10 +51,10 @@ class SamplePages {
         model.addAttribute("asked", criteria);
         model.addAttribute("most", SampleCriteria.MAX_SIZE);
         if (!criteria.seed().isEmpty()) {
-            if (criteria.ofExpenses()) {
-                model.addAttribute("expenses", expenseSample.draw(criteria));
-            } else {
-                model.addAttribute("drawn", sample.draw(criteria));
+            switch (criteria.subject()) {
+                case DECISIONS -> model.addAttribute("drawn", sample.draw(criteria));
+                case GATES -> model.addAttribute("gates", gateSample.draw(criteria));
+                case EXPENSES -> model.addAttribute("expenses", expenseSample.draw(criteria));
             }
         }
         return "assurance/audit-sample";
@@ -67,7 +70,9 @@ class SamplePages {
             @RequestParam(required = false) @Nullable Integer size,
             @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate from,
             @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate to,
-            @Parameter(description = "With `expenses`, the response is that of `GET /api/audit/sample/expenses`")
+            @Parameter(
+                            description =
+                                    "With `expenses` or `gates`, the response is that of `GET /api/audit/sample/expenses` or `GET /api/audit/sample/gates`")
                     @RequestParam(required = false)
                     @Nullable
                     String of) {

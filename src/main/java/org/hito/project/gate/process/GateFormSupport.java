@@ -85,7 +85,7 @@ class GateFormSupport {
     }
 
     /** Returns the reason why no money may be released now, if any. */
-    private Optional<String> releaseBlockedReason(TaskFacts task) {
+    Optional<String> releaseBlockedReason(TaskFacts task) {
         return decideGate
                 .toRelease(projects.get(ProjectKey.of(task)))
                 .denial()

@@ -2,8 +2,10 @@ package org.hito.project.gate.process;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.hito.project.assessment.GateDecisions;
+import org.hito.project.decision.GateBriefs;
 import org.hito.project.document.ProjectTexts;
 import org.hito.project.register.GateDeciders;
 import org.hito.project.register.GateRule;
@@ -17,7 +19,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Supplies the side panel of a project's task pages: a link to the project and its earlier gate decisions. */
+/** Adds to a project's task pages: a link to the project, its earlier gate decisions and, at a gate, the facts and ratings. */
 @Component
 class ProjectAside implements TaskAside {
 
@@ -30,18 +32,24 @@ class ProjectAside implements TaskAside {
     private final GateDeciders deciders;
     private final ProjectTexts projectTexts;
     private final MessageSource messages;
+    private final GateBriefs briefs;
+    private final GateFormSupport formSupport;
 
     ProjectAside(
             Projects projects,
             GateDecisions decisions,
             GateDeciders deciders,
             ProjectTexts projectTexts,
-            MessageSource messages) {
+            MessageSource messages,
+            GateBriefs briefs,
+            GateFormSupport formSupport) {
         this.projects = projects;
         this.decisions = decisions;
         this.deciders = deciders;
         this.projectTexts = projectTexts;
         this.messages = messages;
+        this.briefs = briefs;
+        this.formSupport = formSupport;
     }
 
     @Override
@@ -67,6 +75,25 @@ class ProjectAside implements TaskAside {
         }
         return List.of(
                 new Section(text("project.name"), true, about), new Section(text("project.decisions"), true, decided));
+    }
+
+    @Override
+    public Optional<Briefing> briefing(TaskFacts task) {
+        return isDecision(task)
+                ? Optional.of(
+                        new Briefing("project/gate", briefs.pending(projects.get(ProjectKey.of(task))), "findings"))
+                : Optional.empty();
+    }
+
+    @Override
+    public List<String> warnings(TaskFacts task) {
+        return isDecision(task)
+                ? formSupport.releaseBlockedReason(task).stream().toList()
+                : List.of();
+    }
+
+    private static boolean isDecision(TaskFacts task) {
+        return task.process().equals(ProjectModels.GATE) && DECISIONS.contains(task.element());
     }
 
     private String text(String key) {

@@ -1,5 +1,6 @@
 package org.hito.project.register.web;
 
+import org.hito.identity.Role;
 import org.hito.initiative.InitiativeSection;
 import org.hito.initiative.SectionPage;
 import org.hito.initiative.SectionPage.Reader;
@@ -16,6 +17,12 @@ class ProjectMenu {
     MenuEntry projectsMenuEntry() {
         return MenuEntry.of(MenuSection.PROJECTS, 10, "MenuSection.PROJECTS", "/projects")
                 .including("/groups");
+    }
+
+    @Bean
+    MenuEntry gateDecisionsMenuEntry() {
+        return MenuEntry.of(MenuSection.PROJECTS, 20, "export.list.gate-decisions", "/gate-decisions")
+                .onlyFor(Role.AUDITOR, Role.DIRECTOR, Role.PROFESSIONAL, Role.SECRETARY);
     }
 
     @Bean

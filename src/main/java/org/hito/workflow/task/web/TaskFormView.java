@@ -80,6 +80,9 @@ class TaskFormView {
         PreparedForm form = opened.form();
         ObjectNode shown = FormDataValidator.overlay(form.schema(), answers, form.initial());
         model.addAttribute("shown", task);
+        model.addAttribute(
+                "replacedField",
+                task.briefing() == null ? null : task.briefing().replacedField());
         model.addAttribute("formDraft", opened.secret() ? null : draft);
         model.addAttribute(
                 "form", browser.view(form, shown, errors, initiative(task), LocaleContextHolder.getLocale()));

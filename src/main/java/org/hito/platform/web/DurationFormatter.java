@@ -1,4 +1,4 @@
-package org.hito.assurance.analysis.web;
+package org.hito.platform.web;
 
 import java.time.Duration;
 import java.util.stream.Collectors;
@@ -9,8 +9,8 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /** Formats a duration in days, or in hours if it is short. */
-@Component("took")
-class DurationFormatter {
+@Component
+public class DurationFormatter {
 
     private static final long HOURS_UP_TO = 48;
 
@@ -26,7 +26,7 @@ class DurationFormatter {
     }
 
     /** The short form for diagrams: "12 d · 2 esperan". */
-    String diagramLabel(@Nullable Duration took, int waiting) {
+    public String diagramLabel(@Nullable Duration took, int waiting) {
         return Stream.of(
                         took == null ? "" : message("analysis.took.brief.", took),
                         waiting == 0 ? "" : message("analysis.took.brief.waiting", waiting))

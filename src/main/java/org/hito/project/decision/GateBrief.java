@@ -1,0 +1,19 @@
+package org.hito.project.decision;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.hito.project.document.GateFactTexts;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The facts from the records beside the team's ratings, in the user's language.
+ *
+ * @param facts empty for a decision from before Hito stored them
+ * @param ratings empty if the project had not reached the gate
+ */
+public record GateBrief(List<GateFactTexts.Fact> facts, List<GateFactTexts.Rating> ratings, @Nullable Integer score) {
+
+    public List<String> warnings() {
+        return ratings.stream().flatMap(it -> Stream.ofNullable(it.warning())).toList();
+    }
+}
