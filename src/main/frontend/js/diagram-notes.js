@@ -29,7 +29,9 @@ export function write(viewer, place) {
     notes.forEach((note, at) => {
       const element = registry.get(note.dataset.note);
       const step = getBBox(element);
-      const best = (element.waypoints && element.label ? flowSpots(element.label, sizes[at]) : spots(step, sizes[at]))
+      const around = element.waypoints && element.label ? flowSpots(element.label, sizes[at]) : spots(step, sizes[at]);
+      // A date beside a step's corner could be read as its neighbour's, so it stays above or below.
+      const best = (note.matches(".is-history") ? around.slice(0, 4) : around)
         .map((spot) => ({ ...spot, covers: covered(spot.box, [...taken, ...others]) + lines.filter((line) => touches(spot.box, line)).length }))
         .reduce((one, other) => (other.covers < one.covers ? other : one));
       others.push(best.box);

@@ -1,5 +1,5 @@
 import NavigatedViewer from "bpmn-js/lib/NavigatedViewer";
-import { loadFont, textRenderer } from "./diagram-font.js";
+import { keepWordsWhole, loadFont, textRenderer, withRoomFor } from "./diagram-font.js";
 import { write } from "./diagram-notes.js";
 
 const COLOURS = { defaultFillColor: "var(--surface)", defaultStrokeColor: "var(--ink-2)", defaultLabelColor: "var(--ink)" };
@@ -30,9 +30,14 @@ async function show(place) {
     if (!answer.ok) {
       throw new Error(String(answer.status));
     }
-    const viewer = new NavigatedViewer({ container, bpmnRenderer: COLOURS, textRenderer: textRenderer(container, isHistory(place) ? HISTORY_FONT_SIZE : undefined) });
+    const fontSize = isHistory(place) ? HISTORY_FONT_SIZE : null;
+    const viewer = new NavigatedViewer({ container, bpmnRenderer: COLOURS, textRenderer: textRenderer(container, fontSize) });
     await loadFont(container);
-    await viewer.importXML(await answer.text());
+    if (fontSize) {
+      keepWordsWhole(viewer, fontSize);
+    }
+    const xml = await answer.text();
+    await viewer.importXML(fontSize ? withRoomFor(fontSize, xml) : xml);
     wait.remove();
     mark(viewer, place);
     connect(viewer, place);
@@ -85,7 +90,7 @@ function connect(viewer, place) {
     if (registry.get(step.dataset.step)) {
       canvas.addMarker(step.dataset.step, "is-step");
       const { state } = step.closest("tr").dataset;
-      if (state === "BEFORE" || state === "CANCELLED") {
+      if (["DONE", "BEFORE", "CANCELLED"].includes(state)) {
         canvas.addMarker(step.dataset.step, `is-${state.toLowerCase()}`);
       }
     }

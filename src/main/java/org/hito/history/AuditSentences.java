@@ -101,6 +101,8 @@ class AuditSentences {
 
     /** Events that have another sentence, {@code trail.<event>.<field>}, for when this field has a value. */
     private static final Map<String, String> VARIANTS = Map.of(
+            CouncilAuditEvents.ROUND_CLOSED,
+            "phoneVotes",
             ProjectAuditEvents.GATE_DECIDED,
             "warnings",
             SharedAuditEvents.INITIATIVE_EARLIER_MILESTONE_CORRECTED,

@@ -127,14 +127,17 @@ public class LiveDiagram {
         int depth = ancestry.size() - 1;
         ProcessNode node = ancestry.get(depth);
         List<Crumb> crumbs = navigation.crumbs(lifecycle, ancestry);
-        ProcessFacts facts = facts(lifecycle, node);
+        List<ProcessNode> rounds = withEarlierRounds(ancestry);
+        ProcessFacts facts = facts(lifecycle, rounds.size() > 1 ? ancestry.get(depth - 1) : node);
         return new DiagramView(
                 node,
                 crumbs.get(depth).name(),
                 navigation.modelName(node),
                 crumbs.subList(0, depth),
                 models.flowsWalked(node),
-                steps(node).map(it -> line(lifecycle, node, it, facts)).toList(),
+                steps(node)
+                        .map(it -> line(lifecycle, lastAt(it, rounds), it, facts))
+                        .toList(),
                 process == null ? navigation.others(lifecycle) : List.of());
     }
 
@@ -156,6 +159,26 @@ public class LiveDiagram {
                         .toList());
     }
 
+    /** A phase that the council returned runs again with only its reopened steps. The others still count as done. */
+    private static List<ProcessNode> withEarlierRounds(List<ProcessNode> ancestry) {
+        ProcessNode node = ancestry.get(ancestry.size() - 1);
+        if (ancestry.size() == 1 || !node.definition().startsWith("phase-")) {
+            return List.of(node);
+        }
+        Stream<ProcessNode> earlier = ancestry.get(ancestry.size() - 2).children().stream()
+                .takeWhile(it -> !it.id().equals(node.id()))
+                .filter(it -> it.definition().equals(node.definition()));
+        return Stream.concat(earlier, Stream.of(node)).toList();
+    }
+
+    /** The latest round that reached the step, or else the latest round. */
+    private static ProcessNode lastAt(Models.Step step, List<ProcessNode> rounds) {
+        return rounds.stream()
+                .filter(it -> it.visits().containsKey(step.id()))
+                .reduce((earlier, later) -> later)
+                .orElse(rounds.get(rounds.size() - 1));
+    }
+
     private ProcessFacts facts(Lifecycle lifecycle, ProcessNode node) {
         return loader.load(node, lifecycle.project(), navigation.roots(lifecycle));
     }
@@ -164,7 +187,8 @@ public class LiveDiagram {
         return models.stepsOf(node.definitionId(), LocaleContextHolder.getLocale()).stream();
     }
 
-    private DiagramLine line(Lifecycle lifecycle, ProcessNode node, Models.Step step, ProcessFacts all) {
+    private DiagramLine line(Lifecycle lifecycle, ProcessNode node, Models.Step step, ProcessFacts loaded) {
+        ProcessFacts all = loaded.inside(node);
         StepFacts facts = all.at(step.id());
         boolean before = facts.runs().isEmpty()
                 && node.definition().equals(lifecycle.process())

@@ -12,7 +12,7 @@
             "document",
             "form",
             "history",
-            "history::diagram",
+            "history :: diagram",
             "identity",
             "initiative",
             "initiative :: document",

@@ -152,7 +152,7 @@ class RecordTamperingIT {
             project_flag | project | rule answer reason | answer IS NOT NULL
             project_assessment | assessment | finding at | number = (SELECT max(number) FROM project_assessment l WHERE l.project = t.project)
             project_contribution | project | contributor kind form amount description
-            project_decision | gate | gate outcome grounds released held_until item at decided_by rule number before_gate
+            project_decision | gate | gate outcome grounds released held_until item at decided_by rule number before_gate facts assessment
             project_part | budget | purpose label amount released_at
             project_spending | spending | amount spent_on concept payee purpose evidence recorded_by recorded_at
             project_sheet | dossier | content sha256 number body | item IS NOT NULL
@@ -431,6 +431,7 @@ class RecordTamperingIT {
             project_spending | contract_number = 'X-0' | contribution IS NULL | spending contractNumber
             project_spending | invoice_number = 'X-0' | contribution IS NULL | spending invoiceNumber
             project_spending | budget_line = 'X-0' | contribution IS NULL | spending budgetLine
+            project_decision | warnings = NULL | warnings IS NOT NULL | gate warnings
             initiative_milestone | round = round + 1 | NOT brought_in | milestone round
             project | ended_at = proposed_at | ended_at IS NULL AND NOT EXISTS (SELECT 1 FROM project_decision d WHERE d.project = t.id) | project endedAt
             publication_version | answers = '{}' | status <> 'PREPARED' | publication answersHash

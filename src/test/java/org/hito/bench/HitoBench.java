@@ -74,7 +74,7 @@ class HitoBench {
     @Order(1)
     @Timeout(value = 3, unit = TimeUnit.HOURS)
     void largeChamber() throws Exception {
-        assumeTrue(selected("slowest") || selected("people"));
+        assumeTrue(Stream.of("slowest", "people", "history").anyMatch(HitoBench::selected));
         Path data = copyOfDemonstration("large");
         try (Server server = Server.hito(data)) {
             new ImportedLedgers(server.port).add(ENTRIES_PER_COPY);
@@ -91,6 +91,9 @@ class HitoBench {
             Quiet.await(data);
             if (selected("slowest")) {
                 new SlowestPage(server).measure(RESULTS, GrowingPages.in(jdbc));
+            }
+            if (selected("history")) {
+                HistoryPages.measure(RESULTS, server);
             }
             if (selected("people")) {
                 Crowd.measure(RESULTS, server);

@@ -43,6 +43,11 @@ final class Pages {
         return overviews(person, "").get(0).path();
     }
 
+    /** Returns the path of an initiative in operation. */
+    static String operating(Person person) throws IOException, InterruptedException {
+        return overviews(person, "?status=OPERATING").get(0).path();
+    }
+
     /** All of them, because the page's work depends on the phase and on whether the council is voting. */
     static List<Page> overviewsInCreation(Person director) throws IOException, InterruptedException {
         return overviews(director, "?status=IN_CREATION");

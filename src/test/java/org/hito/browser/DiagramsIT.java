@@ -121,6 +121,36 @@ class DiagramsIT extends ReleaseTestBase {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"es", "en"})
+    void aHistoryOpensWholeAndReadableAndANoteOpensItsStep(String language) {
+        Stage stage = creation.registered();
+        Visitor.Screen screen = new Visitor.Screen(language, ColorScheme.LIGHT, 1366, true);
+        try (Visitor director =
+                Visitor.withSession(port, screen, as.cookie(stage.director()).getValue())) {
+            Page page = director.open("/initiatives/" + stage.initiative() + "/diagram").page;
+            page.waitForFunction("document.querySelector('.diagram').style.getPropertyValue('--diagram-height')");
+            String xml = models.xml("initiative-lifecycle", Locale.forLanguageTag(language))
+                    .orElseThrow();
+
+            assertThat(page.locator(".diagram-cropped").isHidden()).isTrue();
+            assertThat(
+                            (Boolean)
+                                    page.locator(".djs-label")
+                                            .evaluateAll(
+                                                    "all => all.every(it => parseFloat(it.style.fontSize) * it.getScreenCTM().a >= 10.9 || it.getScreenCTM().b)"))
+                    .as("11 px")
+                    .isTrue();
+            assertThat(page.locator(".djs-label tspan").allTextContents())
+                    .isNotEmpty()
+                    .allSatisfy(
+                            line -> assertThat(xml).containsPattern("[\" ]" + Pattern.quote(line.strip()) + "[\" ]"));
+            page.click(".djs-overlay [data-note=CallActivity_Mobilisation]");
+            page.waitForSelector("#step-panel .step-act");
+            director.assertNoPageProblems();
+        }
+    }
+
     private Visitor director(Stage stage, ColorScheme theme) {
         return Visitor.withSession(
                 port,

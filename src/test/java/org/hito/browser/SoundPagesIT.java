@@ -322,7 +322,8 @@ class SoundPagesIT {
         see(pages, "admin", "/people/" + id("SELECT id::text FROM person WHERE username = 'chair'") + "/erasure");
         see(pages, "auditor", "/retention");
         String operating = "/initiatives/" + id("SELECT id::text FROM initiative WHERE status = 'OPERATING' AND demo");
-        for (String tab : List.of("", "/dossier", "/dossier/print", "/actors", "/council", "/history", "/diagram")) {
+        for (String tab :
+                List.of("", "/dossier", "/dossier/print", "/actors", "/council", "/story", "/history", "/diagram")) {
             see(pages, "auditor", operating + tab);
         }
         see(pages, "auditor", operating + "/map", operating + "/map?view=SHOULD_BE&component=3");
@@ -394,6 +395,8 @@ class SoundPagesIT {
                 "/audit/times/cases?model=council-approval",
                 "/findings",
                 "/findings/new",
+                "/gate-decisions",
+                "/audit/sample?of=gates&seed=1",
                 "/audit/proof",
                 "/audit/bodies/" + id("SELECT id::text FROM council_body LIMIT 1"),
                 "/audit/verification");

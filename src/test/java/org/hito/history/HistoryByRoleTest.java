@@ -127,8 +127,12 @@ class HistoryByRoleTest {
         Stage stage = fixture.registered();
         fixture.completeAllSteps(stage);
         int members = members(stage).size();
-        String page = page(200, stage.director(), "/initiatives/" + stage.initiative() + "/history");
+        String history = "/initiatives/" + stage.initiative() + "/history";
+        String page = page(200, stage.director(), history + "?routine=true");
 
+        assertThat(page(200, stage.director(), history))
+                .doesNotContain("para " + members + " miembros")
+                .contains("routine=true");
         assertThat(page.split("para " + members + " miembros", -1)).hasSize(2);
         assertThat(page.split("n\\.º \\d+", -1)).hasSize(members);
         assertThat(summaries(stage, stage.director()).stream()
@@ -297,14 +301,15 @@ class HistoryByRoleTest {
         UUID adviser = fixture.adviser(stage);
         String path = "/initiatives/" + stage.initiative();
         page(200, adviser, path);
-        for (String part : List.of("/history", "/history/1", "/history.csv", "/history.json")) {
+        for (String part : List.of("/story", "/history", "/history/1", "/history.csv", "/history.json")) {
             page(403, adviser, path + part);
             page(404, fixture.person("stranger", null), path + part);
             page(404, fixture.person("admin", "ADMINISTRATOR"), path + part);
         }
         api(403, adviser, get("/api" + path + "/history"), null);
+        api(403, adviser, get("/api" + path + "/story"), null);
         assertThat(page(200, adviser, path))
-                .doesNotContain(path + "/history", path + "/council")
+                .doesNotContain(path + "/story", path + "/history", path + "/council")
                 .contains(path + "/dossier");
     }
 

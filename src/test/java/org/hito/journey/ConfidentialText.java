@@ -34,7 +34,7 @@ final class ConfidentialText {
     private static final Pattern AMOUNTS = Pattern.compile("(?<![\\w.-])7[.,]?654[.,]?3\\d\\d(?![\\w-])");
 
     private static final Pattern MONEY = Pattern.compile(
-            "(/api)?/((projects|contributions|actors)/[^?]*|initiatives/[^/?]+(/(funding|status|actors|history))?)");
+            "(/api)?/((projects|contributions|actors)/[^?]*|initiatives/[^/?]+(/(funding|status|actors|history|story|diagram))?)");
 
     private final Map<String, Map<String, Set<String>>> marksByUser = new ConcurrentHashMap<>();
     private final Set<String> paths = new TreeSet<>();
@@ -59,6 +59,7 @@ final class ConfidentialText {
         paths.addAll(List.of(
                 "/api/audit/events.ocel.json?initiative=" + initiative,
                 "/charges?status=",
+                "/gate-decisions?export=xlsx",
                 "/initiatives/" + initiative + "/drill?institution=" + MarkedProjects.DEBTOR,
                 "/api/initiatives/" + initiative + "/drill?institution=" + MarkedProjects.DEBTOR,
                 "/initiatives/" + initiative + "/funding?export=xlsx",
@@ -66,8 +67,20 @@ final class ConfidentialText {
                 "/api/search?q=" + MarkedProjects.DEBTOR,
                 "/search?q=" + MarkedRecords.MARK,
                 "/api/search?q=" + MarkedRecords.MARK));
-        projects.forEach(
-                it -> paths.addAll(List.of("/projects/" + it + "/sheets/1", "/api/projects/" + it + "/sheets/1")));
+        jdbc.queryForList(
+                        """
+                        SELECT '/projects/' || r.about || '/diagram/' || s.process || '/steps/' || s.element
+                        FROM engine_process r JOIN engine_process p ON p.root = r.id JOIN engine_step s ON s.process = p.id
+                        WHERE r.about = ANY (?) AND r.caller IS NULL AND s.type IN ('userTask', 'callActivity')
+                        """,
+                        String.class,
+                        (Object) projects.toArray(String[]::new))
+                .forEach(paths::add);
+        projects.forEach(it -> paths.addAll(List.of(
+                "/projects/" + it + "/gates/4",
+                "/api/gate-decisions?project=" + it,
+                "/projects/" + it + "/sheets/1",
+                "/api/projects/" + it + "/sheets/1")));
         // a moment after everything was marked, so that the past has all of it
         pastPaths = paths.stream()
                 .filter(it -> MONEY.matcher(it).matches() && asOf.isAsOf(it))

@@ -61,8 +61,8 @@ class EveryPageIT {
     private static final Pattern MISSING_TEXT = Pattern.compile("\\?\\?[\\w.-]+_e[sn]\\w*\\?\\?");
 
     private static final Pattern ABOUT_AN_INITIATIVE = Pattern.compile(
-            "/initiatives/[0-9a-f-]{36}(/(dossier|dossier\\.pdf|actors|funding|services|projects|council|history|diagram))?"
-                    + "|/api/initiatives/[0-9a-f-]{36}(/(dossier|dossier\\.pdf|actors|funding|history|processes))?");
+            "/initiatives/[0-9a-f-]{36}(/(dossier|dossier\\.pdf|actors|funding|services|projects|council|history|diagram|story))?"
+                    + "|/api/initiatives/[0-9a-f-]{36}(/(dossier|dossier\\.pdf|actors|funding|history|processes|story))?");
 
     @LocalServerPort
     int port;

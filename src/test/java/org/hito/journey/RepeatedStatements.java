@@ -84,6 +84,7 @@ final class RepeatedStatements {
                 // the entry did not exist on that day
                 "/history/" + lastEntry + "?at=" + TestClock.today().minusYears(1),
                 "/diagram",
+                "/story",
                 "/results",
                 "/years");
         Stream<String> others = Stream.of(
@@ -95,6 +96,7 @@ final class RepeatedStatements {
                 "/initiatives",
                 "/actors",
                 "/decisions",
+                "/gate-decisions",
                 "/conditions",
                 "/minutes",
                 "/audit",

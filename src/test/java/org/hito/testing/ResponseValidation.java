@@ -45,11 +45,17 @@ class ResponseValidation extends OncePerRequestFilter {
         // A replay has lost fields after an erasure, and the first response was validated.
         boolean replayed = response.containsHeader(Idempotency.REPLAYED);
         if (!errorPending && !replayed && !request.isAsyncStarted()) {
-            String path =
-                    request.getRequestURI().substring(request.getContextPath().length());
+            String path = documentedPath(request);
             VIOLATIONS.addAll(CONTRACT.violations(new ApiContract.Response(
                     request.getMethod(), path, response.getStatus(), response.getContentType(), copied.body())));
         }
+    }
+
+    /** A sample's subject can be given as a parameter, and its response is then that of the subject's own path. */
+    private static String documentedPath(HttpServletRequest request) {
+        String path = request.getRequestURI().substring(request.getContextPath().length());
+        String subject = path.equals("/api/audit/sample") ? request.getParameter("of") : null;
+        return "gates".equals(subject) || "expenses".equals(subject) ? path + "/" + subject : path;
     }
 
     /** Fails the test that received an invalid response. The filter cannot, because it may run on a server thread. */

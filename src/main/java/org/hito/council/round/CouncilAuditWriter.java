@@ -232,7 +232,12 @@ public class CouncilAuditWriter {
     private static AuditEntry withRecordedVotes(AuditEntry entry, Round round) {
         AuditEntry flagged = round.dependenceOn(it -> it.votedBy(Ballot.Way.PHONE)) == Dependence.NONE
                 ? entry
-                : entry.with("onlyByPhoneVotes", true);
+                : entry.with("onlyByPhoneVotes", true)
+                        .with(
+                                "phoneVotes",
+                                round.roll().stream()
+                                        .filter(it -> it.votedBy(Ballot.Way.PHONE))
+                                        .count());
         Dispute dispute = round.dispute();
         return dispute == null
                 ? flagged

@@ -2,10 +2,10 @@ package org.hito.dashboard.web;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.assurance.overview.AuditorOverview;
 import org.hito.dashboard.Achievements;
 import org.hito.dashboard.StartPage;
 import org.hito.history.web.AuditPages;
+import org.hito.history.web.AuditorHome;
 import org.hito.history.web.HistoryLine;
 import org.hito.identity.ForgottenPassword;
 import org.hito.identity.Role;
@@ -28,7 +28,7 @@ class HomePage {
     private final ForgottenPassword forgottenPassword;
     private final Achievements achievements;
     private final RecentResults results;
-    private final AuditorOverview auditorOverview;
+    private final AuditorHome auditorHome;
 
     HomePage(
             StartPage start,
@@ -37,14 +37,14 @@ class HomePage {
             ForgottenPassword forgottenPassword,
             Achievements achievements,
             RecentResults results,
-            AuditorOverview auditorOverview) {
+            AuditorHome auditorHome) {
         this.start = start;
         this.rows = rows;
         this.setupChecklist = setupChecklist;
         this.forgottenPassword = forgottenPassword;
         this.achievements = achievements;
         this.results = results;
-        this.auditorOverview = auditorOverview;
+        this.auditorHome = auditorHome;
     }
 
     @GetMapping("/")
@@ -67,7 +67,7 @@ class HomePage {
                         .filter(it -> !isShownInSummary(it, summary.lines()))
                         .toList());
         if (content.audit() != null) {
-            model.addAttribute("auditWork", auditorOverview.read());
+            auditorHome.addTo(model);
             model.addAttribute(
                     "entries",
                     content.audit().entries().stream()

@@ -11,7 +11,6 @@ import org.hito.document.Documents;
 import org.hito.finance.ledger.Spending;
 import org.hito.finance.ledger.Spendings;
 import org.hito.history.InitiativeHistory;
-import org.hito.history.LiveDiagram;
 import org.hito.history.ProjectHistory;
 import org.hito.history.web.HistoryLineGrouper;
 import org.hito.initiative.TeamAccess;
@@ -30,13 +29,11 @@ import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
 /**
- * The pages of a project: its overview (next stage review, next steps, money and decisions), its history and its
- * process diagrams.
+ * The pages of a project: its overview (next stage review, next steps, money and decisions) and its history.
  */
 @Controller
 @RequestMapping("/projects/{id}")
@@ -52,7 +49,6 @@ class ProjectPage {
     private final NextSteps nextSteps;
     private final ProjectHistory history;
     private final HistoryLineGrouper historyLineGrouper;
-    private final LiveDiagram diagrams;
     private final TeamAccess team;
     private final GateRegister gates;
 
@@ -65,7 +61,6 @@ class ProjectPage {
             NextSteps nextSteps,
             ProjectHistory history,
             HistoryLineGrouper historyLineGrouper,
-            LiveDiagram diagrams,
             TeamAccess team,
             GateRegister gates) {
         this.read = read;
@@ -76,7 +71,6 @@ class ProjectPage {
         this.nextSteps = nextSteps;
         this.history = history;
         this.historyLineGrouper = historyLineGrouper;
-        this.diagrams = diagrams;
         this.team = team;
         this.gates = gates;
     }
@@ -114,29 +108,6 @@ class ProjectPage {
         model.addAttribute("lines", historyLineGrouper.lines(page.items(), it -> path + it.seq()));
         model.addAttribute("next", page.next());
         return "dashboard/project-history";
-    }
-
-    @GetMapping({"/diagram", "/diagram/{process}"})
-    String diagram(@PathVariable String id, @PathVariable(required = false) @Nullable String process, Model model) {
-        Project project = visible(id);
-        addProjectToModel(project, model);
-        model.addAttribute("shown", diagrams.show(diagrams.of(project), process));
-        return "dashboard/project-diagram";
-    }
-
-    /** Renders the panel beside the diagram, or a full page if JavaScript is off. */
-    @GetMapping("/diagram/{process}/steps/{element}")
-    String step(
-            @PathVariable String id,
-            @PathVariable String process,
-            @PathVariable String element,
-            @RequestHeader(name = "HX-Request", required = false) @Nullable String fragment,
-            Model model) {
-        Project project = visible(id);
-        addProjectToModel(project, model);
-        model.addAttribute("back", "/projects/" + project.id() + "/diagram/" + process);
-        model.addAttribute("step", diagrams.step(diagrams.of(project), process, element));
-        return fragment == null ? "dashboard/step" : "dashboard/step :: panel(step=${step}, level=2)";
     }
 
     /** Returns the names of the expenses' evidence files, by id. */

@@ -39,6 +39,11 @@ public final class ProcessFacts {
                 runs.isEmpty() ? List.of() : decisions.at(node, element));
     }
 
+    /** The same for a process that this one called, directly or not. */
+    public ProcessFacts inside(ProcessNode called) {
+        return new ProcessFacts(called, decisions, performers, names);
+    }
+
     /** The processes that a step called, oldest first. */
     public List<ProcessNode> calledAt(String element) {
         return node.children().stream()

@@ -6,10 +6,13 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Function;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.ContributionStatus;
 import org.hito.organisation.register.ActorKind;
+import org.hito.project.money.ProjectFunding;
 import org.hito.project.register.AuthorRole;
 import org.hito.project.register.BudgetPart;
 import org.hito.project.register.Deliverable;
@@ -98,6 +101,25 @@ public record ProjectView(
     /** Returns the names of the gate deciders. On a sheet, and once the project has ended, returns the director's name. */
     public List<String> deciders() {
         return decider == null ? List.of(director) : decider.people();
+    }
+
+    /** What the listed contributions pledge in pesos. */
+    public BigDecimal pledgedTotal() {
+        return total(ProjectContribution::amount);
+    }
+
+    /** What has been received of them, in pesos. */
+    public BigDecimal receivedTotal() {
+        return total(ProjectContribution::received);
+    }
+
+    /** Sheets of earlier releases lack some fields. */
+    private BigDecimal total(Function<ProjectContribution, BigDecimal> amount) {
+        return contributions.stream()
+                .filter(it -> ProjectFunding.CURRENCY.equals(it.currency()))
+                .map(amount)
+                .filter(Objects::nonNull)
+                .reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
     /** @param members display names */

@@ -1,0 +1,264 @@
+package org.hito.journey;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.hito.audit.AuditStream;
+import org.hito.platform.Sha256;
+import org.hito.testing.Answer;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
+import org.hito.testing.TestPostgres;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A gate shows and stores the facts from the records, and its decision is listed for those who read the project's work. */
+@AtDepth(Depth.CI)
+class GateFactsTest extends ProjectJourney {
+
+    private static final Map<String, JsonNode> RATED_HIGH = Stream.of(
+                    "fundingSecured", "schedule", "quality", "budgetControl", "resultsReached")
+            .collect(Collectors.toMap(it -> it, it -> of("HIGH")));
+
+    @Autowired
+    JdbcTemplate jdbc;
+
+    @Value("${spring.datasource.url}")
+    String url;
+
+    @Test
+    void aProjectWithPerfectRatingsAndPoorRecordsPassesWithWarnings() {
+        String id = propose(Map.of("executionEstimate", of(60_000_000), "baseline", of(0), "target", of(10)));
+        formulate(id);
+
+        String task = tasks("director", id).get(0).path("id").asString();
+        assertThat(page("director", "/tasks/" + task))
+                .contains(
+                        project(id).path("summary").asString(),
+                        "¿Se financia la ejecución del proyecto?",
+                        "libera 60.000.000 pesos")
+                .containsSubsequence(
+                        "Aportes comprometidos",
+                        "1 COP",
+                        "Financiación asegurada",
+                        "no llegan a la mitad del presupuesto")
+                .containsOnlyOnce("Lo que dicen los registros");
+        assertThat(client.get("director", "/api/tasks/" + task + "/form")
+                        .must(200)
+                        .body()
+                        .at("/data/findings")
+                        .asString())
+                .contains("Aportes comprometidos: 1 COP", "Advertencia: La financiación");
+        next(id, "decide-gate");
+        spendOfProject(id, 500, "Laboratorio").must(201);
+        next(id, "report-progress", with(Map.of("status", of("DROPPED"), "deviation", of("No se hizo"))));
+        next(id, "decide-gate");
+        next(id, "report-results", with(Map.of("measured", of(0))));
+        next(id, "decide-gate");
+
+        List<JsonNode> decided = decisions("auditor", id);
+        assertThat(decided).extracting(it -> it.path("gate").asString()).containsExactly("G4", "G3", "G2", "G1", "G0");
+        assertThat(decided)
+                .extracting(it -> String.join(" ", it.path("warnings").findValuesAsString("code")))
+                .containsExactly("RESULTS_REACHED", "SCHEDULE QUALITY BUDGET_CONTROL", "FUNDING_SECURED", "", "");
+        assertThat(decided.get(1).path("score").asInt()).isEqualTo(100);
+        assertThat(decided.get(1).at("/facts/unfunded").asInt()).isEqualTo(500);
+        assertThat(decided.get(2).path("released").asInt()).isEqualTo(60_000_000);
+        assertThat(decided.get(2).at("/facts/spent").asInt())
+                .as("as it was at G2")
+                .isZero();
+        assertThat(decided.get(0).at("/facts/pledged").asInt())
+                .as("before the project's end released it")
+                .isOne();
+        assertThat(page("auditor", "/projects/" + id))
+                .contains("hay gastos que ningún ingreso cubre", "/projects/" + id + "/gates/3");
+        assertThat(page("auditor", "/projects/" + id + "/gates/4"))
+                .contains("0 de 1 entregado, 1 descartado", "100 de 100");
+        assertThat(client.get("auditor", "/api/audit/clues?clue=GATE_WARNING&limit=200")
+                        .must(200)
+                        .body()
+                        .path("items")
+                        .valueStream()
+                        .filter(it -> it.at("/entry/data/project").asString().equals(id))
+                        .map(it -> it.at("/entry/data/gate").asString()))
+                .containsExactlyInAnyOrder("G2", "G3", "G4");
+        assertRecordsMatchAuditLog();
+    }
+
+    @Test
+    void aCouncilReadsNeitherTheFactsNorTheWarningsOfAProjectThatItFunded() {
+        String id = propose(MACRO);
+        formulate(id);
+        vote(id, "APPROVE");
+
+        JsonNode funded = decisions("director", id).get(0);
+        assertThat(funded.path("warnings")).hasSize(1);
+        assertThat(funded.path("round").asString()).isEqualTo(player.newestRound(initiative));
+        assertThat(decisions("council1", id)).isEmpty();
+        assertThat(decisions("admin", id)).isEmpty();
+        assertThat(page("council1", "/projects/" + id + "/sheets/1")).contains("1 COP comprometidos y 0 COP recibidos");
+        assertThat(List.of(
+                        "/projects/" + id,
+                        "/projects/" + id + "/diagram",
+                        "/initiatives/" + initiative + "/history",
+                        "/initiatives/" + initiative + "/story"))
+                .allSatisfy(path -> assertThat(page("council1", path))
+                        .doesNotContain("se calificó", "contradecían", "advertencia", id + "/gates/"));
+        open(403, "council1", "/projects/" + id + "/gates/3");
+        open(404, "admin", "/projects/" + id + "/gates/3");
+        open(404, "director", "/projects/" + id + "/gates/9");
+    }
+
+    @Test
+    void theDiagramTellsEachDecisionOfAProjectAlsoAfterItWasReopened() {
+        String id = propose(Map.of());
+        next(id, "decide-gate", Map.of("decision", of("HOLD")));
+        next(id, "resume-project");
+        next(id, "decide-gate");
+        String diagram = "/projects/" + id + "/diagram";
+        String first = client.get("director", "/api/projects/" + id + "/processes")
+                .must(200)
+                .body()
+                .path("id")
+                .asString();
+        assertThat(page("director", diagram))
+                .containsSubsequence("data-note=\"CallActivity_Idea\"", "Aprobado", "2 rondas");
+
+        client.post("director", "/api/projects/" + id + "/cancel", Map.of("grounds", "Ya no hace falta"))
+                .must(200);
+        assertThat(page("director", diagram)).contains("data-state=\"CANCELLED\"");
+        assertThat(decisions("director", id).get(0).path("score").isNull())
+                .as("a cancellation has no score")
+                .isTrue();
+        reopen("director", id).must(200);
+
+        assertThat(page("director", diagram)).contains("Recorridos anteriores", diagram + "/" + first);
+        assertThat(page("director", diagram + "/" + first + "/steps/CallActivity_Idea"))
+                .containsSubsequence("En espera", id + "/gates/1", "Aprobado", id + "/gates/2");
+    }
+
+    @Test
+    void aSampleSortsByTheHashOfSeedProjectAndNumber() {
+        String id = propose(Map.of());
+        next(id, "decide-gate");
+        String sample = "/api/audit/sample/gates?seed=acta&from=2000-01-01&to=" + today();
+        List<String> all = new ArrayList<>();
+        for (String after = ""; after != null; ) {
+            JsonNode page = client.get("auditor", "/api/gate-decisions?limit=200" + after)
+                    .must(200)
+                    .body();
+            page.path("items").forEach(it -> all.add(key(it)));
+            after = page.path("next").isString() ? "&after=" + page.path("next").asString() : null;
+        }
+
+        JsonNode drawn = client.get("auditor", sample + "&size=5").must(200).body();
+
+        assertThat(drawn.path("among").asInt()).isEqualTo(all.size());
+        assertThat(drawn.path("items").valueStream().map(GateFactsTest::key))
+                .containsExactlyElementsOf(all.stream()
+                        .sorted(Comparator.comparing(it -> Sha256.hex("acta:" + it)))
+                        .limit(5)
+                        .toList());
+        client.get("director", sample).must(403);
+        String byParameter = sample.replace("/gates?", "?of=gates&size=5&");
+        assertThat(JsonMapper.shared()
+                        .readTree(Answer.of(
+                                pages,
+                                200,
+                                MockMvcRequestBuilders.get(byParameter).with(as.person("auditor")))))
+                .isEqualTo(drawn);
+        client.get("auditor", byParameter.replace("sample?", "sample.zip?")).must(400);
+    }
+
+    @Test
+    void aDecisionWithoutReadableFactsSaysSoAndKeepsItsScore() throws SQLException {
+        String id = propose(Map.of());
+        next(id, "decide-gate");
+        int score = decisions("director", id).get(0).path("score").asInt();
+        Map<String, Object> stored =
+                jdbc.queryForMap("SELECT facts, assessment FROM project_decision WHERE project = ?::uuid", id);
+        try {
+            for (String facts : Arrays.asList(null, "{")) {
+                store(id, facts, null);
+                JsonNode earlier = decisions("director", id).get(0);
+
+                assertThat(earlier.path("facts").isNull()).isTrue();
+                assertThat(earlier.path("score").asInt()).isPositive().isEqualTo(score);
+                assertThat(page("director", "/projects/" + id + "/gates/1")).contains("no tiene datos guardados");
+                assertThat(recordCheck.in(Set.of(AuditStream.initiative(UUID.fromString(initiative))), Set.of("gate")))
+                        .isNotEmpty();
+            }
+        } finally {
+            store(id, stored.get("facts"), stored.get("assessment"));
+        }
+        assertRecordsMatchAuditLog();
+    }
+
+    private void store(String project, Object facts, Object assessment) throws SQLException {
+        try (Connection connection = TestPostgres.asSuperuser(url)) {
+            JdbcClient owner = JdbcClient.create(new SingleConnectionDataSource(connection, true));
+            owner.sql("SET session_replication_role = replica").update();
+            owner.sql("UPDATE project_decision SET facts = ?, assessment = ? WHERE project = ?::uuid")
+                    .param(facts)
+                    .param(assessment)
+                    .param(project)
+                    .update();
+        }
+    }
+
+    /** Takes the project to its funding gate with the smallest pledge, one peso, and lets the advisers answer. */
+    private void formulate(String id) {
+        next(id, "decide-gate");
+        next(id, "screen-project");
+        next(id, "decide-gate");
+        next(id, "formulate-project", RATED_HIGH);
+        IntStream.rangeClosed(1, 9).mapToObj(it -> "advisor" + it).forEach(adviser -> tasks(adviser, id)
+                .forEach(task -> player.complete(adviser, initiative, task, Map.of())));
+    }
+
+    private static Map<String, JsonNode> with(Map<String, JsonNode> answers) {
+        Map<String, JsonNode> all = new HashMap<>(RATED_HIGH);
+        all.putAll(answers);
+        return all;
+    }
+
+    private List<JsonNode> decisions(String person, String project) {
+        return client.get(person, "/api/gate-decisions?project=" + project)
+                .must(200)
+                .body()
+                .path("items")
+                .valueStream()
+                .toList();
+    }
+
+    private void open(int status, String person, String path) {
+        Answer.of(
+                pages,
+                status,
+                MockMvcRequestBuilders.get(path).accept("text/html").with(as.visitor(person)));
+    }
+
+    private static String key(JsonNode decision) {
+        return decision.path("project").asString() + ":"
+                + decision.path("number").asInt();
+    }
+}
