@@ -16,4 +16,10 @@ public final class Excerpts {
         boolean splitsCharacter = Character.isLowSurrogate(text.charAt(end));
         return text.substring(0, splitsCharacter ? end - 1 : end).stripTrailing() + OMISSION;
     }
+
+    /** The same, but it does not end inside a word, unless the text is a single word. */
+    public static String wholeWordsWithin(String text, int maxLength) {
+        int space = text.lastIndexOf(' ', maxLength - OMISSION.length());
+        return text.length() <= maxLength || space <= 0 ? within(text, maxLength) : text.substring(0, space) + OMISSION;
+    }
 }

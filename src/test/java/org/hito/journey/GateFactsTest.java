@@ -120,9 +120,12 @@ class GateFactsTest extends ProjectJourney {
                         "/projects/" + id,
                         "/projects/" + id + "/diagram",
                         "/initiatives/" + initiative + "/history",
-                        "/initiatives/" + initiative + "/story"))
+                        "/initiatives/" + initiative + "/story",
+                        "/rounds/" + funded.path("round").asString()))
+                .isNotEmpty()
                 .allSatisfy(path -> assertThat(page("council1", path))
-                        .doesNotContain("se calificó", "contradecían", "advertencia", id + "/gates/"));
+                        .doesNotContain(
+                                "se calificó", "dicen los registros", "contradecían", "advertencia", id + "/gates/"));
         open(403, "council1", "/projects/" + id + "/gates/3");
         open(404, "admin", "/projects/" + id + "/gates/3");
         open(404, "director", "/projects/" + id + "/gates/9");

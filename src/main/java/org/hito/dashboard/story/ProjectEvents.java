@@ -17,6 +17,7 @@ import org.hito.platform.Ids;
 import org.hito.project.ProjectAuditEvents;
 import org.hito.project.decision.GateDecisionView;
 import org.hito.project.money.ProjectFunding;
+import org.hito.project.register.Gate;
 import org.hito.project.register.GateOutcome;
 import org.hito.project.register.Projects;
 import org.jspecify.annotations.Nullable;
@@ -70,7 +71,7 @@ class ProjectEvents {
         return lines.stream();
     }
 
-    /** Only the gates that fund or end a project are told. */
+    /** Only the gates that fund or end a project are told, and later ones if they release money or have warnings. */
     private Optional<StoryLine> gate(HistoryEntry entry, String name, String url) {
         String decision = entry.text("decision");
         boolean cancelled = decision.equals(GateOutcome.KILL.name());
@@ -87,11 +88,16 @@ class ProjectEvents {
         List<String> details = Stream.concat(
                         texts.quote("story.reason", cancelled ? entry.text("grounds") : ""), warnings)
                 .toList();
-        return texts.find(
-                        key,
-                        name,
-                        texts.amount(released, ProjectFunding.CURRENCY),
-                        texts.find("Gate." + entry.text("gate")).orElse(""))
-                .map(it -> StoryLine.of(entry, it, details, url, decision));
+        boolean routine =
+                entry.text("gate").equals(Gate.G3.name()) && !cancelled && released.signum() == 0 && details.isEmpty();
+        return routine
+                ? Optional.empty()
+                : texts.find(
+                                key,
+                                name,
+                                texts.amount(released, ProjectFunding.CURRENCY),
+                                texts.find("Gate." + entry.text("gate")).orElse(""),
+                                released.signum())
+                        .map(it -> StoryLine.of(entry, it, details, url, decision));
     }
 }

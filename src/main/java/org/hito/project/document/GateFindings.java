@@ -58,10 +58,26 @@ public class GateFindings {
         this.factTexts = factTexts;
     }
 
-    /** The whole briefing as text, for the form's field. */
+    /** The whole briefing as text, for the field of the decider's form. */
     public String of(UUID id) {
         Project project = projects.get(id);
         GateBasis basis = bases.of(project);
+        List<String> lines = assessment(project, basis);
+        basis.warnings().forEach(it -> lines.add(projectTexts.text("gate.warning", factTexts.warning(it))));
+        lines.add(projectTexts.text("gate.facts") + ":");
+        factTexts.facts(basis.facts()).forEach(it -> lines.add("• " + it.label() + ": " + it.value()));
+        lines.addAll(remarks(project));
+        return String.join("\n", lines);
+    }
+
+    /** The briefing for a council or for advisers, who read neither the facts nor the warnings. */
+    String forSubmission(Project project) {
+        List<String> lines = assessment(project, bases.of(project));
+        lines.addAll(remarks(project));
+        return String.join("\n", lines);
+    }
+
+    private List<String> assessment(Project project, GateBasis basis) {
         List<String> lines = new ArrayList<>();
         Assessments.Numbered assessment = basis.assessment();
         if (assessment != null) {
@@ -74,11 +90,7 @@ public class GateFindings {
                             + projectTexts.text(
                                     "project.findings.part", it.criterion(), it.rating(), it.points(), it.weight())));
         }
-        basis.warnings().forEach(it -> lines.add(projectTexts.text("gate.warning", factTexts.warning(it))));
-        lines.add(projectTexts.text("gate.facts") + ":");
-        factTexts.facts(basis.facts()).forEach(it -> lines.add("• " + it.label() + ": " + it.value()));
-        lines.addAll(remarks(project));
-        return String.join("\n", lines);
+        return lines;
     }
 
     /** Whether the mandatory criteria are met, and which are not. */

@@ -72,7 +72,7 @@ public class ProjectSheetText implements TitleTemplates {
                     + projectTexts.text(
                             "project.item.contribution", it.contributor(), it.amount(), it.purpose(), it.currency()));
         }
-        lines.add(findings.of(project.id()));
+        lines.add(findings.forSubmission(project));
         return String.join("\n", lines);
     }
 }

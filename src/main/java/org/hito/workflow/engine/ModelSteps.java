@@ -1,6 +1,7 @@
 package org.hito.workflow.engine;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -52,10 +53,12 @@ final class ModelSteps {
                 .toList();
     }
 
+    /** The history records steps and not flows, so it cannot tell which of two flows to the same step was taken. */
     private static boolean chosen(ExclusiveGateway gateway, SequenceFlow flow, ProcessNode node) {
         List<String> ways =
                 gateway.getOutgoing().stream().map(it -> it.getTarget().getId()).toList();
-        return node.chose(gateway.getId(), ways, flow.getTarget().getId());
+        String target = flow.getTarget().getId();
+        return Collections.frequency(ways, target) == 1 && node.chose(gateway.getId(), ways, target);
     }
 
     /** @param answer the id of the last named flow on the path, or null */
