@@ -123,7 +123,8 @@ class TutorialTest {
         TutorialReader auditor =
                 signIn("auditor").opensInitiative("Construcción").sees("As-of date");
         String overview = auditor.page.path();
-        auditor.opens("History").sees("The council decided milestone 3 in submission 1: Approved");
+        auditor.opens("History").sees("The council approved milestone 3");
+        auditor.opens("Activity").sees("The council decided milestone 3 in submission 1: Approved");
         for (String member : List.of("council4", "chair", "council5")) {
             assertThat(auditor.page.listItem(as.view(member).displayName() + " voted"))
                     .contains("Milestone 3", ": Approve.");

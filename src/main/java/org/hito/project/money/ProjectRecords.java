@@ -187,6 +187,7 @@ class ProjectRecords implements RecordDeclaration {
                         .with(gateEvents())
                         .processes(READERS, "project-gate")
                         .page("/gate-decisions")
+                        .notSearchable("It has no name; its project is found")
                         .shownOn(PageContent.list("/gate-decisions", "project", "gate", "assessment"))
                         .retainedAs(DECISIONS),
                 RecordType.of("spending", "project_spending")

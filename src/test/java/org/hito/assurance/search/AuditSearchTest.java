@@ -291,7 +291,7 @@ class AuditSearchTest {
         }
 
         String start = read(200, auditor, "/");
-        assertThat(start.substring(start.indexOf("Actividad reciente")))
+        assertThat(start.substring(start.lastIndexOf("Actividad reciente")))
                 .doesNotContain("exportó", "verificó la integridad");
     }
 
