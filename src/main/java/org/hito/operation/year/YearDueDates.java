@@ -21,20 +21,18 @@ public class YearDueDates {
     private final WorkingDays days;
     private final CommunityCalendar calendar;
     private final Clock clock;
-    private final OperatingYearRepository years;
 
-    YearDueDates(WorkingDays days, CommunityCalendar calendar, Clock clock, OperatingYearRepository years) {
+    YearDueDates(WorkingDays days, CommunityCalendar calendar, Clock clock) {
         this.days = days;
         this.calendar = calendar;
         this.clock = clock;
-        this.years = years;
     }
 
     /** The due date of the next task for the year's status. */
     public Instant due(OperatingYear operatingYear) {
         return switch (operatingYear.status()) {
             case PLANNING ->
-                years.isAhead(operatingYear)
+                !operatingYear.hasBegun(calendar.today())
                         ? calendar.endOf(operatingYear.first().minusDays(1))
                         : days.endOfWorkingDay(TO_PLAN, clock.instant());
             case REPORTED, CLOSED -> days.endOfWorkingDay(TO_PLAN, clock.instant());

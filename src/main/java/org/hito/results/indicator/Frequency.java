@@ -24,4 +24,13 @@ public enum Frequency {
         LocalDate next = day.plusMonths(months);
         return day.getDayOfMonth() == day.lengthOfMonth() ? next.withDayOfMonth(next.lengthOfMonth()) : next;
     }
+
+    /** The last end of a period up to a day, counting from an earlier end. */
+    public LocalDate lastEnd(LocalDate earlierEnd, LocalDate day) {
+        LocalDate end = earlierEnd;
+        while (!after(end).isAfter(day)) {
+            end = after(end);
+        }
+        return end;
+    }
 }

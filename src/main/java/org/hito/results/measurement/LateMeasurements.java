@@ -81,6 +81,11 @@ public class LateMeasurements {
         }
     }
 
+    /** When the indicator's next measurement is due. */
+    LocalDate dueOn(Indicator it) {
+        return due(it, measurements.latest(List.of(it.id())).get(it.id()));
+    }
+
     private LocalDate due(Indicator it, @Nullable Measurement newest) {
         return it.due(day(it, newest), calendar.dayOf(it.followedSince()));
     }

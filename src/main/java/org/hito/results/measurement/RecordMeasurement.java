@@ -102,7 +102,7 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
     @Override
     public FormPrefill prefill(Indicator it) {
         ObjectNode data =
-                json.createObjectNode().put("day", calendar.today().toString()).put("source", it.source());
+                json.createObjectNode().put("day", proposedDay(it).toString()).put("source", it.source());
         List<FormOption> offered = corrections.offered(it);
         return new FormPrefill(
                 data,
@@ -221,5 +221,15 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
             errors.add(FieldError.of(MeasurementCorrections.FIELD, "option"));
         }
         return errors;
+    }
+
+    /**
+     * A late measurement is for the end of the period that it is due for, so that a year's value stays in its year and the schedule does not drift.
+     * If several periods have ended since, it is for the last of them.
+     */
+    private LocalDate proposedDay(Indicator indicator) {
+        LocalDate today = calendar.today();
+        LocalDate due = late.dueOn(indicator);
+        return due.isAfter(today) ? today : indicator.frequency().lastEnd(due, today);
     }
 }

@@ -3,6 +3,7 @@ package org.hito.spreadsheet.value;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.form.typed.DateOrder;
 import org.hito.form.typed.DateRange;
@@ -26,6 +27,8 @@ public final class DateColumn {
 
     /** The time of day in a spreadsheet's count of days. */
     private static final Pattern TIME_OF_SERIAL = Pattern.compile("(?<=^[3-6]\\d{4})[.,]\\d+$");
+
+    private static final Pattern UNSEPARATED = Pattern.compile("([0-3]?\\d)([0-3]\\d)(20\\d\\d)");
 
     private final ColumnFormat<DateOrder> order;
     private final ColumnFormat<PeriodKind> periodKind;
@@ -55,6 +58,7 @@ public final class DateColumn {
                 .map(Cell::text)
                 .distinct()
                 .map(FootnoteMarks::strip)
+                .map(DateColumn::withSeparators)
                 .toList();
         return new DateColumn(
                 ColumnFormat.decide(
@@ -108,9 +112,15 @@ public final class DateColumn {
         if (weeks && NUMBERED_WEEK.matcher(text).matches()) {
             return Reading.unread(cell, ValueError.NUMBERED_WEEK);
         }
-        return DayParser.read(text, order.value(), periodKind.value())
+        return DayParser.read(withSeparators(text), order.value(), periodKind.value())
                 .map(it -> Reading.of(it, !text.equals(cell.text())))
                 .orElseGet(() -> Reading.unread(cell, errorOf(text)));
+    }
+
+    /** A bank writes 6 April 2026 as 06042026, and a spreadsheet then drops its zero. */
+    private static String withSeparators(String text) {
+        Matcher parts = UNSEPARATED.matcher(text);
+        return parts.matches() && anyReading(text).isEmpty() ? parts.replaceFirst("$1/$2/$3") : text;
     }
 
     private static ValueError errorOf(String text) {

@@ -9,7 +9,12 @@ import org.hito.spreadsheet.table.Sheet;
  */
 public final class VoidMark {
 
-    private static final Pattern WORDS = Pattern.compile("(?i)(anulad|reversad)[oa]|void(ed)?|annulled");
+    private static final String MARK = "((anulad|reversad)[oa]|void(ed)?|annulled)";
+
+    /** The word alone, after the name of a document, or set apart from the rest of its cell. */
+    private static final Pattern WORDS = Pattern.compile(
+            "(?is)((documento|comprobante|pago|cheque|recibo|factura|registro|movimiento|document|payment|che(que|ck)) )?%1$s|[*#<(\\[=_-]+ ?%1$s ?[*#>)\\]=_-]+.*|.*[*#<(\\[]+ ?%1$s ?[*#>)\\]]+|%1$s ?[:-] .*"
+                    .formatted(MARK));
 
     private VoidMark() {}
 

@@ -18,4 +18,15 @@ class FrequencyTest {
     void theEndOfAMonthIsFollowedByTheEndOfAMonth(Frequency frequency, LocalDate measured, LocalDate due) {
         assertThat(frequency.after(measured)).isEqualTo(due);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "YEARLY, 2026-12-31, 2027-01-03, 2026-12-31",
+        "QUARTERLY, 2026-06-30, 2027-01-03, 2026-12-31",
+        "QUARTERLY, 2026-12-31, 2027-03-30, 2026-12-31"
+    })
+    void aLateMeasurementIsForTheLastPeriodThatHasEnded(
+            Frequency frequency, LocalDate due, LocalDate today, LocalDate proposed) {
+        assertThat(frequency.lastEnd(due, today)).isEqualTo(proposed);
+    }
 }
