@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import org.hito.demo.DatedActions.Action;
 import org.hito.demo.DemoStory.OperationStep;
@@ -13,6 +14,7 @@ import org.hito.finance.contribution.Contributions;
 import org.hito.finance.contribution.RecordContribution;
 import org.hito.finance.contribution.RecordReceipt;
 import org.hito.finance.contribution.SpendContribution;
+import org.hito.finance.ledger.ExpenseActions;
 import org.hito.finance.receivable.Charge;
 import org.hito.finance.receivable.ChargeReader;
 import org.hito.finance.receivable.RecordPayment;
@@ -62,6 +64,7 @@ class DemoOperations {
     private final Services services;
     private final Map<String, String> registered = new HashMap<>();
     private final FormCommands commands;
+    private final ExpenseActions actions;
 
     DemoOperations(
             DemoActionRunner runner,
@@ -78,7 +81,8 @@ class DemoOperations {
             RejectionLog rejectionLog,
             Services services,
             PlatformTransactionManager transactions,
-            FormCommands commands) {
+            FormCommands commands,
+            ExpenseActions actions) {
         this.runner = runner;
         this.charges = charges;
         this.contributions = contributions;
@@ -95,6 +99,7 @@ class DemoOperations {
         this.attempt = new TransactionTemplate(transactions);
         this.attempt.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
         this.commands = commands;
+        this.actions = actions;
     }
 
     /** A rejection is logged even though the attempt is rolled back, so it needs its own transaction. */
@@ -119,7 +124,8 @@ class DemoOperations {
                         initiative,
                         data.put("initiative", initiative.toString()).put("project", "INITIATIVE"));
             case "receipt" -> commands.submit(RecordReceipt.class, contributionId(initiative, it), dated(it));
-            case "spending" -> commands.submit(SpendContribution.class, contributionId(initiative, it), dated(it));
+            case "spending" ->
+                commands.submit(SpendContribution.class, contributionId(initiative, it), expense(initiative, it));
             case "service" ->
                 commands.submit(RegisterService.class, initiative, data.put("initiative", initiative.toString()));
             case "delivery" -> commands.submit(DeliverService.class, initiative, delivery(initiative, it));
@@ -190,6 +196,15 @@ class DemoOperations {
                 dated(it),
                 initiative,
                 commands.form(RecordPayment.class, charge).reference()));
+    }
+
+    /** The plan that has the expense's action may not be approved yet, depending on the day on which the demonstration starts. */
+    private ObjectNode expense(UUID initiative, OperationStep it) {
+        ObjectNode data = dated(it).deepCopy();
+        Optional.ofNullable(data.remove(ExpenseActions.FIELD))
+                .flatMap(name -> actions.find(initiative, name.asString(), it.day()))
+                .ifPresent(action -> data.put(ExpenseActions.FIELD, action.toString()));
+        return data;
     }
 
     private static ObjectNode dated(OperationStep it) {

@@ -17,8 +17,10 @@ public final class FinanceAuditEvents {
     public static final String CONTRIBUTION_WITHDRAWN = "actor.contribution-withdrawn";
     public static final String CONTRIBUTION_WRITE_OFF_ANNULLED = "actor.contribution-write-off-annulled";
     public static final String CONTRIBUTION_WRITTEN_OFF = "actor.contribution-written-off";
+    public static final String EXPENSE_ASSIGNED = "actor.expense-assigned";
     public static final String FINANCIAL_YEAR_CLOSED = "actor.financial-year-closed";
     public static final String FINANCIAL_YEAR_REOPENED = "actor.financial-year-reopened";
+    public static final String LATE_ENTRY_RECORDED = "actor.late-entry-recorded";
     public static final String PAYMENT_PROMISED = "actor.payment-promised";
     public static final String RESOURCES_NEEDED = "actor.resources-needed";
     public static final String SERVICE_PAID = "actor.service-paid";

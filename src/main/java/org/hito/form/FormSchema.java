@@ -204,6 +204,13 @@ public final class FormSchema {
         return new FormSchema(module, copy);
     }
 
+    /** Returns a copy with a different label on a field. */
+    public FormSchema withLabel(String path, String text) {
+        ObjectNode copy = json();
+        component(copy, path).put("label", text);
+        return new FormSchema(module, copy);
+    }
+
     /** Returns a copy with a different help text on a field, for help that depends on the form's subject. */
     public FormSchema withHelp(String path, String text) {
         ObjectNode copy = json();

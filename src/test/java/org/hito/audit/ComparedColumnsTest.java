@@ -47,7 +47,7 @@ public class ComparedColumnsTest {
             business_network_presence | event organisation
             business_network_rules | words day
             community_logo | content
-            contribution_movement | action transfer_receipt
+            contribution_movement | action additional transfer_receipt
             council_tenure | term_ends
             project_spending | action
             community_setting | value

@@ -42,8 +42,16 @@ public final class LedgerOracle {
     /**
      * @param pledge null for a shared expense
      * @param amount negative for a refund
+     * @param additional whether it is a transfer on top of the pledge
      */
-    public record Entry(Pledge pledge, int project, boolean receipt, LocalDate day, long amount) {
+    public record Entry(Pledge pledge, int project, boolean receipt, LocalDate day, long amount, boolean additional) {
+        Entry(Pledge pledge, int project, boolean receipt, LocalDate day, long amount) {
+            this(pledge, project, receipt, day, amount, false);
+        }
+
+        boolean pays(Pledge other) {
+            return pledge == other && receipt && amount > 0 && !additional;
+        }
 
         String currency() {
             return pledge == null ? "COP" : pledge.currency;
@@ -123,11 +131,7 @@ public final class LedgerOracle {
     public long outstanding(Pledge pledge) {
         return ended.test(pledge.project)
                 ? 0
-                : Math.max(
-                        0,
-                        pledge.amount
-                                - pledge.writtenOff
-                                - sum(it -> it.pledge == pledge && it.receipt && it.amount > 0));
+                : Math.max(0, pledge.amount - pledge.writtenOff - sum(it -> it.pays(pledge)));
     }
 
     public long balance(Pledge pledge) {
@@ -156,10 +160,8 @@ public final class LedgerOracle {
     private long pledged(Pledge pledge, Integer year) {
         int first = pledge.due.getYear();
         int last = pledge.expected().getYear();
-        long received = sum(it -> it.pledge == pledge
-                && it.receipt
-                && it.amount > 0
-                && (year == null || Math.min(last, Math.max(first, it.day.getYear())) == year));
+        long received = sum(
+                it -> it.pays(pledge) && (year == null || Math.min(last, Math.max(first, it.day.getYear())) == year));
         return received + (year == null || year == last ? outstanding(pledge) : 0);
     }
 

@@ -1,6 +1,7 @@
 package org.hito.finance;
 
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.HashMap;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
@@ -30,6 +32,7 @@ import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.mock.web.MockMultipartFile;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
@@ -47,8 +50,17 @@ public final class MoneyFixture {
     /** What the first gate of each project has released. */
     public static final long RELEASED = 50_000_000;
 
-    private static final Set<String> MONEY =
-            Set.of("contribution", "receipt", "expense", "spending", "annulment", "charge", "payment", "closed-year");
+    private static final Set<String> MONEY = Set.of(
+            "contribution",
+            "receipt",
+            "expense",
+            "spending",
+            "annulment",
+            "charge",
+            "payment",
+            "closed-year",
+            "expense-assignment",
+            "late-entry");
 
     public final Api api;
     public final Stage stage;
@@ -209,6 +221,23 @@ public final class MoneyFixture {
 
     public JsonNode reschedule(int status, String pledge, LocalDate due) {
         return post(status, "/api/contributions/" + pledge + "/reschedule", Map.of("due", due, "grounds", GROUNDS));
+    }
+
+    /** Uploads an accounting file with the answers of earlier ones and these, each as {@code key:value}. Returns its preview. */
+    public JsonNode upload(String text, String... answers) {
+        var request = MockMvcRequestBuilders.multipart(path() + "/movements/imports")
+                .file(new MockMultipartFile("file", "auxiliar.csv", "text/csv", text.getBytes(StandardCharsets.UTF_8)))
+                .param("remember", "true");
+        Stream.of(answers).forEach(it -> request.param("answer", it));
+        return JsonMapper.shared()
+                .readTree(Answer.of(api.mvc(), 201, request.with(api.as().person(stage.director()))));
+    }
+
+    public JsonNode confirm(JsonNode preview) {
+        return post(
+                200,
+                path() + "/movements/imports/" + preview.path("id").asString() + "/confirm",
+                Map.of("digest", preview.path("digest").asString()));
     }
 
     public JsonNode contribution(String id) {

@@ -55,7 +55,8 @@ final class MoneyInvariants {
                         project(it.path("project")),
                         is("/kind", "RECEIVED").test(it),
                         LocalDate.parse(text(it, "/day")),
-                        amount(it, "amount")))
+                        amount(it, "amount"),
+                        it.path("additional").asBoolean()))
                 .toList();
         this.oracle = new LedgerOracle(List.copyOf(cash.values()), entries, this::hasEnded, chamber.today());
     }

@@ -59,6 +59,11 @@ final class MoneyOperations {
                     .where("contribution", HAS_BALANCE)
                     .with(it -> it.answers("/forms/transfer-contribution?about={contribution}", refund(it)))
                     .weight(2),
+            post("/initiatives/{initiative}/movements/assign")
+                    .by(Who.TEAM)
+                    .where("movement", Chamber.is("/kind", "SPENT"))
+                    .with(MoneyOperations::assignment)
+                    .weight(2),
             post(PLEDGE + "/reschedule")
                     .where("contribution", OUTSTANDING)
                     .with(it -> Map.of("due", it.chamber.day(it.chamber.between(0, 400)), "grounds", it.grounds())),
@@ -116,6 +121,11 @@ final class MoneyOperations {
                 attempt.chamber.day(attempt.chamber.chance(70) ? 0 : -attempt.chamber.between(1, 40)),
                 "grounds",
                 attempt.grounds());
+    }
+
+    private static Object assignment(Attempt attempt) {
+        String action = attempt.chamber.chance(20) ? "NONE" : attempt.id("action");
+        return Map.of("movements", List.of(attempt.id("movement")), "action", action, "grounds", attempt.grounds());
     }
 
     private static Object correction(Attempt attempt, Map<String, ?> data) {

@@ -4,7 +4,9 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpMethod;
+import org.springframework.http.MediaType;
 import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -27,6 +29,18 @@ public record Api(MockMvc mvc, As as) {
                 MockMvcRequestBuilders.request(HttpMethod.valueOf(parts[0]), parts[1])
                         .with(as.person(user)),
                 body == null ? null : JSON.writeValueAsString(body)));
+    }
+
+    /** The same, for a call that may be refused. */
+    public int status(UUID user, String route, Object body) {
+        String[] parts = route.split(" ", 2);
+        return MockMvcTester.create(mvc)
+                .perform(MockMvcRequestBuilders.request(HttpMethod.valueOf(parts[0]), parts[1])
+                        .with(as.person(user))
+                        .contentType(MediaType.APPLICATION_JSON)
+                        .content(JSON.writeValueAsString(body)))
+                .getResponse()
+                .getStatus();
     }
 
     /** The HTML of a page. */

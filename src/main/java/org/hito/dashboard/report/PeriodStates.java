@@ -15,7 +15,6 @@ import org.hito.dashboard.status.InitiativeHealth;
 import org.hito.dashboard.timeline.Timeline;
 import org.hito.finance.totals.ApprovedBudgets;
 import org.hito.finance.totals.FundingPeriods;
-import org.hito.finance.totals.FundingSummaries;
 import org.hito.operation.year.RunningYear;
 import org.hito.operation.year.RunningYears;
 import org.hito.results.reading.RateIndicators;
@@ -48,7 +47,7 @@ class PeriodStates {
     private final PendingDecisions pending;
     private final RunningYears years;
     private final RateIndicators indicators;
-    private final FundingSummaries funding;
+    private final FundingPeriods funding;
     private final FundingPeriods periods;
     private final ApprovedBudgets budgets;
 
@@ -59,7 +58,7 @@ class PeriodStates {
             PendingDecisions pending,
             RunningYears years,
             RateIndicators indicators,
-            FundingSummaries funding,
+            FundingPeriods funding,
             FundingPeriods periods,
             ApprovedBudgets budgets) {
         this.periodEnd = periodEnd;
@@ -96,8 +95,8 @@ class PeriodStates {
 
     private PeriodState past(List<Timeline.Line> today, ReportPeriod period) {
         List<UUID> ids = ids(today);
-        DatedFacts dated =
-                new DatedFacts(period.to(), plans(ids, period), measured(ids, period), funding.until(ids, period.to()));
+        DatedFacts dated = new DatedFacts(
+                period.to(), plans(ids, period), measured(ids, period), funding.summaries(ids, period.to()));
         List<PendingDecision> waiting = new ArrayList<>();
         List<Timeline.Line> recorded = periodEnd
                 .read(period, () -> {

@@ -9,6 +9,7 @@ import org.hito.dashboard.status.StatusFacts.Vote;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.totals.CurrencyTotals;
 import org.hito.finance.totals.FundingCoverage;
+import org.hito.finance.totals.YearGap;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Phase;
@@ -50,7 +51,9 @@ final class AlertFinder {
         RescheduledItem.find(facts).forEach(it -> it.alert(today).ifPresent(finder.alerts::add));
         facts.indicators().forEach(finder::checkIndicator);
         facts.funding().overdue().forEach(finder::checkPledge);
-        facts.funding().totals().forEach(finder::checkGap);
+        Optional.ofNullable(facts.funding().gap())
+                .ifPresentOrElse(
+                        finder::checkYearGap, () -> facts.funding().totals().forEach(finder::checkGap));
         facts.projects().forEach(it -> finder.alerts.addAll(ofProject(it, facts.tasks(), today)));
         facts.tasks().forEach(finder::checkTask);
         return List.copyOf(finder.alerts);
@@ -168,6 +171,22 @@ final class AlertFinder {
                 pledge.currency());
     }
 
+    private void checkYearGap(YearGap gap) {
+        if (gap.amount().signum() > 0) {
+            add(
+                    Signal.FUNDING_GAP,
+                    gap.percent(),
+                    AlertVisibility.INITIATIVE,
+                    home + "/funding",
+                    gap.amount(),
+                    gap.currency(),
+                    gap.percent(),
+                    1,
+                    String.valueOf(gap.year()));
+        }
+    }
+
+    /** Without a budget for the current year, the need of all years is compared with the pledges. */
     private void checkGap(CurrencyTotals totals) {
         FundingCoverage fundingCoverage = totals.coverage();
         if (fundingCoverage != null && fundingCoverage.missing().signum() > 0) {
@@ -179,7 +198,8 @@ final class AlertFinder {
                     home + "/funding",
                     fundingCoverage.missing(),
                     fundingCoverage.currency(),
-                    percent);
+                    percent,
+                    0);
         }
     }
 

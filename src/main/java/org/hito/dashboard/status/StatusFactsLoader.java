@@ -11,7 +11,7 @@ import org.hito.council.round.StalledVotes;
 import org.hito.council.round.StalledVotes.StalledVote;
 import org.hito.dashboard.next.Escalations;
 import org.hito.dashboard.status.StatusFacts.Vote;
-import org.hito.finance.totals.FundingSummaries;
+import org.hito.finance.totals.FundingPeriods;
 import org.hito.finance.totals.FundingSummary;
 import org.hito.initiative.DateMoves;
 import org.hito.initiative.Initiative;
@@ -35,7 +35,7 @@ class StatusFactsLoader {
 
     private final RunningYears years;
     private final RateIndicators indicators;
-    private final FundingSummaries funding;
+    private final FundingPeriods funding;
     private final RunningProjects projects;
     private final TaskOperations tasks;
     private final CommunityCalendar calendar;
@@ -46,7 +46,7 @@ class StatusFactsLoader {
     StatusFactsLoader(
             RunningYears years,
             RateIndicators indicators,
-            FundingSummaries funding,
+            FundingPeriods funding,
             RunningProjects projects,
             TaskOperations tasks,
             CommunityCalendar calendar,
@@ -81,7 +81,7 @@ class StatusFactsLoader {
         List<RunningProject> running = projects.of(open);
         Map<UUID, List<RunningProject>> projectsOf = running.stream().collect(groupingBy(RunningProject::initiative));
         Map<UUID, FundingSummary> fundingOf =
-                funding.of(initiatives.stream().map(Initiative::id).toList());
+                funding.summaries(initiatives.stream().map(Initiative::id).toList(), calendar.today());
         Map<UUID, List<OverdueTask>> tasksOf = OverdueTask.among(tasks.openIn(open), calendar).stream()
                 .collect(groupingBy(it -> Objects.requireNonNull(it.row().initiative())));
         Map<UUID, List<Vote>> votesOf = votes.of(open).stream().map(this::vote).collect(groupingBy(it -> it.matter()

@@ -89,6 +89,7 @@ class ProjectPage {
         model.addAttribute("spendings", spent);
         model.addAttribute("readsLedger", !spent.items().isEmpty() && team.readsConfidential(project.initiative()));
         model.addAttribute("receipts", receipts(project, spent.items()));
+        model.addAttribute("late", access.seesWork(project) ? read.addedLater(project) : null);
         model.addAttribute("maySpend", commands.permits(RecordSpending.class, project));
         return "dashboard/project";
     }

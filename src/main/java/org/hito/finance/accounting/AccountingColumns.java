@@ -11,6 +11,7 @@ import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.ColumnChoice;
 import org.hito.spreadsheet.mapping.ImportTarget;
 import org.hito.spreadsheet.mapping.Vocabulary;
+import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.value.NumberColumn;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,8 @@ final class AccountingColumns {
             Pattern.compile(".*\\b(net[oa]?|a pagar|pagado|girado|paid|payable|ejecutado|executed)\\b.*");
     private static final Pattern PLANNED =
             Pattern.compile(".*\\b(presupuest(ad)?o|planeado|programado|planned|budget(ed)?)\\b.*");
+    private static final Pattern DEBIT_OR_CREDIT =
+            Pattern.compile("(notas? )?(de )?(debito|credito|debit|credit)s?( notes?)?");
     private static final Pattern CURRENCY_CODE = Pattern.compile("(?i)COP|USD|EUR");
 
     private final Sheet sheet;
@@ -111,17 +114,35 @@ final class AccountingColumns {
         boolean named = lesserHeadings.find(heading) == field;
         return switch (field) {
             case AMOUNT ->
-                hasNumbers(column, NET_AMOUNT)
-                        && AccountingField.AMOUNTS.stream().skip(1).noneMatch(this::has);
+                isOnlyColumnOfNumbers(column)
+                        || (hasNumbers(column, NET_AMOUNT)
+                                && AccountingField.AMOUNTS.stream().skip(1).noneMatch(this::has));
             case DAY -> NameNormaliser.of(heading).startsWith("fecha ");
             // "Transacción" can also head numbers or descriptions.
-            case TYPE -> named && has(AccountingField.AMOUNT) && values(column).allMatch(it -> sides.find(it) != null);
+            case TYPE ->
+                named
+                        && has(AccountingField.AMOUNT)
+                        && (values(column).allMatch(it -> sides.find(it) != null)
+                                || values(column).map(NameNormaliser::of).anyMatch(DEBIT_OR_CREDIT.asMatchPredicate()));
             case CURRENCY -> values(column).allMatch(CURRENCY_CODE.asMatchPredicate());
             case DEBIT, CREDIT -> named && AccountingField.AMOUNTS.stream().noneMatch(this::has);
             case EXPENSE -> named && has(AccountingField.INCOME);
             case CONTRIBUTOR -> named && has(AccountingField.PAYEE) && has(AccountingField.PURPOSE);
             default -> named;
         };
+    }
+
+    /** Whatever its heading, if no other column is named as an amount. */
+    private boolean isOnlyColumnOfNumbers(int column) {
+        return AccountingField.AMOUNTS.stream().noneMatch(this::has)
+                && columns()
+                        .filter(it -> recognised.get(it) == null
+                                && !sheet.column(it).stream().allMatch(Cell::blank)
+                                && sheet.column(it).stream()
+                                        .allMatch(cell -> cell.blank() || NumberColumn.isNumber(cell)))
+                        .toList()
+                        .equals(List.of(column))
+                && lesserHeadings.find(sheet.header().get(column)) == null;
     }
 
     private boolean hasNumbers(int column, Pattern heading) {

@@ -88,15 +88,18 @@ final class AccountingFileReader {
     }
 
     private void read(FileRow row) {
-        sheet.selection().blocking().ifPresent(it -> {
-            throw new AccountingRowException("accounting.problem.open-question", it.text());
-        });
+        sheet.selection()
+                .blocking()
+                .or(() -> cells.convertedDates().question().filter(Question::open))
+                .ifPresent(it -> {
+                    throw new AccountingRowException("accounting.problem.open-question", it.text());
+                });
         Sheet.Line line = row.line();
         LocalDate day = cells.day(line);
         RowCells.Amount amount = cells.amount(line);
         Movement.Kind kind = cells.kind(line, amount.field(), amount.value());
         FundingSourceMatcher.Source source =
-                sources.of(line, kind, amount.currencies()).orElse(null);
+                sources.of(row, kind, amount.currencies()).orElse(null);
         if (source == null) {
             leftOut.put(row.number(), Message.of("accounting.left-out.OTHER_SOURCE"));
             return;
@@ -121,6 +124,7 @@ final class AccountingFileReader {
         rows.add(new AccountingRow(
                 row.number(),
                 values,
+                sources.namedFunder(line, kind, source),
                 source.contribution() == null ? category(line) : null,
                 ofExpense.apply(AccountingField.ACTION),
                 new EntryOrigins.Origin(layout, StringUtils.truncate(cells.voucher(line), MAX_VOUCHER), row.hash()),

@@ -103,6 +103,7 @@ final class AccountingOutcome {
                                 written.added().stream().map(ReportedRow::row).collect(Collectors.toSet())),
                         UnusedContent.of(file.sheet()),
                         written.annulledRemark().stream(),
+                        written.aboutActions().stream(),
                         checks.stream().filter(it -> !it.agrees()).map(FileCheck::remark),
                         questions().stream().filter(Question::open).map(Question::unanswered))
                 .flatMap(it -> it)

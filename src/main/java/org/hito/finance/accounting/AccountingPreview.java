@@ -23,7 +23,7 @@ public record AccountingPreview(AccountingReport report, List<Question> question
 
     private static final int LARGEST = 3;
 
-    /** Warnings that money may be missing, foreign or misdated. */
+    /** Warnings that money may be missing, foreign, misdated or without its action. */
     private static final Set<String> URGENT = Set.of(
             "OTHER_TABLE",
             "SHEET",
@@ -36,7 +36,10 @@ public record AccountingPreview(AccountingReport report, List<Question> question
             UnusedContent.FOOTNOTE,
             OddRows.REPEATED,
             OddRows.TWO_SERIES,
-            OddRows.TINY);
+            OddRows.TINY,
+            RowActions.Result.ACTION_KEPT.name(),
+            RowActions.Result.ACTION_UNKNOWN.name(),
+            RowActions.Result.ACTION_YEAR_CLOSED.name());
 
     /** Warnings whose subject has a part of the page to itself. */
     private static final Set<String> SHOWN_ELSEWHERE = Set.of(
@@ -111,6 +114,14 @@ public record AccountingPreview(AccountingReport report, List<Question> question
         return report.warnings().stream()
                 .filter(it -> Stream.of(URGENT, SHOWN_ELSEWHERE, ofRows).noneMatch(codes -> codes.contains(it.code())))
                 .toList();
+    }
+
+    /** How many recorded expenses get their action. */
+    public int assigned() {
+        return report.warnings().stream()
+                .filter(it -> it.code().equals(RowActions.Result.ACTION_ASSIGNED.name()))
+                .mapToInt(it -> it.rows().size())
+                .sum();
     }
 
     public boolean remembered() {

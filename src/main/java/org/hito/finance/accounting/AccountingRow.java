@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A successfully parsed receipt or expense from an imported accounting file. A reversal has a negative amount.
  *
+ * @param namedFunder the funder of its contribution if the row itself names it, and otherwise empty
  * @param action the name of a plan action, or empty
  * @param category null unless it is a project's shared expense
  * @param doubt the open question that keeps it from being recorded, or null
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 record AccountingRow(
         int number,
         EntryValues values,
+        String namedFunder,
         @Nullable ExpenseCategory category,
         String action,
         EntryOrigins.Origin origin,

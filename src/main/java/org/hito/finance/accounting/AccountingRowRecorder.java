@@ -122,9 +122,12 @@ class AccountingRowRecorder {
             return invalid.errors().stream().map(this::labelled).collect(Collectors.joining(" "));
         }
         // An import has no field for the director's reasons.
-        String key = rejection.messageKey().equals("problem.year-closed-grounds")
-                ? "accounting.problem.year-closed"
-                : rejection.messageKey();
+        String key =
+                switch (rejection.messageKey()) {
+                    case "problem.year-closed-grounds" -> "accounting.problem.year-closed";
+                    case "problem.funds-frozen.reason" -> "accounting.problem.project-ended";
+                    default -> rejection.messageKey();
+                };
         return texts.getMessage(key, rejection.args(), LocaleContextHolder.getLocale());
     }
 

@@ -144,11 +144,16 @@ final class AccountingSchema implements ImportSchema {
                     .pledges()
                     .forEach(it -> options.add(new Question.Option(it.id().toString(), Message.text(it.label()))));
             options.add(new Question.Option("NONE", Message.of("accounting.question.contribution.NONE")));
+            if (fundingSourceMatcher.pledges().size() > 1) {
+                options.add(new Question.Option(RowSources.EACH, Message.of("accounting.question.source.each")));
+            }
             questions.add(Question.of(
                     CONTRIBUTION, Message.of("accounting.question.contribution"), options, sheet.answers()));
         }
         if (sheet.has(AccountingField.DAY.name()) && problems(sheet).isEmpty()) {
             AccountingSheet content = content(sheet);
+            content.cells().convertedDates().question().ifPresent(questions::add);
+            questions.addAll(TypeWords.questions(content.cells(), content.rows().all(), this));
             questions.addAll(content.selection().questions());
             if (inWorkbook) {
                 content.rows().all().stream()

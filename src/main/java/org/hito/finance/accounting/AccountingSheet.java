@@ -1,6 +1,7 @@
 package org.hito.finance.accounting;
 
 import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,15 @@ final class AccountingSheet {
 
     private boolean isChosen(FileRow row) {
         return row.isEntry()
-                && (decision(row).includes() || selection.leftOut(row).isEmpty());
+                && (decision(row).includes() || (selection.leftOut(row).isEmpty() && !closesOrOpensAYear(row)));
+    }
+
+    /** On another day the same words may name a payment, such as for a party, so {@link RowDoubts} asks. */
+    private boolean closesOrOpensAYear(FileRow row) {
+        LocalDate day = row.day();
+        return day != null
+                && day.plusDays(1).getDayOfYear() <= 2
+                && RowWording.isOfYearEnd(cells.text(row.line(), AccountingField.CONCEPT));
     }
 
     /** The question about a row, answered or not. */
@@ -77,6 +86,9 @@ final class AccountingSheet {
         }
         if (decision(row) == RowDecision.LEAVE_OUT) {
             return Optional.of(Message.of("accounting.left-out.BY_HAND"));
+        }
+        if (closesOrOpensAYear(row)) {
+            return Optional.of(Message.of("accounting.left-out.YEAR_END"));
         }
         return selection.leftOut(row).or(() -> doubt(row)
                 .filter(it -> RowDecision.LEAVE_OUT.name().equals(it.answer()))
@@ -101,7 +113,14 @@ final class AccountingSheet {
         return Stream.of(
                         running.stream().flatMap(it -> it.checks().stream()).toList(),
                         stated.balances(inTitles(FileRow.Role.OPENING_BALANCE), inTitles(FileRow.Role.BALANCE)),
-                        stated.totals(cells.has(AccountingField.AMOUNT)))
+                        Stream.concat(
+                                        stated.totals(cells.has(AccountingField.AMOUNT)).stream(),
+                                        new StatedTotals(cells, rows.all())
+                                                        .compare(CashTotal.of(rows.all().stream()
+                                                                .filter(FileRow::isEntry)
+                                                                .toList()))
+                                                        .stream())
+                                .toList())
                 .flatMap(kind -> kind.stream().allMatch(FileCheck::agrees)
                         ? kind.stream().limit(1)
                         : kind.stream().filter(it -> !it.agrees()).distinct().limit(MAX_DIFFERENCES))

@@ -54,6 +54,10 @@ record FundingSourceMatcher(List<Pledge> pledges, List<Project> projects) {
                     .orElse(0);
         }
 
+        boolean isMentionedIn(String words) {
+            return mentionedLength(words) > 0;
+        }
+
         boolean isLabelled(List<String> cells) {
             return cells.stream().map(NameNormaliser::of).anyMatch(NameNormaliser.of(purpose)::equals);
         }

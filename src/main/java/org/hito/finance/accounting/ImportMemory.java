@@ -22,10 +22,12 @@ class ImportMemory {
 
     private final AccountComparisons comparisons;
     private final JsonMapper json;
+    private final OutdatedSources outdated;
 
-    ImportMemory(AccountComparisons comparisons, JsonMapper json) {
+    ImportMemory(AccountComparisons comparisons, JsonMapper json, OutdatedSources outdated) {
         this.comparisons = comparisons;
         this.json = json;
+        this.outdated = outdated;
     }
 
     void remember(Upload upload, AccountingFileReader file, AccountingReport report) {
@@ -62,6 +64,6 @@ class ImportMemory {
         return comparisons.answers(initiative, mapping.sheet().layout()).stream()
                 .map(it -> json.readValue(it, Answers.class))
                 .reduce(Answers::with)
-                .map(it -> RememberedAnswers.applyTo(mapping, it));
+                .map(it -> RememberedAnswers.applyTo(mapping, outdated.removeFrom(it, initiative, mapping)));
     }
 }

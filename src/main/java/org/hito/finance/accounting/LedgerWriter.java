@@ -2,7 +2,9 @@ package org.hito.finance.accounting;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -11,11 +13,11 @@ import org.hito.finance.accounting.AccountingReport.LedgerSide;
 import org.hito.finance.accounting.AccountingReport.ReportedRow;
 import org.hito.finance.accounting.AccountingReport.RowOutcome;
 import org.hito.finance.ledger.EntryOrigins;
+import org.hito.finance.ledger.LedgerEntries;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.mapping.Remark;
 import org.springframework.context.MessageSource;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /** Records the rows of an accounting file that the ledger lacks. It runs in the caller's transaction. */
@@ -28,6 +30,7 @@ class LedgerWriter {
      * @param items the new entries, receipts first
      * @param annulled the rows whose entry was annulled
      * @param doubts the open questions about rows that the ledger lacks
+     * @param aboutActions which recorded rows got their action, and why others did not
      */
     record Written(
             List<ReportedRow> rows,
@@ -35,7 +38,8 @@ class LedgerWriter {
             List<LedgerSide> missing,
             List<ImportItem> items,
             List<Integer> annulled,
-            List<Question> doubts) {
+            List<Question> doubts,
+            List<Remark> aboutActions) {
 
         Optional<Remark> annulledRemark() {
             return Remark.aboutRows(
@@ -47,29 +51,29 @@ class LedgerWriter {
 
     private final RecordedEntries entries;
     private final AccountingRowRecorder recorder;
-    private final JdbcClient jdbc;
+    private final LedgerEntries ledgerEntries;
     private final MessageSource texts;
     private final EntryOrigins origins;
+    private final RowActions actions;
 
     LedgerWriter(
             RecordedEntries entries,
             AccountingRowRecorder recorder,
-            JdbcClient jdbc,
+            LedgerEntries ledgerEntries,
             MessageSource texts,
-            EntryOrigins origins) {
+            EntryOrigins origins,
+            RowActions actions) {
         this.entries = entries;
         this.recorder = recorder;
-        this.jdbc = jdbc;
+        this.ledgerEntries = ledgerEntries;
         this.texts = texts;
         this.origins = origins;
+        this.actions = actions;
     }
 
     Written write(UUID initiative, AccountingFileReader file, Runnable onRow) {
         // The second of two concurrent imports waits here, and then finds the entries of the first.
-        jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('finance.accounting ' || ?))")
-                .param(initiative.toString())
-                .query()
-                .listOfRows();
+        ledgerEntries.lock(initiative);
         RecordedEntries.Ledger ledger = entries.of(initiative);
         Reconciliation reconciliation = new Reconciliation(file.rows(), ledger.current(), ledger.annulled());
         List<ReportedRow> rows = new ArrayList<>();
@@ -89,11 +93,15 @@ class LedgerWriter {
         List<ReportedRow> added =
                 rows.stream().filter(it -> it.outcome() == RowOutcome.NEW).toList();
         List<Integer> annulled = new ArrayList<>();
+        Map<AccountingRow, UUID> recorded = new HashMap<>();
         reconciliation.matches().forEach((row, match) -> {
             if (ledger.annulled().contains(match.entry())) {
                 annulled.add(row.number());
             } else {
                 rows.add(matched(row, match));
+                if (match.differences().isEmpty()) {
+                    recorded.put(row, match.entry().id());
+                }
             }
         });
         file.problems().forEach((row, problem) -> rows.add(ReportedRow.invalid(row, problem.in(texts))));
@@ -108,7 +116,8 @@ class LedgerWriter {
                         .sorted(Comparator.comparingInt(AccountingRow::number))
                         .flatMap(it -> Stream.ofNullable(it.doubt()))
                         .distinct()
-                        .toList());
+                        .toList(),
+                actions.assign(initiative, recorded));
     }
 
     private static ReportedRow matched(AccountingRow row, Reconciliation.Match match) {

@@ -1,5 +1,6 @@
 package org.hito.finance.accounting;
 
+import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.finance.ledger.EntryOrigins.Origin;
+import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.ledger.Movement;
 import org.hito.platform.NameNormaliser;
 
@@ -31,15 +33,19 @@ import org.hito.platform.NameNormaliser;
  */
 final class Reconciliation {
 
-    /** The books and Hito may date one payment differently. Weekly payments are further apart than this. */
-    private static final int NEAR_DAYS = 5;
-
     /**
      * An entry of the ledger.
      *
      * @param earlier its values before each correction
+     * @param funder empty for a shared expense
+     * @param transfer whether it is half of a transfer
      */
-    record Recorded(UUID id, EntryValues values, List<EntryValues> earlier, Origin origin) {}
+    record Recorded(
+            UUID id, EntryValues values, List<EntryValues> earlier, Origin origin, String funder, boolean transfer) {
+        boolean refund() {
+            return values.amount().signum() < 0;
+        }
+    }
 
     /** @param differences empty if the row is already recorded */
     record Match(Recorded entry, List<AccountingField> differences) {}
@@ -159,6 +165,11 @@ final class Reconciliation {
                         .toList(),
                 payment,
                 Facts::fits);
+        pairAcrossSources(Stream.concat(current.stream(), earlier.stream()).toList(), Reconciliation::isSameRow);
+        List<Candidate> returned = current.stream()
+                .filter(it -> it.entry().refund() || it.entry().transfer())
+                .toList();
+        pairAcrossSources(returned, (row, it) -> RefundRows.namesFunder(row, it.entry()));
         pair(
                 current,
                 Facts::voucher,
@@ -167,12 +178,29 @@ final class Reconciliation {
         pair(
                 current,
                 Facts::invoice,
-                (row, entry) -> row.sameInvoice(entry) && (covers(entry.values) || row.daysFrom(entry) <= NEAR_DAYS));
+                (row, entry) -> row.sameInvoice(entry)
+                        && (covers(entry.values) || row.daysFrom(entry) <= LedgerEntry.NEAR_DAYS));
         pair(current, it -> it.values.day(), Facts::resembles);
         pair(
                 current,
                 it -> it.values.amount(),
-                (row, entry) -> !row.sameLayout(entry) && row.fits(entry) && row.daysFrom(entry) <= NEAR_DAYS);
+                (row, entry) ->
+                        !row.sameLayout(entry) && row.fits(entry) && row.daysFrom(entry) <= LedgerEntry.NEAR_DAYS);
+        pairAcrossSources(returned, (row, it) -> RefundRows.namesNobody(row, it.entry()));
+    }
+
+    /** Whether an earlier import recorded this row. Members who pay the same dues may share a voucher. */
+    private static boolean isSameRow(AccountingRow row, Candidate candidate) {
+        Facts entry = candidate.facts();
+        String voucher = code(row.origin().voucher());
+        boolean sameFunder = row.namedFunder().isEmpty()
+                || row.namedFunder().equals(candidate.entry().funder());
+        return row.values().kind() == entry.values.kind()
+                && row.values().day().equals(entry.values.day())
+                && row.values().amount().compareTo(entry.values.amount()) == 0
+                && row.origin().layout().equals(entry.origin.layout())
+                && (row.origin().rowHash().equals(entry.origin.rowHash())
+                        || (sameFunder && !voucher.isEmpty() && voucher.equals(entry.voucher)));
     }
 
     /** The rows without an entry, in the order in which they are to be recorded. */
@@ -184,10 +212,13 @@ final class Reconciliation {
         return matches;
     }
 
-    /** The entries without a row, within the dates of the file and of the kinds that it contains. Few files have rows for refunds. */
+    /** The entries without a row, within the dates of the file and of the kinds that it contains. Few files have rows for refunds and transfers. */
     List<Recorded> missing() {
         return entries.stream()
-                .filter(it -> !taken.contains(it.id()) && it.values().amount().signum() > 0 && covers(it.values()))
+                .filter(it -> !taken.contains(it.id())
+                        && it.values().amount().signum() > 0
+                        && !it.transfer()
+                        && covers(it.values()))
                 .toList();
     }
 
@@ -222,12 +253,29 @@ final class Reconciliation {
                             && !facts.otherVoucher(it.facts())
                             && rule.test(facts, it.facts()))
                     .min(Comparator.comparingLong(it -> facts.daysFrom(it.facts())))
-                    .ifPresent(it -> {
-                        open.remove(row);
-                        taken.add(it.entry().id());
-                        matches.put(row, new Match(it.entry(), differences(facts, it)));
-                    });
+                    .ifPresent(it -> match(row, facts, it));
         }
+    }
+
+    /** Matches equal amounts, whatever their contribution or project. */
+    private void pairAcrossSources(List<Candidate> candidates, BiPredicate<AccountingRow, Candidate> rule) {
+        Function<EntryValues, Object> amount = it -> List.of(it.amount().abs(), it.currency());
+        Map<Object, List<Candidate>> groups =
+                candidates.stream().collect(Collectors.groupingBy(it -> amount.apply(it.facts().values)));
+        for (AccountingRow row : newRows()) {
+            Facts facts = Objects.requireNonNull(open.get(row));
+            groups.getOrDefault(amount.apply(row.values()), List.of()).stream()
+                    .filter(it ->
+                            !taken.contains(it.entry().id()) && !otherPayments.contains(row) && rule.test(row, it))
+                    .min(Comparator.comparingLong(it -> facts.daysFrom(it.facts())))
+                    .ifPresent(it -> match(row, facts, it));
+        }
+    }
+
+    private void match(AccountingRow row, Facts facts, Candidate candidate) {
+        open.remove(row);
+        taken.add(candidate.entry().id());
+        matches.put(row, new Match(candidate.entry(), differences(facts, candidate)));
     }
 
     /** A text that only one side has is no difference, unless a correction has changed it. The same goes for the concept. */
@@ -238,8 +286,19 @@ final class Reconciliation {
         if (!file.day().equals(hito.day())) {
             fields.add(AccountingField.DAY);
         }
-        if (file.amount().compareTo(hito.amount()) != 0) {
+        BigDecimal paid =
+                file.kind() == hito.kind() ? hito.amount() : hito.amount().negate();
+        if (file.amount().compareTo(paid) != 0) {
             fields.add(AccountingField.AMOUNT);
+        }
+        // The accounts have their own words for a refund or a transfer, and may keep both sides in one account.
+        if (matched.entry().refund() || matched.entry().transfer()) {
+            return fields;
+        }
+        if (file.contribution() != null && !file.contribution().equals(hito.contribution())) {
+            fields.add(AccountingField.CONTRIBUTOR);
+        } else if (!Objects.equals(file.project(), hito.project())) {
+            fields.add(AccountingField.PROJECT);
         }
         Map<AccountingField, Function<EntryValues, String>> texts = new EnumMap<>(Map.of(
                 AccountingField.CONCEPT, EntryValues::concept,

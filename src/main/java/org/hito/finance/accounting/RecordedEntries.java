@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
@@ -65,7 +66,9 @@ class RecordedEntries {
                     entry.id(),
                     EntryValues.of(entry),
                     earlier,
-                    imported.getOrDefault(entry.id(), EntryOrigins.Origin.NONE));
+                    imported.getOrDefault(entry.id(), EntryOrigins.Origin.NONE),
+                    Objects.toString(entry.contributor(), ""),
+                    entry.transfer());
         };
         return new Ledger(
                 current.stream().map(recorded).toList(),
@@ -73,7 +76,7 @@ class RecordedEntries {
     }
 
     private List<LedgerEntry> list(UUID initiative, boolean annulled) {
-        LedgerFilter filter = new LedgerFilter(null, null, null, null, null, null, annulled, null, null);
+        LedgerFilter filter = new LedgerFilter(null, null, null, null, null, null, annulled, null, null, null);
         return PageOf.all(after -> entries.page(initiative, filter, after, AccountingFileReader.MAX_ROWS))
                 .toList();
     }

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.finance.ledger.Movement;
 import org.hito.finance.ledger.Spendings;
@@ -39,6 +40,7 @@ final class RowCells {
     private final MappedSheet sheet;
     private final AccountingSchema schema;
     private final FileTitles titles;
+    private final ConvertedDates convertedDates;
     private final boolean signed;
     private final @Nullable NavigableMap<Integer, EntrySide> subtitles;
     private final NavigableMap<Integer, String> thirdParties = new TreeMap<>();
@@ -47,6 +49,7 @@ final class RowCells {
         this.sheet = sheet;
         this.schema = schema;
         this.titles = new FileTitles(sheet.sheet());
+        this.convertedDates = new ConvertedDates(sheet);
         String answer = sheet.answers().get(AccountingSchema.AMOUNTS);
         this.signed = answer == null ? AccountingSchema.hasNegatives(sheet) : answer.equals(AccountingSchema.SIGNED);
         this.subtitles = AccountingSchema.SUBTITLES.equals(answer) ? schema.sideSubtitles(sheet.sheet()) : null;
@@ -58,13 +61,17 @@ final class RowCells {
         return sheet;
     }
 
+    ConvertedDates convertedDates() {
+        return convertedDates;
+    }
+
     FileTitles titles() {
         return titles;
     }
 
     Reading<DateRange> date(Sheet.Line line) {
         DateColumn dates = sheet.dates(AccountingField.DAY.name());
-        Cell cell = sheet.cell(line, AccountingField.DAY.name());
+        Cell cell = convertedDates.of(line);
         return dates.read(titles.withYear(
                         cell.text(),
                         Objects.requireNonNullElse(
@@ -124,7 +131,9 @@ final class RowCells {
 
     @Nullable
     EntrySide side(Sheet.Line line) {
-        return schema.side(text(line, AccountingField.TYPE));
+        String written = text(line, AccountingField.TYPE);
+        EntrySide known = schema.side(written);
+        return known != null || written.isEmpty() ? known : TypeWords.answered(written, sheet.answers());
     }
 
     /** A report that is grouped by third party names each only in its first row, and in its total. */
@@ -161,6 +170,11 @@ final class RowCells {
 
     private @Nullable Amount amount(Sheet.Line line, AccountingField field) {
         Cell cell = sheet.cell(line, field.name());
+        if (isSplit(line, field)) {
+            throw new AccountingRowException(
+                    "accounting.problem.split-amount",
+                    cell.text() + "," + line.cell(sheet.columns(field.name()).get(0) + 1));
+        }
         NumberColumn numbers = sheet.numbers(field.name());
         Set<String> currencies = schema.sources().currencies();
         currencies.removeIf(it -> numbers.read(cell, it).error() != null);
@@ -174,13 +188,28 @@ final class RowCells {
         return value == null || value.signum() == 0 ? null : new Amount(field, value, currencies);
     }
 
+    /** An amount with commas and no quotes spills into the next cells of a CSV file, and pushes its row beyond the last heading. */
+    private boolean isSplit(Sheet.Line line, AccountingField field) {
+        int column = sheet.columns(field.name()).get(0);
+        List<String> header = sheet.sheet().header();
+        int last = IntStream.range(0, header.size())
+                .filter(it -> !header.get(it).isEmpty())
+                .max()
+                .orElse(line.width());
+        return IntStream.range(last + 1, line.width())
+                        .anyMatch(it -> !line.cell(it).isEmpty())
+                && line.typed(column).type() == Cell.Type.TEXT
+                && line.cell(column).matches("[-$ ]*[\\d.]+")
+                && line.cell(column + 1).matches("\\d{2}|\\d{3}(\\.\\d+)?");
+    }
+
     Movement.Kind kind(Sheet.Line line, AccountingField field, BigDecimal value) {
         if (field != AccountingField.AMOUNT) {
             return kind(EntrySide.valueOf(field.name()));
         }
         if (has(AccountingField.TYPE)) {
             String written = text(line, AccountingField.TYPE);
-            EntrySide side = schema.side(written);
+            EntrySide side = side(line);
             if (side == null) {
                 throw new AccountingRowException("accounting.problem.unknown-type", written);
             }

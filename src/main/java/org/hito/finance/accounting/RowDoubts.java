@@ -76,6 +76,8 @@ final class RowDoubts {
                 .anyMatch(it -> cells.sheet().cell(line, it.name()).copy())) {
             uncounted.add(row.number());
             ask(row, "merged", "");
+        } else if (RowWording.isOfYearEnd(cells.text(line, AccountingField.CONCEPT))) {
+            ask(row, "year-end", "");
         } else if (RowWording.of(line)
                 .filter(it ->
                         it == FileRow.Role.OPENING_BALANCE || (it == FileRow.Role.BALANCE && cells.side(line) == null))

@@ -153,15 +153,19 @@ final class RowSelection {
                 choice);
     }
 
-    /** Whether the sides are equal, or one account receives on a day what another pays. */
+    /** Whether the sides are equal, or two accounts have the same amount on one day. A column of voucher types puts both legs on one side. */
     private boolean hasBothLegs(RowGroups accounts) {
         List<FileRow> rows = remaining();
         Map<List<Object>, String> seen = new HashMap<>();
-        rows.forEach(it -> seen.put(List.of(String.valueOf(it.day()), it.cash()), accounts.of(it)));
+        rows.forEach(it ->
+                seen.put(List.of(String.valueOf(it.day()), it.cash().gross().stripTrailingZeros()), accounts.of(it)));
         return CashTotal.of(rows).net().signum() == 0
                 || rows.stream().anyMatch(it -> !accounts.of(it)
                         .equals(seen.getOrDefault(
-                                List.of(String.valueOf(it.day()), it.cash().mirrored()), accounts.of(it))));
+                                List.of(
+                                        String.valueOf(it.day()),
+                                        it.cash().gross().stripTrailingZeros()),
+                                accounts.of(it))));
     }
 
     private boolean eachDayBalances() {

@@ -27,6 +27,12 @@ final class RowSources {
     static final String SOURCE = "source";
     static final String CURRENCY = "currency";
 
+    /** The answer for rows of several contributions, after which each row has a question of its own. */
+    static final String EACH = "EACH";
+
+    private static final String OF_ROW = "row";
+    private static final int KEY_LENGTH = 12;
+
     private final RowCells cells;
     private final MappedSheet sheet;
     private final FundingSourceMatcher matcher;
@@ -49,24 +55,46 @@ final class RowSources {
     }
 
     /** Empty if the answer was to leave out the rows of that name. */
-    Optional<Source> of(Sheet.Line line, Movement.Kind kind, Set<String> currencies) {
+    Optional<Source> of(FileRow row, Movement.Kind kind, Set<String> currencies) {
+        Sheet.Line line = row.line();
         Named named = new Named(
                 contributors(line, kind == Movement.Kind.SPENT),
                 cells.text(line, AccountingField.PURPOSE),
                 cells.has(AccountingField.PROJECT) ? cells.text(line, AccountingField.PROJECT) : null,
                 currencies,
                 !cells.saysYes(line, AccountingField.IN_KIND));
-        Optional<Source> source = resolve(line, kind, named);
+        Optional<Source> source = resolve(row, kind, named);
         source.ifPresent(it -> checkCurrency(line, it, currencies));
         return source;
     }
 
-    private Optional<Source> resolve(Sheet.Line line, Movement.Kind kind, Named named) {
+    /** Whether the key is that of an answer about the source of a single row. */
+    static boolean isAboutOneRow(String key) {
+        return key.startsWith(SOURCE + "." + OF_ROW);
+    }
+
+    /** Empty if the row does not name the funder of its source. */
+    String namedFunder(Sheet.Line line, Movement.Kind kind, Source source) {
+        String words = NameNormaliser.of(cells.text(line, AccountingField.CONCEPT));
+        return matcher.pledge(Objects.toString(source.contribution(), null))
+                .filter(it -> !contributors(line, kind == Movement.Kind.SPENT).isEmpty() || it.isMentionedIn(words))
+                .map(Pledge::contributor)
+                .orElse("");
+    }
+
+    private Optional<Source> resolve(FileRow row, Movement.Kind kind, Named named) {
+        Sheet.Line line = row.line();
         Source source;
         try {
             source = matcher.resolve(kind, named, fallback);
         } catch (AccountingRowException unclear) {
             if (unclear.candidates().isEmpty()) {
+                boolean namesNothing = named.contributors().isEmpty()
+                        && Objects.toString(named.project(), "").isEmpty();
+                if (namesNothing && EACH.equals(sheet.answers().get(AccountingSchema.CONTRIBUTION))) {
+                    return askAboutRow(
+                            row, matcher.pledges().stream().filter(Pledge::cash).toList(), unclear);
+                }
                 throw unclear;
             }
             String written = Stream.concat(
@@ -74,7 +102,7 @@ final class RowSources {
                             Stream.of(named.purpose(), Objects.toString(named.project(), "")))
                     .filter(it -> !it.isEmpty())
                     .collect(Collectors.joining(" · "));
-            return ask(written, unclear.candidates(), unclear);
+            return ask(row, written, unclear.candidates(), unclear);
         }
         Pledge usual = fallback;
         if (usual == null || !named.contributors().isEmpty() || source.contribution() == null) {
@@ -86,6 +114,7 @@ final class RowSources {
         }
         String name = others.get(0).label();
         return ask(
+                row,
                 name,
                 Stream.concat(others.stream(), Stream.of(usual)).toList(),
                 new AccountingRowException("accounting.problem.other-funder", name));
@@ -105,17 +134,43 @@ final class RowSources {
                 .toList();
     }
 
-    private Optional<Source> ask(String written, List<Pledge> candidates, AccountingRowException unanswered) {
-        String key =
-                sheet.answerKey(SOURCE, Sha256.hex(NameNormaliser.of(written)).substring(0, 12));
+    private Optional<Source> ask(
+            FileRow row, String written, List<Pledge> candidates, AccountingRowException unanswered) {
+        String answer = answer(
+                        Sha256.hex(NameNormaliser.of(written)).substring(0, KEY_LENGTH),
+                        Message.of("accounting.question.source", written),
+                        options(candidates, candidates.size() > 1))
+                .orElseThrow(() -> unanswered);
+        return answer.equals(EACH)
+                ? askAboutRow(row, candidates, unanswered)
+                : matcher.pledge(answer).map(Pledge::source);
+    }
+
+    private Optional<Source> askAboutRow(FileRow row, List<Pledge> candidates, AccountingRowException unanswered) {
+        String answer = answer(
+                        OF_ROW + row.hash().substring(0, KEY_LENGTH),
+                        Message.of("accounting.question.source.row", String.valueOf(row.number()), row.text()),
+                        options(candidates, false))
+                .orElseThrow(() -> unanswered);
+        return matcher.pledge(answer).map(Pledge::source);
+    }
+
+    private static List<Question.Option> options(List<Pledge> candidates, boolean several) {
         List<Question.Option> options = new ArrayList<>();
         candidates.forEach(it -> options.add(new Question.Option(it.id().toString(), Message.text(it.label()))));
         options.add(new Question.Option(RowDecision.LEAVE_OUT.name(), Message.of("accounting.question.source.none")));
-        Question question = questions.computeIfAbsent(
-                key,
-                it -> Question.of(key, Message.of("accounting.question.source", written), options, sheet.answers()));
-        return matcher.pledge(question.chosen().orElseThrow(() -> unanswered).value())
-                .map(Pledge::source);
+        if (several) {
+            options.add(new Question.Option(EACH, Message.of("accounting.question.source.each")));
+        }
+        return options;
+    }
+
+    private Optional<String> answer(String subject, Message text, List<Question.Option> options) {
+        return questions
+                .computeIfAbsent(
+                        sheet.answerKey(SOURCE, subject), key -> Question.of(key, text, options, sheet.answers()))
+                .chosen()
+                .map(Question.Option::value);
     }
 
     /** A title may name a currency for another reason, so it is asked about. */

@@ -21,7 +21,15 @@ final class RowWording {
             "(saldos? (final(es)?|actual|que|al?$|al? " + POINT_IN_TIME
                     + ")|nuevo saldo|(closing|ending) balance|balance (brought|carried|forward))\\b.*|saldos?|vienen?|van|pasan");
 
+    private static final Pattern YEAR_END = Pattern.compile(
+            "((asiento|comprobante|nota) (contable )?(de )?(cierre|apertura)|(cierre|apertura) (del? )?(la )?(ejercicio|ano|vigencia|periodo|contable|fiscal|anual|cuentas|\\d{4})|(closing|opening) (journal )?entr(y|ies)|year end clos(e|ing))\\b.*");
+
     private RowWording() {}
+
+    /** Whether a concept names the entry that closes or opens a year's accounts. */
+    static boolean isOfYearEnd(String concept) {
+        return YEAR_END.matcher(NameNormaliser.of(concept)).matches();
+    }
 
     static Optional<FileRow.Role> of(String text) {
         String plain = NameNormaliser.of(text);

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param pledgedOn the date of the pledge; null if its form, or the version that stored it, had no such field
  * @param day that date, or else the day on which the pledge was recorded
  * @param received less what was refunded
+ * @param additional the part of its receipts that was transferred on top of the pledge
  * @param spent its direct expenses
  * @param ended whether its project or its initiative has ended, so that nothing more is expected
  * @param toldBy the form in which it was entered
@@ -49,6 +50,7 @@ public record Contribution(
         List<String> evidence,
         BigDecimal received,
         BigDecimal refunded,
+        BigDecimal additional,
         BigDecimal spent,
         BigDecimal writtenOff,
         ContributionStatus status,
@@ -65,6 +67,7 @@ public record Contribution(
         amount = NormalisedNumbers.number(amount);
         received = NormalisedNumbers.number(received);
         refunded = NormalisedNumbers.number(refunded);
+        additional = NormalisedNumbers.number(additional);
         spent = NormalisedNumbers.number(spent);
         writtenOff = NormalisedNumbers.number(writtenOff);
     }
@@ -80,9 +83,13 @@ public record Contribution(
                 : NormalisedNumbers.number(fulfilled().add(unreceived()));
     }
 
-    /** All that was received, before refunds. */
+    /** What was received in payment of the pledge, before refunds. */
     public BigDecimal fulfilled() {
-        return NormalisedNumbers.number(received.add(refunded));
+        return NormalisedNumbers.number(received.add(refunded).subtract(additional));
+    }
+
+    public boolean hasReceipts() {
+        return received.add(refunded).signum() > 0;
     }
 
     /** The part that was neither received nor written off, whether or not it is still expected. */

@@ -22,6 +22,7 @@ import org.springframework.stereotype.Component;
 class ContributionAuditWriter {
 
     static final String WITHDRAWN_AT = "withdrawnAt";
+    static final String ADDITIONAL = "additional";
     static final String TRANSFER = "transferReceipt";
 
     private final AuditLog auditLog;
@@ -52,12 +53,15 @@ class ContributionAuditWriter {
     }
 
     AuditEntry moved(Contribution it, Movement movement) {
-        return moved(
-                movement.kind() == Movement.Kind.RECEIVED
-                        ? FinanceAuditEvents.CONTRIBUTION_RECEIVED
-                        : SharedAuditEvents.CONTRIBUTION_SPENT,
-                it,
-                movement);
+        return movement.kind() == Movement.Kind.RECEIVED
+                ? received(it, movement, false)
+                : moved(SharedAuditEvents.CONTRIBUTION_SPENT, it, movement);
+    }
+
+    /** @param additional whether it is a transfer on top of the pledge */
+    AuditEntry received(Contribution it, Movement receipt, boolean additional) {
+        return moved(FinanceAuditEvents.CONTRIBUTION_RECEIVED, it, receipt)
+                .with(ADDITIONAL, additional ? Boolean.TRUE : null);
     }
 
     /** @param transferReceipt null unless the refund is half of a transfer */

@@ -36,8 +36,13 @@ class ContributionExceeded extends ProblemException {
         return new ContributionExceeded("beyond-received", "problem.beyond-refundable", left, of.currency());
     }
 
+    /** The balance is too low because the refund seems to be recorded as an expense. */
+    static ContributionExceeded alreadyRecorded(Contribution of, BigDecimal left) {
+        return new ContributionExceeded("beyond-received", "problem.refund-already-recorded", left, of.currency());
+    }
+
     static ContributionExceeded promised(Contribution of) {
-        return new ContributionExceeded(PROMISED, of.outstanding(), of.currency());
+        return new ContributionExceeded(PROMISED, of.unreceived(), of.currency());
     }
 
     /** Overspending counts as a denied action. A receipt above the pledge is treated as a typing error. */

@@ -101,6 +101,7 @@ class ContributionRecords implements RecordDeclaration {
             "budgetLine",
             "spentFor",
             ExpenseActions.AUDITED,
+            ContributionAuditWriter.ADDITIONAL,
             "documents");
 
     private final AuditedRows rows;
@@ -372,10 +373,18 @@ class ContributionRecords implements RecordDeclaration {
                                 RECEIPT,
                                 Set.of(FinanceAuditEvents.CONTRIBUTION_RECEIVED),
                                 List.of(ID),
-                                List.of("moved", "day", "concept", "payee", "documents", RECORDED, AUTHOR),
+                                List.of(
+                                        "moved",
+                                        "day",
+                                        "concept",
+                                        "payee",
+                                        "documents",
+                                        RECORDED,
+                                        AUTHOR,
+                                        ContributionAuditWriter.ADDITIONAL),
                                 EACH,
                                 movements(Movement.Kind.RECEIVED))
-                        .since("documents", RECORDED)
+                        .since("documents", RECORDED, ContributionAuditWriter.ADDITIONAL)
                         .listedBy(RECEIPT),
                 new Comparison(
                                 EXPENSE,
@@ -432,7 +441,7 @@ class ContributionRecords implements RecordDeclaration {
                 """
                 SELECT m.contribution, c.initiative, m.amount AS moved, m.day, m.concept, m.payee, m.recorded_at AS "recordedAt", m.recorded_by AS actor,
                   m.contract_number AS "contractNumber", m.invoice_number AS "invoiceNumber", m.budget_line AS "budgetLine",
-                  to_jsonb(m.evidence)::text AS "documents:json", m.action AS "paidAction", m.transfer_receipt AS "transferReceipt",
+                  to_jsonb(m.evidence)::text AS "documents:json", m.action AS "paidAction", m.transfer_receipt AS "transferReceipt", m.additional,
                   m.id AS receipt, m.id AS expense
                 FROM contribution_movement m JOIN contribution c ON c.id = m.contribution
                 WHERE m.kind = '%s' AND m.told_by = '%s' AND NOT m.undone ORDER BY m.recorded_at, m.id

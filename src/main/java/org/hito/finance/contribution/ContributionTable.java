@@ -51,14 +51,15 @@ class ContributionTable {
             SELECT it.id, it.initiative, it.project, it.organisation, it.contributor, it.contributor_kind, it.source, it.in_kind,
               it.quantity AS measure_quantity, it.unit AS measure_unit, it.valuation AS measure_valuation, it.amount, it.currency,
               it.signed, d.due, nullif(it.first_due, d.due) AS first_due, it.valid_from AS "from", it.until, it.pledged_on, d.day,
-              it.purpose, it.evidence, m.received, m.refunded, m.spent, w.written_off, false AS withdrawn, false AS annulled,
+              it.purpose, it.evidence, m.received, m.refunded, m.additional, m.spent, w.written_off, false AS withdrawn, false AS annulled,
               it.told_by, it.promised_at, ((%s) AT TIME ZONE :zone)::date <= :day IS TRUE AS ended,
-              CASE WHEN m.received + m.refunded >= it.amount - w.written_off THEN 'RECEIVED'
+              CASE WHEN m.received + m.refunded - m.additional >= it.amount - w.written_off THEN 'RECEIVED'
                 WHEN it.signed THEN 'SIGNED' ELSE 'PROMISED' END AS status
             FROM contribution_now it
             CROSS JOIN LATERAL (
               SELECT count(*) AS entries, coalesce(sum(amount) FILTER (WHERE kind = 'RECEIVED'), 0) AS received,
                 coalesce(-sum(amount) FILTER (WHERE amount < 0), 0) AS refunded,
+                coalesce(sum(amount) FILTER (WHERE additional), 0) AS additional,
                 coalesce(sum(amount) FILTER (WHERE kind = 'SPENT'), 0) AS spent
               FROM finance_movement WHERE contribution = it.id AND day <= :day) m
             CROSS JOIN LATERAL (

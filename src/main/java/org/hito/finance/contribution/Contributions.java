@@ -99,6 +99,11 @@ public class Contributions {
         return movements.of(contribution);
     }
 
+    /** The ids of its movements that are half of a transfer. */
+    public Set<UUID> transferHalves(UUID contribution) {
+        return movements.transferHalves(contribution);
+    }
+
     /** The ids of its receipts and expenses. Nobody else can add one until the transaction ends. */
     @Transactional(propagation = Propagation.MANDATORY)
     public Set<UUID> lockMovements(UUID contribution) {

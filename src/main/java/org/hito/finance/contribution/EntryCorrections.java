@@ -179,9 +179,7 @@ class EntryCorrections implements Correctable<LedgerEntry> {
 
     @Override
     public TaskForms.PreparedForm form(LedgerEntry entry) {
-        return refunds.of(entry)
-                .map(it -> form.ofRefund(it.refund(), entry.id()))
-                .orElseGet(() -> form.of(entry));
+        return refunds.of(entry).map(it -> form.ofRefund(it, entry.id())).orElseGet(() -> form.of(entry));
     }
 
     @Override

@@ -54,14 +54,22 @@ class EntryForm {
     }
 
     /** The reason of a refund stays as it is, because the correction has its own. */
-    TaskForms.PreparedForm ofRefund(LedgerEntry refund, UUID subject) {
+    TaskForms.PreparedForm ofRefund(RefundCorrections.Halves halves, UUID subject) {
+        LedgerEntry refund = halves.refund();
+        LedgerEntry receipt = halves.receipt();
         ObjectNode data = json.createObjectNode()
                 .put("day", refund.day().toString())
                 .put("amount", refund.amount().negate());
         refund.evidence().forEach(data.putArray("evidence")::add);
-        TaskForms.PreparedForm form =
-                forms.getObject().blank(Refunds.FORM, new FormPrefill(data, Map.of(), refund.currency()), subject);
-        return form.offering(form.schema().without(ClosedYearGuard.GROUNDS));
+        if (receipt != null) {
+            data.put(ContributionAuditWriter.ADDITIONAL, receipt.additional());
+        }
+        TaskForms.PreparedForm form = forms.getObject()
+                .blank(
+                        receipt == null ? Refunds.FORM : Refunds.TRANSFER_FORM,
+                        new FormPrefill(data, Map.of(), refund.currency()),
+                        subject);
+        return form.offering(form.schema().without(ClosedYearGuard.GROUNDS, ReplacedEntries.FIELD, "to"));
     }
 
     /** The form of a shared expense has another key for the date. */

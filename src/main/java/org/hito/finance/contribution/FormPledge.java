@@ -18,7 +18,7 @@ record FormPledge(PledgeTerms terms, @Nullable Contribution stored) {
     }
 
     boolean hasReceipts() {
-        return stored != null && stored.fulfilled().signum() > 0;
+        return stored != null && stored.hasReceipts();
     }
 
     boolean isStoredAs(Contribution contribution) {

@@ -7,9 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.record.SearchScope;
+import org.hito.finance.ledger.Movement;
 import org.hito.form.FieldError;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.Answers;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -58,6 +60,9 @@ public interface FundedProjects {
 
     /** Refuses an expense above what the gates have released and is not yet spent. */
     void requireReleased(UUID project, BigDecimal amount);
+
+    /** Called after a new receipt or expense was stored. It refuses one without a reason if the project has ended. */
+    void recorded(UUID project, Movement movement, @Nullable String grounds);
 
     /** Called after a refund, a correction or an annulment, which can also follow the end of a project. */
     void cashChanged(UUID project);

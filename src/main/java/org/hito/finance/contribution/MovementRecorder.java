@@ -14,6 +14,7 @@ import org.hito.finance.ledger.Movement;
 import org.hito.finance.ledger.Spending;
 import org.hito.finance.ledger.Spendings;
 import org.hito.finance.period.ClosedYearGuard;
+import org.hito.finance.period.LateEntries;
 import org.hito.form.FieldError;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentUser;
@@ -44,6 +45,7 @@ class MovementRecorder {
     private final CommunityCalendar calendar;
     private final Clock clock;
     private final ExpenseActions actions;
+    private final LateEntries lateEntries;
 
     MovementRecorder(
             Contributions contributions,
@@ -57,7 +59,8 @@ class MovementRecorder {
             CurrentUser currentUser,
             CommunityCalendar calendar,
             Clock clock,
-            ExpenseActions actions) {
+            ExpenseActions actions,
+            LateEntries lateEntries) {
         this.contributions = contributions;
         this.table = table;
         this.spendings = spendings;
@@ -70,6 +73,7 @@ class MovementRecorder {
         this.calendar = calendar;
         this.clock = clock;
         this.actions = actions;
+        this.lateEntries = lateEntries;
     }
 
     /** Proposes today and this amount. */
@@ -84,7 +88,11 @@ class MovementRecorder {
     }
 
     TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Contribution contribution) {
-        return actions.offer(closedYearGuard.adjust(form, contribution.initiative()), contribution.initiative(), null);
+        boolean late = contribution.project() != null && contribution.ended();
+        return actions.offer(
+                late ? lateEntries.askForReason(form) : closedYearGuard.adjust(form, contribution.initiative()),
+                contribution.initiative(),
+                null);
     }
 
     /** @param limit throws if the movement exceeds what may be received or spent */
@@ -98,6 +106,9 @@ class MovementRecorder {
                     closedYearGuard.announce(contribution.initiative(), form.grounds(), movement.day());
                     warnings.check(contribution, movement);
                     add(contribution, movement, input.evidence());
+                    if (contribution.project() != null) {
+                        projects.owner().recorded(contribution.project(), movement, form.grounds());
+                    }
                     return contributions.get(contribution.id());
                 },
                 input.raw(),

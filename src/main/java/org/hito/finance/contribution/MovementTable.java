@@ -2,6 +2,7 @@ package org.hito.finance.contribution;
 
 import java.sql.Timestamp;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.hito.annulment.Annulments;
 import org.hito.finance.ledger.LedgerEntry;
@@ -51,18 +52,32 @@ class MovementTable {
                 .list();
     }
 
-    void add(Movement it) {
-        add(it, null);
+    Set<UUID> transferHalves(UUID contribution) {
+        return jdbc.sql(
+                        """
+SELECT id FROM contribution_movement it WHERE contribution = ? AND kind = 'RECEIVED'
+  AND (transfer_receipt IS NOT NULL OR (SELECT true FROM contribution_movement t WHERE t.transfer_receipt = it.id LIMIT 1))
+""")
+                .param(contribution)
+                .query(UUID.class)
+                .set();
     }
 
-    /** @param transferReceipt the other half, if it is the refund of a transfer */
-    void add(Movement it, @Nullable UUID transferReceipt) {
+    void add(Movement it) {
+        add(it, null, false);
+    }
+
+    /**
+     * @param transferReceipt the other half, if it is the refund of a transfer
+     * @param additional whether it is the receipt of a transfer that comes on top of the pledge
+     */
+    void add(Movement it, @Nullable UUID transferReceipt, boolean additional) {
         jdbc.sql(
                         """
                         INSERT INTO contribution_movement
                           (id, contribution, kind, day, amount, concept, payee, contract_number, invoice_number, budget_line,
-                           evidence, told_by, recorded_by, recorded_at, action, transfer_receipt)
-                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+                           evidence, told_by, recorded_by, recorded_at, action, transfer_receipt, additional)
+                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, nullif(?, false))
                         """)
                 .param(it.id())
                 .param(it.contribution())
@@ -80,6 +95,7 @@ class MovementTable {
                 .param(Timestamp.from(it.recordedAt()))
                 .param(it.action())
                 .param(transferReceipt)
+                .param(additional)
                 .update();
     }
 

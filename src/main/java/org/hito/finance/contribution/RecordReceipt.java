@@ -45,13 +45,13 @@ public class RecordReceipt implements FormCommand<Contribution, Contribution> {
     public Permission precondition(Contribution contribution) {
         return projects.mayMoveMoney(contribution.project())
                 .unless(
-                        !contribution.cash() && contribution.outstanding().signum() == 0,
+                        !contribution.cash() && contribution.unreceived().signum() == 0,
                         () -> ContributionExceeded.promised(contribution));
     }
 
     @Override
     public FormPrefill prefill(Contribution contribution) {
-        return movements.prefill(contribution, contribution.outstanding());
+        return movements.prefill(contribution, contribution.unreceived());
     }
 
     @Override
@@ -62,7 +62,7 @@ public class RecordReceipt implements FormCommand<Contribution, Contribution> {
     @Override
     public Contribution execute(Contribution contribution, FormInput input) {
         return movements.record(Movement.Kind.RECEIVED, contribution, input, receipt -> {
-            if (!contribution.cash() && receipt.amount().compareTo(contribution.outstanding()) > 0) {
+            if (!contribution.cash() && receipt.amount().compareTo(contribution.unreceived()) > 0) {
                 throw ContributionExceeded.promised(contribution);
             }
         });

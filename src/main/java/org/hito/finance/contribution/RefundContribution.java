@@ -6,6 +6,7 @@ import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskForms;
 import org.springframework.core.annotation.Order;
 
 /** Returns unspent cash of a contribution to its funder. */
@@ -38,6 +39,11 @@ public class RefundContribution implements FormCommand<Contribution, Contributio
     @Override
     public FormPrefill prefill(Contribution contribution) {
         return refunds.prefill(contribution);
+    }
+
+    @Override
+    public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Contribution contribution) {
+        return refunds.adjust(form, contribution);
     }
 
     @Override

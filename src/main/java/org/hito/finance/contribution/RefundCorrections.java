@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.annulment.Annulments;
+import org.hito.finance.ledger.EntryOrigins;
 import org.hito.finance.ledger.LedgerEntries;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.period.ClosedYearGuard;
@@ -23,7 +24,7 @@ class RefundCorrections {
     /** @param receipt null unless it is a transfer */
     record Halves(LedgerEntry refund, @Nullable LedgerEntry receipt) {}
 
-    record Values(LocalDate day, BigDecimal amount, @Nullable List<String> evidence) {}
+    record Values(LocalDate day, BigDecimal amount, @Nullable List<String> evidence, @Nullable Boolean additional) {}
 
     private final LedgerEntries entries;
     private final Refunds refunds;
@@ -34,6 +35,7 @@ class RefundCorrections {
     private final ClosedYearGuard closedYearGuard;
     private final Annulments annulments;
     private final ContributionAuditWriter auditLog;
+    private final EntryOrigins origins;
 
     RefundCorrections(
             LedgerEntries entries,
@@ -44,7 +46,8 @@ class RefundCorrections {
             FundedProjectLookup projects,
             ClosedYearGuard closedYearGuard,
             Annulments annulments,
-            ContributionAuditWriter auditLog) {
+            ContributionAuditWriter auditLog,
+            EntryOrigins origins) {
         this.entries = entries;
         this.refunds = refunds;
         this.contributions = contributions;
@@ -54,6 +57,7 @@ class RefundCorrections {
         this.closedYearGuard = closedYearGuard;
         this.annulments = annulments;
         this.auditLog = auditLog;
+        this.origins = origins;
     }
 
     /** Empty for an ordinary receipt or expense. */
@@ -108,7 +112,14 @@ class RefundCorrections {
         }
         refunds.add(
                 contribution(refund),
-                new RefundForm(to, values.day(), values.amount(), refund.concept(), values.evidence()),
+                new RefundForm(
+                        to,
+                        values.day(),
+                        values.amount(),
+                        refund.concept(),
+                        values.evidence(),
+                        receipt != null && Objects.requireNonNullElse(values.additional(), receipt.additional()),
+                        null),
                 next,
                 input.evidence());
         pledges.keepingFirm(before);
@@ -119,6 +130,9 @@ class RefundCorrections {
     private void annul(LedgerEntry entry, String grounds, @Nullable UUID replacedBy) {
         annulments.add(
                 LedgerEntry.TYPE, entry.id(), grounds, replacedBy, auditLog.annulled(contribution(entry), entry));
+        if (replacedBy != null) {
+            origins.copy(entry.id(), replacedBy);
+        }
     }
 
     private Contribution contribution(LedgerEntry entry) {

@@ -1,11 +1,14 @@
 package org.hito.finance.contribution;
 
 import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.ledger.Movement;
 import org.hito.finance.period.ClosedYearGuard;
 import org.hito.form.FieldError;
@@ -15,6 +18,7 @@ import org.hito.platform.StateConflict;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -23,6 +27,7 @@ import org.springframework.stereotype.Component;
 class Refunds {
 
     static final String FORM = "refund-contribution";
+    static final String TRANSFER_FORM = "transfer-contribution";
 
     /** @param receipt null unless it is a transfer */
     record Recorded(UUID refund, @Nullable UUID receipt) {}
@@ -37,6 +42,7 @@ class Refunds {
     private final ContributionAuditWriter auditLog;
     private final TeamAccess team;
     private final MovementWarnings warnings;
+    private final ReplacedEntries replacedEntries;
 
     Refunds(
             ContributionTable contributions,
@@ -48,7 +54,8 @@ class Refunds {
             ClosedYearGuard closedYearGuard,
             ContributionAuditWriter auditLog,
             TeamAccess team,
-            MovementWarnings warnings) {
+            MovementWarnings warnings,
+            ReplacedEntries replacedEntries) {
         this.contributions = contributions;
         this.balances = balances;
         this.movements = movements;
@@ -59,6 +66,7 @@ class Refunds {
         this.auditLog = auditLog;
         this.team = team;
         this.warnings = warnings;
+        this.replacedEntries = replacedEntries;
     }
 
     Permission permission(Contribution from) {
@@ -70,12 +78,16 @@ class Refunds {
         return Permission.granted()
                 .unless(!from.cash(), () -> new StateConflict("problem.refund-in-kind"))
                 .unless(
-                        balances.of(from).left().signum() <= 0,
+                        balances.of(from).left().signum() <= 0 && !replacedEntries.mayHideRefund(from),
                         () -> ContributionExceeded.refundable(from, BigDecimal.ZERO));
     }
 
     FormPrefill prefill(Contribution from) {
         return recorder.prefill(from, balances.of(from).left());
+    }
+
+    TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Contribution from) {
+        return replacedEntries.offer(form, from);
     }
 
     /** The contributions that can receive its cash. */
@@ -88,17 +100,43 @@ class Refunds {
     }
 
     Contribution submit(Contribution from, FormInput input) {
-        RefundForm form = input.validate(
-                RefundForm.class,
-                answers -> check(from, answers.text("to").map(UUID::fromString).orElse(null), answers));
+        RefundForm form = input.validate(RefundForm.class, answers -> Stream.concat(
+                        check(from, answers.text("to").map(UUID::fromString).orElse(null), answers).stream(),
+                        replacedEntries.check(answers).stream())
+                .toList());
         Contribution to = form.to() == null ? null : lock(form.to());
         if (to != null) {
             requireReceiving(to);
             warnings.checkTransfer(to, form.day());
         }
-        closedYearGuard.announce(from.initiative(), form.grounds(), form.day());
-        add(from, form, new Recorded(UUID.randomUUID(), to == null ? null : UUID.randomUUID()), input.evidence());
+        if (form.replaces() == null
+                && replacedEntries.warn(from, form)
+                && form.amount().compareTo(balances.lowestFrom(from, form.day())) > 0) {
+            throw ContributionExceeded.alreadyRecorded(from, balances.lowestFrom(from, form.day()));
+        }
+        replace(from, form, input);
         return pledges.keepingFirm(from);
+    }
+
+    /** The expense is annulled first and the receipt last, so that neither contribution is ever short of cash. */
+    private void replace(Contribution from, RefundForm form, FormInput input) {
+        ReplacedEntries.Replaced replaced = replacedEntries.chosen(from, form);
+        LedgerEntry receipt = replaced.receipt();
+        if (receipt != null && !Objects.equals(receipt.contribution(), form.to())) {
+            input.reject(List.of(FieldError.byRule(ReplacedEntries.FIELD, "replaces-other-receipt")));
+        }
+        closedYearGuard.announce(
+                from.initiative(),
+                form.grounds(),
+                Stream.concat(Stream.of(form.day()), replaced.all().map(LedgerEntry::day))
+                        .toArray(LocalDate[]::new));
+        Recorded ids = new Recorded(UUID.randomUUID(), form.to() == null ? null : UUID.randomUUID());
+        Optional.ofNullable(replaced.expense())
+                .ifPresent(it -> replacedEntries.annul(it, form.grounds(), ids.refund()));
+        add(contributions.find(from.id()).orElseThrow(), form, ids, input.evidence());
+        if (receipt != null) {
+            replacedEntries.annul(receipt, form.grounds(), Objects.requireNonNull(ids.receipt()));
+        }
     }
 
     void requireReceiving(Contribution to) {
@@ -121,16 +159,16 @@ class Refunds {
         }
         Movement refund = recorder.receipt(
                 ids.refund(), from.id(), FORM, form, form.amount().negate());
-        movements.add(refund, ids.receipt());
+        movements.add(refund, ids.receipt(), false);
         auditLog.record(auditLog.refunded(from, refund, ids.receipt()).evidence(evidence));
         if (ids.receipt() != null) {
             Contribution to =
                     contributions.find(Objects.requireNonNull(form.to())).orElseThrow();
-            recorder.add(
-                    to,
-                    recorder.receipt(
-                            ids.receipt(), to.id(), MovementRecorder.form(Movement.Kind.RECEIVED), form, form.amount()),
-                    evidence);
+            Movement receipt = recorder.receipt(
+                    ids.receipt(), to.id(), MovementRecorder.form(Movement.Kind.RECEIVED), form, form.amount());
+            boolean additional = Boolean.TRUE.equals(form.additional());
+            movements.add(receipt, null, additional);
+            auditLog.record(auditLog.received(to, receipt, additional).evidence(evidence));
         }
         projects.cashChanged(from.project());
     }

@@ -11,12 +11,13 @@ import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskForms;
 import org.springframework.core.annotation.Order;
 
 /** Moves unspent cash to another contribution of the same funder, initiative and currency. */
 @Order(7)
 @CommandRoute(
-        name = "transfer-contribution",
+        name = Refunds.TRANSFER_FORM,
         summary = "Move unspent cash to another contribution of the same funder",
         page = "/contributions/{id}/transfers",
         notice = "funding.transfer.noted",
@@ -55,6 +56,11 @@ class TransferContribution implements FormCommand<Contribution, Contribution> {
                 .toList();
         return new FormPrefill(
                 refunds.prefill(contribution).data(), Map.of("contributions", options), contribution.currency());
+    }
+
+    @Override
+    public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Contribution contribution) {
+        return refunds.adjust(form, contribution);
     }
 
     @Override

@@ -69,9 +69,7 @@ public class WithdrawContribution implements InputCommand<Contribution, ReasonRe
     public Permission precondition(Contribution contribution) {
         Permission open = contribution
                 .standing(Permission.granted())
-                .unless(
-                        contribution.fulfilled().signum() > 0,
-                        () -> new StateConflict("problem.contribution-received"));
+                .unless(contribution.hasReceipts(), () -> new StateConflict("problem.contribution-received"));
         return open.isGranted()
                 ? projects.mayWithdraw(contribution)
                         .and(closedYearGuard.permission(

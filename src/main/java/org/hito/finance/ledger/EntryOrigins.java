@@ -4,7 +4,9 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import org.hito.platform.RequestCache;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -53,6 +55,20 @@ public class EntryOrigins {
                 });
         return origins;
     }
+
+    /** The contributions that have an imported expense, and the projects that have an imported shared one. */
+    public Set<UUID> sourcesOfExpenses(UUID initiative) {
+        return RequestCache.read(new Sources(initiative), () -> jdbc.sql(
+                        """
+SELECT DISTINCT coalesce(m.contribution, m.project) FROM finance_movement m JOIN finance_entry_origin o ON o.entry = m.id
+WHERE m.initiative = ? AND m.kind = 'SPENT'
+""")
+                .param(initiative)
+                .query(UUID.class)
+                .set());
+    }
+
+    private record Sources(UUID initiative) {}
 
     /** Empty if the entry has none. */
     public String voucher(UUID entry) {

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.form.FormOption;
@@ -49,27 +50,42 @@ public class ExpenseActions {
         if (form.schema().field(FIELD).isEmpty()) {
             return form;
         }
-        List<FormOption> options = offered(initiative, stored).stream()
-                .map(it -> new FormOption(it.id().toString(), it.name() + " · " + it.year()))
-                .toList();
+        List<FormOption> options = options(initiative, stored);
         return form.offering(
                 options.isEmpty() ? form.schema().without(FIELD) : form.schema().withChoice(FIELD, options));
     }
 
-    /** Finds an action as a file names it. An action that continues in another year is taken from the year of the expense. */
-    public UUID named(UUID initiative, String written, LocalDate day) {
-        String name = NameNormaliser.of(written);
-        List<Action> found = offered(initiative, null).stream()
-                .filter(it -> NameNormaliser.of(it.name()).equals(name))
+    /** The actions that {@link #offer} offers. */
+    public List<FormOption> options(UUID initiative, @Nullable UUID stored) {
+        return offered(initiative, stored).stream()
+                .map(it -> new FormOption(it.id().toString(), it.name() + " · " + it.year()))
                 .toList();
+    }
+
+    /** Finds an action as a file names it. An action that continues in another year is taken from the year of the expense. */
+    public Optional<UUID> find(UUID initiative, String written, LocalDate day) {
+        List<Action> found = withName(initiative, written);
         List<Action> best = found.size() == 1
                 ? found
                 : found.stream().filter(it -> it.year() == day.getYear()).toList();
-        if (best.size() != 1) {
-            throw StateConflict.harmless(
-                    found.isEmpty() ? "problem.expense-action-unknown" : "problem.expense-action-ambiguous", written);
-        }
-        return best.get(0).id();
+        return best.size() == 1 ? Optional.of(best.get(0).id()) : Optional.empty();
+    }
+
+    /** The same, with an error that says why none was found. */
+    public UUID named(UUID initiative, String written, LocalDate day) {
+        return find(initiative, written, day)
+                .orElseThrow(() -> StateConflict.harmless(
+                        withName(initiative, written).isEmpty()
+                                ? "problem.expense-action-unknown"
+                                : "problem.expense-action-ambiguous",
+                        written));
+    }
+
+    private List<Action> withName(UUID initiative, String written) {
+        String name = NameNormaliser.of(written);
+        return offered(initiative, null).stream()
+                .filter(it -> NameNormaliser.of(it.name()).equals(name))
+                .toList();
     }
 
     private List<Action> offered(UUID initiative, @Nullable UUID stored) {
@@ -109,10 +125,42 @@ public class ExpenseActions {
 
     private record Totals(UUID initiative, LocalDate day) {}
 
-    /** Annulled expenses count, because they stay on record with their action. */
+    /**
+     * A group of expenses in pesos that bears on one year's plan.
+     *
+     * @param ownAction null if they name no action, and otherwise whether it is in that year's plan
+     * @param inYear whether they are dated in that year
+     */
+    public record YearPart(
+            @Nullable Boolean ownAction, boolean inYear, boolean ofProject, BigDecimal amount, int entries) {}
+
+    /** The year's operating expenses, the expenses that name its actions, and its projects' expenses that name another year's. */
+    public List<YearPart> parts(UUID initiative, int year, LocalDate until) {
+        return jdbc.sql(
+                        """
+SELECT * FROM (
+  SELECT a.year = :year AS own_action, extract(year FROM m.day) = :year AS in_year, m.project IS NOT NULL AS of_project,
+    sum(m.amount) AS amount, count(*) AS entries
+  FROM finance_movement m LEFT JOIN finance_action a ON a.id = m.action
+  WHERE m.initiative = :initiative AND m.kind = 'SPENT' AND m.currency = :currency AND m.day <= :until GROUP BY 1, 2, 3) part
+WHERE own_action OR in_year AND (own_action IS NOT NULL OR NOT of_project)
+""")
+                .param("initiative", initiative)
+                .param("year", year)
+                .param("currency", Spendings.CURRENCY)
+                .param("until", until)
+                .query(Rows.of(YearPart.class))
+                .list();
+    }
+
+    /** Annulled and reassigned expenses count, because they stay on record with that action. */
     public boolean isNamed(UUID action) {
-        return jdbc.sql("SELECT EXISTS (SELECT 1 FROM finance_movement_entered WHERE action = ?)")
-                .param(action)
+        return jdbc.sql(
+                        """
+SELECT EXISTS (SELECT FROM contribution_movement WHERE action = :action) OR EXISTS (SELECT FROM project_spending WHERE action = :action)
+  OR EXISTS (SELECT FROM finance_assignment WHERE action = :action)
+""")
+                .param("action", action)
                 .query(Boolean.class)
                 .single();
     }

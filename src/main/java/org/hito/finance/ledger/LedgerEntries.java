@@ -73,6 +73,14 @@ public class LedgerEntries {
         this.team = team;
     }
 
+    /** Lets one import or assignment at a time change an initiative's ledger. The lock lasts until the transaction ends. */
+    public void lock(UUID initiative) {
+        jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('finance.accounting ' || ?))")
+                .param(initiative.toString())
+                .query()
+                .listOfRows();
+    }
+
     /** Also finds an annulled entry. */
     public Optional<LedgerEntry> find(UUID id) {
         return RequestCache.read(new One(id), () -> select("SELECT * FROM finance_movement_entered WHERE id = ?")
@@ -120,6 +128,14 @@ public class LedgerEntries {
                 .list();
     }
 
+    /** An initiative's entries in cash and in one currency, newest first. */
+    public List<LedgerEntry> cashOf(UUID initiative, String currency) {
+        return select("SELECT * FROM finance_movement WHERE initiative = ? AND cash AND currency = ?")
+                .params(initiative, currency)
+                .query(ROW)
+                .list();
+    }
+
     public List<LedgerEntry> all(Collection<UUID> ids) {
         if (ids.isEmpty()) {
             return List.of();
@@ -132,7 +148,7 @@ public class LedgerEntries {
 
     /** Those of a period that the current user may read, oldest first and without annulled ones. */
     public List<CashExpense> cashExpenses(LocalDate from, LocalDate to) {
-        LedgerFilter filter = new LedgerFilter(null, Movement.Kind.SPENT, null, null, null, null, null, from, to);
+        LedgerFilter filter = new LedgerFilter(null, Movement.Kind.SPENT, null, null, null, null, null, from, to, null);
         String sql = "SELECT id, day, amount " + from(null, filter)
                 + " AND cash AND currency = :currency AND amount > 0 ORDER BY day, id";
         return bind(jdbc.sql(sql), null, filter)
@@ -220,7 +236,10 @@ public class LedgerEntries {
     private static String withNames(String rows) {
         return """
                 SELECT m.*, o.name AS contributor, i.name AS initiative_name, p.name AS project_name,
-                  (SELECT name FROM finance_action a WHERE a.id = m.action) AS action_name
+                  (SELECT name FROM finance_action a WHERE a.id = m.action) AS action_name,
+                  CASE WHEN m.kind = 'SPENT' THEN false
+                    WHEN m.amount < 0 THEN (SELECT t.transfer_receipt FROM contribution_movement t WHERE t.id = m.id) IS NOT NULL
+                    ELSE (SELECT true FROM contribution_movement t WHERE t.transfer_receipt = m.id LIMIT 1) IS NOT NULL END AS transfer
                 FROM (%s) m LEFT JOIN organisation_view o ON o.id = m.organisation
                 LEFT JOIN initiative_view i ON i.id = m.initiative LEFT JOIN finance_project p ON p.id = m.project
                 """
@@ -242,6 +261,7 @@ public class LedgerEntries {
                 + (filter.funds() == null ? "" : " AND (project IS NOT NULL) = :ofProjects")
                 + (filter.project() == null ? "" : " AND project = :project")
                 + (filter.contribution() == null ? "" : " AND contribution = :contribution")
+                + (Boolean.TRUE.equals(filter.unassigned()) ? " AND kind = 'SPENT' AND action IS NULL" : "")
                 + (searches ? FOUND : "");
     }
 

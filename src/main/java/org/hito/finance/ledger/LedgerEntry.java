@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param category what a shared expense was for
  * @param evidence ids of documents of the initiative
  * @param recordedBy null where nobody typed it, as in data from an earlier version
+ * @param transfer whether it is one of the two halves of a transfer
+ * @param additional whether it is the receipt of a transfer that comes on top of its pledge
  */
 public record LedgerEntry(
         UUID id,
@@ -45,10 +47,15 @@ public record LedgerEntry(
         List<String> evidence,
         @Nullable UUID recordedBy,
         Instant recordedAt,
-        boolean annulled) {
+        boolean annulled,
+        boolean transfer,
+        boolean additional) {
 
     /** The name under which entries are corrected and annulled. */
     public static final String TYPE = "movement";
+
+    /** The books and Hito may date one payment this differently. Weekly payments are further apart. */
+    public static final int NEAR_DAYS = 5;
 
     public LedgerEntry {
         amount = NormalisedNumbers.number(amount);
@@ -64,6 +71,9 @@ public record LedgerEntry(
 
     /** The end of the message keys that name it. */
     public String textKey() {
+        if (transfer) {
+            return "TRANSFER";
+        }
         return refund() ? "REFUND" : kind.name();
     }
 

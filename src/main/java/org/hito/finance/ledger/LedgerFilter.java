@@ -30,9 +30,12 @@ public record LedgerFilter(
         @Parameter(description = "Only entries dated on or before this day")
                 @DateTimeFormat(iso = DateTimeFormat.ISO.DATE)
                 @Nullable
-                LocalDate to) {
+                LocalDate to,
+        @Parameter(description = "`true` lists only the expenses that name no plan action") @Nullable
+                Boolean unassigned) {
 
-    private static final LedgerFilter ALL = new LedgerFilter(null, null, null, null, null, null, null, null, null);
+    private static final LedgerFilter ALL =
+            new LedgerFilter(null, null, null, null, null, null, null, null, null, null);
 
     public enum Funds {
         OPERATIONS,

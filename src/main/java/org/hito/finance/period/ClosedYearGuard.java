@@ -64,10 +64,21 @@ public class ClosedYearGuard {
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public void announce(UUID initiative, @Nullable String grounds, LocalDate... days) {
+        requireReason(initiative, grounds, days);
+        events.publishEvent(new MoneyChanged(initiative, Collections.min(List.of(days))));
+    }
+
+    /** The same for a change that moves no money. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void requireReason(UUID initiative, @Nullable String grounds, LocalDate... days) {
         List<ClosedYear> closed = affected(initiative, days);
         permission(closed).require();
         closed.forEach(it -> changeClosed(it, grounds));
-        events.publishEvent(new MoneyChanged(initiative, Collections.min(List.of(days))));
+    }
+
+    /** Whether one of the days is in a closed year. */
+    public boolean isClosed(UUID initiative, LocalDate... days) {
+        return !affected(initiative, days).isEmpty();
     }
 
     /** The same for a change without a field for reasons, such as a task's form. Nobody makes it while the year is closed. */

@@ -9,5 +9,6 @@ public enum FigureKind {
     OPENING_BALANCE,
     RECEIPT,
     EXPENSE,
-    PROJECT_SHARE
+    PROJECT_SHARE,
+    OUTSTANDING
 }

@@ -36,6 +36,36 @@ record ReportedFigures(
             .thenComparing(it -> Objects.toString(it.concept(), ""))
             .thenComparing(StatementDifference::currency);
 
+    /** Statements of earlier releases have the outstanding amounts only in their files. */
+    boolean lacksOutstanding() {
+        return figures.stream().noneMatch(it -> it.key().kind() == FigureKind.OUTSTANDING);
+    }
+
+    /** @param amounts by contribution */
+    ReportedFigures withOutstanding(Map<UUID, BigDecimal> amounts) {
+        Stream<StatementFigure> outstanding = figures.stream()
+                .filter(it -> it.key().kind() == FigureKind.PLEDGED)
+                .map(it -> new StatementFigure(
+                        new StatementFigure.Key(
+                                it.key().contribution(),
+                                FigureKind.OUTSTANDING,
+                                it.key().currency(),
+                                null,
+                                null),
+                        it.initiative(),
+                        it.purpose(),
+                        amounts.getOrDefault(it.key().contribution(), BigDecimal.ZERO)));
+        return new ReportedFigures(
+                number,
+                firstDay,
+                lastDay,
+                initiatives,
+                chosen,
+                at,
+                Stream.concat(figures.stream(), outstanding).toList(),
+                reported);
+    }
+
     StatementScope scope() {
         return new StatementScope(firstDay, lastDay, null, chosen);
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param statement the number of the issued statement
  * @param from the first day of that statement's period, or null
- * @param day null, like the concept, for a pledged amount and an opening balance
+ * @param day null, like the concept, for a figure that is no line
  * @param before zero for a line that is new
  * @param now zero for a line that is gone
  */

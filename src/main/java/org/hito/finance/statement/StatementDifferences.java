@@ -1,7 +1,9 @@
 package org.hito.finance.statement;
 
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -122,10 +124,30 @@ public class StatementDifferences {
     }
 
     private List<ReportedFigures> baselines(UUID funder) {
-        return jdbc.sql("SELECT * FROM finance_statement it WHERE organisation = ? AND %s ORDER BY number"
+        return jdbc
+                .sql("SELECT * FROM finance_statement it WHERE organisation = ? AND %s ORDER BY number"
                         .formatted(IssuedStatements.NOT_ANNULLED))
                 .param(funder)
                 .query(Rows.of(ReportedFigures.class))
-                .list();
+                .list()
+                .stream()
+                .map(it -> it.lacksOutstanding() ? it.withOutstanding(outstandingInFile(it)) : it)
+                .toList();
+    }
+
+    private Map<UUID, BigDecimal> outstandingInFile(ReportedFigures statement) {
+        Map<UUID, BigDecimal> amounts = new HashMap<>();
+        jdbc.sql(
+                        """
+SELECT (account ->> 'id')::uuid, (account ->> 'outstanding')::numeric
+FROM finance_statement s JOIN finance_statement_file f ON f.statement = s.id AND f.format = 'JSON',
+  jsonb_array_elements(convert_from(f.content, 'UTF8')::jsonb -> 'contributions') account
+WHERE s.number = ?
+""")
+                .param(statement.number())
+                .query(row -> {
+                    amounts.put(row.getObject(1, UUID.class), row.getBigDecimal(2));
+                });
+        return amounts;
     }
 }

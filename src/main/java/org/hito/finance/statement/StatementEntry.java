@@ -8,7 +8,12 @@ import java.util.UUID;
 import org.hito.finance.ledger.LedgerEntry;
 import org.jspecify.annotations.Nullable;
 
-/** A receipt or an expense in a funder's financial statement, with its whole amount rather than the funder's share. */
+/**
+ * A receipt or an expense in a funder's financial statement, with its whole amount rather than the funder's share.
+ *
+ * @param refund also true for the outgoing half of a transfer
+ * @param additional whether it is a transfer on top of the pledge, which pays no part of it
+ */
 @Schema(name = "StatementEntry")
 public record StatementEntry(
         UUID id,
@@ -20,7 +25,9 @@ public record StatementEntry(
         @Nullable String invoiceNumber,
         @Nullable String budgetLine,
         List<String> evidence,
-        boolean refund) {
+        boolean refund,
+        boolean transfer,
+        boolean additional) {
 
     static StatementEntry of(LedgerEntry it) {
         return new StatementEntry(
@@ -33,6 +40,8 @@ public record StatementEntry(
                 it.invoiceNumber(),
                 it.budgetLine(),
                 it.evidence(),
-                it.refund());
+                it.refund(),
+                it.transfer(),
+                it.additional());
     }
 }

@@ -19,7 +19,7 @@ record StatementFigure(Key key, UUID initiative, String purpose, BigDecimal amou
     /**
      * Identifies a line by its content. A corrected entry has a new id, but it is the same line to the funder.
      *
-     * @param day null, like the concept, for a pledged amount and an opening balance
+     * @param day null, like the concept, for a figure that is no line
      */
     record Key(
             UUID contribution, FigureKind kind, String currency, @Nullable LocalDate day, @Nullable String concept) {}
@@ -38,12 +38,8 @@ record StatementFigure(Key key, UUID initiative, String purpose, BigDecimal amou
         return Stream.concat(
                 Stream.of(
                         of(statementAccount, FigureKind.PLEDGED, null, null, statementAccount.pledged()),
-                        of(
-                                statementAccount,
-                                FigureKind.OPENING_BALANCE,
-                                null,
-                                null,
-                                statementAccount.openingBalance())),
+                        of(statementAccount, FigureKind.OPENING_BALANCE, null, null, statementAccount.openingBalance()),
+                        outstanding(statementAccount)),
                 statementAccount.lines().stream()
                         .map(it -> of(
                                 statementAccount, kind(it), it.day(), it.entry().concept(), it.amount())));
@@ -57,6 +53,10 @@ record StatementFigure(Key key, UUID initiative, String purpose, BigDecimal amou
             BigDecimal amount) {
         Key key = new Key(statementAccount.id(), kind, statementAccount.currency(), day, concept);
         return new StatementFigure(key, statementAccount.initiative(), statementAccount.purpose(), amount);
+    }
+
+    private static StatementFigure outstanding(StatementAccount account) {
+        return of(account, FigureKind.OUTSTANDING, null, null, account.outstanding());
     }
 
     private static FigureKind kind(StatementLine statementLine) {

@@ -97,8 +97,12 @@ public final class StatementLedger {
                 .filter(it -> scope.reaches(it.day()))
                 .map(WriteOff::amount));
         BigDecimal pledged = NormalisedNumbers.number(pledge.amount().subtract(writtenOff));
-        BigDecimal unreceived = NormalisedNumbers.number(pledged.subtract(
-                        sum(toDate.stream().filter(it -> !it.entry().refund()).toList(), LineKind.RECEIPT))
+        BigDecimal unreceived = NormalisedNumbers.number(pledged.subtract(sum(
+                        toDate.stream()
+                                .filter(it ->
+                                        !it.entry().refund() && !it.entry().additional())
+                                .toList(),
+                        LineKind.RECEIPT))
                 .max(BigDecimal.ZERO));
         boolean lapsed = pledge.endedOn() != null && scope.reaches(pledge.endedOn());
         return Optional.of(new StatementAccount(

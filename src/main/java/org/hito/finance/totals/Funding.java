@@ -32,11 +32,12 @@ public record Funding(
 
     public record BySource(ContributionSource source, String currency, ContributionSum sum) {}
 
-    static Funding of(@Nullable ResourcePlan plan, List<Contribution> contributions, LocalDate today) {
-        FundingSummary summary = FundingSummary.of(plan, contributions, today);
+    static Funding of(
+            @Nullable ResourcePlan plan, List<Contribution> contributions, @Nullable YearGap gap, LocalDate today) {
+        FundingSummary summary = FundingSummary.of(plan, contributions, gap, today);
         return new Funding(
                 plan,
-                plan == null ? null : FundingCoverage.of(plan, contributions),
+                plan == null ? null : FundingCoverage.of(plan, contributions).with(gap),
                 bySource(contributions, Funding::expected),
                 bySource(
                         contributions.stream()

@@ -19,20 +19,29 @@ public class FundingOfInitiative {
     private final CommunityCalendar calendar;
     private final TeamAccess team;
     private final Initiatives initiatives;
+    private final FundingPeriods periods;
 
     FundingOfInitiative(
-            FundingSummaries summaries, CommunityCalendar calendar, TeamAccess team, Initiatives initiatives) {
+            FundingSummaries summaries,
+            CommunityCalendar calendar,
+            TeamAccess team,
+            Initiatives initiatives,
+            FundingPeriods periods) {
         this.summaries = summaries;
         this.calendar = calendar;
         this.team = team;
         this.initiatives = initiatives;
+        this.periods = periods;
     }
 
     public Funding of(UUID initiative) {
         List<Contribution> all =
                 summaries.contributions(List.of(initiative), calendar.today()).getOrDefault(initiative, List.of());
         Funding funding = Funding.of(
-                summaries.plans(List.of(initiative), calendar.today()).get(initiative), all, calendar.today());
+                summaries.plans(List.of(initiative), calendar.today()).get(initiative),
+                all,
+                periods.gaps(List.of(initiative), calendar.today()).get(initiative),
+                calendar.today());
         return team.readsConfidential(initiatives.get(initiative)) ? funding : funding.totalsOnly();
     }
 }

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param years those that have a pledge or an entry
  * @param cash of operations and of projects, by currency, without those that are all zero
  * @param planned whether the year's budget comes from its approved annual plan, and not from the estimate in phase III
+ * @param gap null for all years, and for a year without a budget
  */
 public record FundingPeriod(
         @Nullable Integer year,
@@ -35,7 +36,8 @@ public record FundingPeriod(
         List<BudgetLineTotal> budgetLines,
         SortedSet<Integer> years,
         boolean planned,
-        List<PeriodCash> cash) {
+        List<PeriodCash> cash,
+        @Nullable YearGap gap) {
 
     /**
      * @param need for the period
@@ -50,7 +52,7 @@ public record FundingPeriod(
             LocalDate today,
             BooleanSupplier readsEntries) {
         Map<UUID, List<MovementSum>> receipts = movements.stream()
-                .filter(it -> it.receipt() && !it.refund())
+                .filter(it -> it.receipt() && !it.refund() && !it.additional())
                 .collect(Collectors.groupingBy(it -> Objects.requireNonNull(it.contribution())));
         Totals totals = new Totals(year);
         for (Contribution pledge : pledges) {
@@ -77,7 +79,8 @@ public record FundingPeriod(
                 totals.years,
                 planned,
                 PeriodCash.of(
-                        year, all, pledges.stream().filter(it -> it.late(today)).toList(), movements));
+                        year, all, pledges.stream().filter(it -> it.late(today)).toList(), movements),
+                year == null || need == null ? null : YearGap.of(year, need, pledges, movements, today));
     }
 
     public boolean mayWithhold() {

@@ -86,7 +86,7 @@ public class FundingPeriods {
         Map<UUID, ResourcePlan> plans = summaries.plans(initiatives, day);
         Map<UUID, List<Contribution>> pledges = summaries.contributions(initiatives, day);
         Map<UUID, List<MovementSum>> movements = movements(initiatives, day);
-        Map<UUID, BigDecimal> approved = new HashMap<>(year == null ? Map.of() : budgets.of(initiatives, year));
+        Map<UUID, BigDecimal> approved = new HashMap<>(year == null ? Map.of() : approved(initiatives, year));
         approved.putAll(budgetsThen);
         Set<UUID> inactive = year == null ? Set.of() : inactiveIn(initiatives, year);
         return initiatives.stream()
@@ -101,6 +101,52 @@ public class FundingPeriods {
                                 day,
                                 () -> readsEntries(it))));
     }
+
+    /** The totals of all years as they stood at the end of a day. */
+    public Map<UUID, FundingSummary> summaries(Collection<UUID> initiatives, LocalDate day) {
+        Map<UUID, ResourcePlan> plans = summaries.plans(initiatives, day);
+        Map<UUID, List<Contribution>> pledges = summaries.contributions(initiatives, day);
+        Map<UUID, YearGap> gaps = gaps(initiatives, day);
+        return initiatives.stream()
+                .collect(Collectors.toMap(
+                        it -> it,
+                        it -> FundingSummary.of(
+                                plans.get(it), pledges.getOrDefault(it, List.of()), gaps.get(it), day)));
+    }
+
+    /** For the year of that day. An initiative without a budget for it is left out. */
+    Map<UUID, YearGap> gaps(Collection<UUID> initiatives, LocalDate day) {
+        Map<UUID, YearGap> gaps = new HashMap<>();
+        if (initiatives.isEmpty()) {
+            return gaps;
+        }
+        int year = day.getYear();
+        Map<UUID, ResourcePlan> plans = summaries.plans(initiatives, day);
+        Map<UUID, List<Contribution>> pledges = summaries.contributions(initiatives, day);
+        Map<UUID, BigDecimal> approved = approved(initiatives, year);
+        Set<UUID> inactive = inactiveIn(initiatives, year);
+        Map<UUID, List<MovementSum>> movements = movements(initiatives, day);
+        for (UUID it : initiatives) {
+            ResourcePlan need = inactive.contains(it) ? null : need(year, approved.get(it), plans.get(it));
+            if (need != null) {
+                gaps.put(
+                        it,
+                        YearGap.of(
+                                year,
+                                need,
+                                pledges.getOrDefault(it, List.of()),
+                                movements.getOrDefault(it, List.of()),
+                                day));
+            }
+        }
+        return gaps;
+    }
+
+    private Map<UUID, BigDecimal> approved(Collection<UUID> initiatives, int year) {
+        return RequestCache.read(new Budgets(Set.copyOf(initiatives), year), () -> budgets.of(initiatives, year));
+    }
+
+    private record Budgets(Set<UUID> initiatives, int year) {}
 
     /** How the cash changed in each year that has a receipt or an expense. */
     public Map<Integer, List<PeriodCash>> cashByYear(UUID initiative) {
@@ -149,9 +195,9 @@ public class FundingPeriods {
                 .sql(
                         """
                         SELECT initiative, contribution, project, kind, extract(year FROM day)::int AS year,
-                          currency, budget_line, cash, amount < 0 AS refund, sum(amount) AS amount, count(*) AS entries
+                          currency, budget_line, cash, amount < 0 AS refund, additional, sum(amount) AS amount, count(*) AS entries
                         FROM finance_movement WHERE initiative = ANY (CAST((SELECT ?) AS uuid[])) AND (day <= ? OR ?)
-                        GROUP BY 1, 2, 3, 4, 5, 6, 7, 8, 9 ORDER BY budget_line COLLATE "C"
+                        GROUP BY 1, 2, 3, 4, 5, 6, 7, 8, 9, 10 ORDER BY budget_line COLLATE "C"
                         """)
                 .param(initiatives.toArray(UUID[]::new))
                 .params(day, !day.isBefore(calendar.today()))

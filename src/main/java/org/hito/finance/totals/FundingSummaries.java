@@ -1,7 +1,6 @@
 package org.hito.finance.totals;
 
 import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.toMap;
 
 import java.time.LocalDate;
 import java.util.Collection;
@@ -20,7 +19,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.RequestCache;
 import org.springframework.stereotype.Component;
 
-/** Sums the money of several initiatives at once. The caller checks who may read it. */
+/** Loads the pledges and resource plans of several initiatives at once. The caller checks who may read it. */
 @Component
 public class FundingSummaries {
 
@@ -32,20 +31,6 @@ public class FundingSummaries {
         this.contributions = contributions;
         this.plans = plans;
         this.calendar = calendar;
-    }
-
-    public Map<UUID, FundingSummary> of(Collection<UUID> initiatives) {
-        return until(initiatives, calendar.today());
-    }
-
-    /** As they stood at the end of a day. */
-    public Map<UUID, FundingSummary> until(Collection<UUID> initiatives, LocalDate day) {
-        Map<UUID, ResourcePlan> planOf = plans(initiatives, day);
-        Map<UUID, List<Contribution>> contributionsOf = contributions(initiatives, day);
-        return initiatives.stream()
-                .collect(toMap(
-                        it -> it,
-                        it -> FundingSummary.of(planOf.get(it), contributionsOf.getOrDefault(it, List.of()), day)));
     }
 
     /** One total for each currency, for readers outside the chamber. */

@@ -19,10 +19,16 @@ import org.jspecify.annotations.Nullable;
  * @param totals one entry per currency, starting with the currency of the resource plan
  * @param overdue pledges past their due date, oldest first, including pledges to projects
  * @param rescheduled outstanding pledges whose due date has been moved
+ * @param gap that of the current year; null without a budget for it
  */
-public record FundingSummary(List<CurrencyTotals> totals, List<Contribution> overdue, List<Contribution> rescheduled) {
+public record FundingSummary(
+        List<CurrencyTotals> totals,
+        List<Contribution> overdue,
+        List<Contribution> rescheduled,
+        @Nullable YearGap gap) {
 
-    static FundingSummary of(@Nullable ResourcePlan plan, List<Contribution> all, LocalDate today) {
+    static FundingSummary of(
+            @Nullable ResourcePlan plan, List<Contribution> all, @Nullable YearGap gap, LocalDate today) {
         List<Contribution> overdue = all.stream()
                 .filter(it -> it.late(today))
                 .sorted(Comparator.comparing(it -> Objects.requireNonNull(it.due())))
@@ -43,7 +49,7 @@ public record FundingSummary(List<CurrencyTotals> totals, List<Contribution> ove
         List<Contribution> rescheduled = all.stream()
                 .filter(it -> it.firstDue() != null && it.outstanding().signum() > 0)
                 .toList();
-        return new FundingSummary(totals, overdue, rescheduled);
+        return new FundingSummary(totals, overdue, rescheduled, gap);
     }
 
     static List<Contribution> operating(Collection<Contribution> all, String currency) {

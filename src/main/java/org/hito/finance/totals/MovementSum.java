@@ -19,6 +19,7 @@ record MovementSum(
         @Nullable String budgetLine,
         boolean cash,
         boolean refund,
+        boolean additional,
         BigDecimal amount,
         int entries) {
 

@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.hito.finance.ledger.ExpenseActions;
 import org.hito.operation.plan.YearAction;
 import org.hito.organisation.register.NormalisedNumbers;
@@ -28,6 +29,22 @@ class ActionSpending {
         return actions.stream()
                 .map(it -> it.withSpent(spent(totals.get(it.id()), readsExpenses)))
                 .toList();
+    }
+
+    /**
+     * Null before the plan is approved. It is withheld from councils and advisers if any part is a single expense, because they could subtract the others from the year's total.
+     *
+     * @param actions all those of the plan, with their expenses
+     */
+    @Nullable
+    OtherSpending others(OperatingYear year, Stream<YearAction> actions, LocalDate until, boolean readsExpenses) {
+        if (year.approvedAt() == null) {
+            return null;
+        }
+        List<ExpenseActions.YearPart> parts = expenses.parts(year.initiative(), year.number(), until);
+        boolean revealing =
+                parts.stream().anyMatch(it -> it.entries() == 1) || actions.anyMatch(it -> it.spent() == null);
+        return readsExpenses || !revealing ? OtherSpending.of(parts) : null;
     }
 
     private static @Nullable BigDecimal spent(ExpenseActions.@Nullable ActionTotal total, boolean readsExpenses) {

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.hito.finance.totals.FundingPeriod;
 import org.hito.finance.totals.FundingPeriods;
 import org.hito.initiative.TeamAccess;
+import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
 import org.hito.platform.CommunityCalendar;
 import org.hito.results.comparison.CompareFirms;
@@ -87,10 +88,15 @@ public class ReadYear {
         JsonNode report = operatingYear.status() == YearStatus.APPROVED ? null : newest(formEntries, "report-year");
         YearView.Evaluation evaluation = evaluation(newest(formEntries, "evaluate-year"));
         ApprovedPlans.PlanState plan = plans.of(operatingYear);
+        List<YearAction> planned = spending.of(operatingYear, actions.of(operatingYear.id()), until, readsExpenses);
+        List<YearAction> dropped =
+                spending.of(operatingYear, actions.dropped(operatingYear.id()), until, readsExpenses);
+        OtherSpending other =
+                spending.others(operatingYear, Stream.concat(planned.stream(), dropped.stream()), until, readsExpenses);
         return new YearView(
                 operatingYear.number(),
                 operatingYear.goal(),
-                spending.of(operatingYear, actions.of(operatingYear.id()), until, readsExpenses),
+                planned,
                 quarters(operatingYear, formEntries),
                 factors(newest(formEntries, "review-factors")),
                 evaluation,
@@ -102,7 +108,9 @@ public class ReadYear {
                 plan.comparison().currentBudget(),
                 plan.amendment(),
                 plans.explained(operatingYear, plan),
-                spending.of(operatingYear, actions.dropped(operatingYear.id()), until, readsExpenses),
+                dropped,
+                other == null ? null : other.unassigned(),
+                other,
                 null,
                 ownSteps(operatingYear, formEntries));
     }

@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param currentBudget the cost of {@code actions}. Like {@code amendment}, it is null in documents of earlier releases
  * @param changes the actions that were added, dropped or given another cost since the last approval
  * @param dropped the actions that were dropped from the plan
+ * @param unassignedSpent the year's operating expenses in pesos that name no action; null where it is withheld, and until the plan is approved
+ * @param otherSpent how the actions' expenses add up to the year's; null in the same cases
  * @param money that of the calendar year; present only in an annual report
  * @param steps present only if the chamber has added steps to the year
  */
@@ -44,6 +46,8 @@ public record YearView(
         @Nullable AmendmentStatus amendment,
         List<PlanChange> changes,
         List<YearAction> dropped,
+        @Nullable BigDecimal unassignedSpent,
+        @Nullable OtherSpending otherSpent,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<PeriodCash> money,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<DoneStep> steps) {
 
@@ -152,6 +156,8 @@ public record YearView(
                 amendment,
                 changes,
                 dropped,
+                unassignedSpent,
+                otherSpent,
                 cash,
                 steps);
     }
@@ -173,6 +179,8 @@ public record YearView(
                 amendment,
                 changes,
                 dropped,
+                unassignedSpent,
+                otherSpent,
                 money,
                 done);
     }
@@ -195,6 +203,8 @@ public record YearView(
                 AmendmentStatus.SUBMITTED,
                 changes,
                 dropped,
+                null,
+                null,
                 null,
                 null);
     }

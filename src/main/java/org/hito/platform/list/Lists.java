@@ -148,7 +148,8 @@ public class Lists {
     private List<ListView.Action> actions(RecordList<?> list, @Nullable String recordPages) {
         List<ListView.Action> actions = new ArrayList<>();
         if (list.writable && AsOfTime.read() == null) {
-            list.actions.forEach(it -> actions.add(new ListView.Action(format.message(it.label()), it.path(), true)));
+            list.actions.forEach(
+                    it -> actions.add(new ListView.Action(format.message(it.label()), it.path(), it.post())));
             if (recordPages != null) {
                 actions.add(new ListView.Action(format.message("list.annul"), recordPages + "annul", false));
             }

@@ -18,7 +18,7 @@ import org.springframework.ui.Model;
 public final class RecordList<T> {
 
     /** A command for the selected rows. It receives each row as a parameter {@code id}, and the list's URL as {@code back}. */
-    record BulkAction(String label, String path) {}
+    record BulkAction(String label, String path, boolean post) {}
 
     record RecordType(String name, @Nullable UUID initiative) {}
 
@@ -171,7 +171,13 @@ public final class RecordList<T> {
 
     /** Adds a button that posts the selected rows as {@code id} parameters, and the list's URL as {@code back}. */
     public RecordList<T> action(String labelKey, String path) {
-        actions.add(new BulkAction(labelKey, path));
+        actions.add(new BulkAction(labelKey, path, true));
+        return this;
+    }
+
+    /** Adds a button that opens a page with the same parameters, for an action that has a question to ask. */
+    public RecordList<T> actionPage(String labelKey, String path) {
+        actions.add(new BulkAction(labelKey, path, false));
         return this;
     }
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.finance.contribution.Contributions;
+import org.hito.finance.period.LateEntries;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.initiative.DirectorChanges;
@@ -19,6 +20,7 @@ import org.hito.project.assessment.Assessments;
 import org.hito.project.assessment.GateDecision;
 import org.hito.project.assessment.GateDecisions;
 import org.hito.project.assessment.ScopeFlags;
+import org.hito.project.money.EndedProjects;
 import org.hito.project.money.FundsFrozen;
 import org.hito.project.register.AuthorRole;
 import org.hito.project.register.Project;
@@ -56,6 +58,7 @@ public class ReadProject {
     private final ProjectTexts projectTexts;
     private final JsonMapper json;
     private final StepAnswers answers;
+    private final EndedProjects ended;
 
     ReadProject(
             ProjectAccess access,
@@ -73,7 +76,8 @@ public class ReadProject {
             GateDeciderViews gateDeciderViews,
             ProjectTexts projectTexts,
             JsonMapper json,
-            StepAnswers answers) {
+            StepAnswers answers,
+            EndedProjects ended) {
         this.access = access;
         this.list = list;
         this.groups = groups;
@@ -90,6 +94,7 @@ public class ReadProject {
         this.projectTexts = projectTexts;
         this.json = json;
         this.answers = answers;
+        this.ended = ended;
     }
 
     public ProjectView of(UUID id) {
@@ -250,5 +255,10 @@ public class ReadProject {
         return Optional.ofNullable(known.get(person))
                 .map(PersonView::displayName)
                 .orElse("");
+    }
+
+    /** The receipts and expenses that were recorded after the project's end. The caller checks that the user sees its work. */
+    public LateEntries.LateMoney addedLater(Project project) {
+        return ended.addedLater(project);
     }
 }

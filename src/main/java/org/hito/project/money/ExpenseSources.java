@@ -2,7 +2,10 @@ package org.hito.project.money;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.ContributionBalances;
 import org.hito.finance.contribution.Contributions;
@@ -25,8 +28,11 @@ class ExpenseSources {
     static final String CONTRIBUTION = "contribution:";
     static final String PROJECT = "project:";
 
-    /** @param key one of the two prefixes, followed by the record's id */
-    record Source(String key, String label, String currency) {}
+    /**
+     * @param key one of the two prefixes, followed by the record's id
+     * @param ended whether its project has ended
+     */
+    record Source(String key, String label, String currency, boolean ended) {}
 
     private final Contributions contributions;
     private final ProjectList projects;
@@ -34,6 +40,7 @@ class ExpenseSources {
     private final MessageSource messages;
     private final ContributionBalances contributionBalances;
     private final ProjectExpenses expenses;
+    private final EndedProjects ended;
 
     ExpenseSources(
             Contributions contributions,
@@ -41,16 +48,18 @@ class ExpenseSources {
             Amounts amounts,
             MessageSource messages,
             ContributionBalances contributionBalances,
-            ProjectExpenses expenses) {
+            ProjectExpenses expenses,
+            EndedProjects ended) {
         this.contributions = contributions;
         this.projects = projects;
         this.amounts = amounts;
         this.messages = messages;
         this.contributionBalances = contributionBalances;
         this.expenses = expenses;
+        this.ended = ended;
     }
 
-    /** Operating funds first, then each active project with the contributions that are reserved for it. */
+    /** Operating funds first, then each active project with the contributions that are reserved for it. The director also gets the ended projects that still hold cash. */
     List<Source> of(UUID initiative) {
         List<Contribution> unspent = contributions.of(initiative).stream()
                 .filter(it -> it.unspent().signum() > 0)
@@ -58,15 +67,22 @@ class ExpenseSources {
         ContributionBalances.Sheet sheet = contributionBalances.of(unspent);
         List<Source> sources = new ArrayList<>();
         unspent.stream().filter(it -> it.project() == null).forEach(it -> sources.add(source(it, sheet, it.purpose())));
-        ProjectFilter active = new ProjectFilter(initiative, null, ProjectStatus.ACTIVE, null);
-        PageOf.all(after -> projects.page(active, after, PageLimit.MAX)).forEach(project -> {
-            if (project.budget().left().signum() > 0) {
-                sources.add(source(project));
-            }
-            unspent.stream()
-                    .filter(it -> project.id().equals(it.project()))
-                    .forEach(it -> sources.add(source(it, sheet, project.name())));
-        });
+        Set<UUID> settling = unspent.stream()
+                .filter(it -> it.ended() && it.cash() && sheet.of(it).left().signum() > 0)
+                .flatMap(it -> Stream.ofNullable(it.project()))
+                .collect(Collectors.toSet());
+        boolean withEnded = !settling.isEmpty() && ended.maySettle(initiative);
+        ProjectFilter filter = new ProjectFilter(initiative, null, withEnded ? null : ProjectStatus.ACTIVE, null);
+        PageOf.all(after -> projects.page(filter, after, PageLimit.MAX))
+                .filter(it -> it.status() == ProjectStatus.ACTIVE || settling.contains(it.id()))
+                .forEach(project -> {
+                    if (project.budget().left().signum() > 0) {
+                        sources.add(source(project));
+                    }
+                    unspent.stream()
+                            .filter(it -> project.id().equals(it.project()))
+                            .forEach(it -> sources.add(source(it, sheet, project.name())));
+                });
         return sources;
     }
 
@@ -76,7 +92,8 @@ class ExpenseSources {
         return new Source(
                 CONTRIBUTION + contribution.id(),
                 text(key, contribution.contributor(), balance, purpose),
-                contribution.currency());
+                contribution.currency(),
+                contribution.ended());
     }
 
     private Source source(ProjectSummary project) {
@@ -85,7 +102,8 @@ class ExpenseSources {
         return new Source(
                 PROJECT + project.id(),
                 text("quick.expense.project", project.name(), balance, released),
-                ProjectFunding.CURRENCY);
+                ProjectFunding.CURRENCY,
+                project.status() != ProjectStatus.ACTIVE);
     }
 
     private String text(String key, Object... arguments) {

@@ -11,6 +11,11 @@ public class FundsFrozen extends ProblemException {
         return new FundsFrozen("problem.funds-frozen." + why(project));
     }
 
+    /** The director may record the money of a project that has ended, but only with a reason. */
+    static FundsFrozen withoutReason() {
+        return new FundsFrozen("problem.funds-frozen.reason");
+    }
+
     /** @param message the key of a message that gives the reason and the remedy */
     FundsFrozen(String message) {
         super(message);

@@ -13,6 +13,7 @@ import org.hito.audit.record.SearchScope;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.Contributions;
 import org.hito.finance.contribution.FundedProjects;
+import org.hito.finance.ledger.Movement;
 import org.hito.form.FieldError;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
@@ -26,6 +27,7 @@ import org.hito.project.register.ProjectRepository;
 import org.hito.project.register.Projects;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormCommands;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -47,6 +49,7 @@ class ProjectContributionRules implements FundedProjects {
     private final ProjectAccess access;
     private final FormCommands commands;
     private final LeftoverCash leftoverCash;
+    private final EndedProjects ended;
 
     ProjectContributionRules(
             Projects projects,
@@ -59,7 +62,8 @@ class ProjectContributionRules implements FundedProjects {
             ExpenseRules rules,
             ProjectAccess access,
             FormCommands commands,
-            LeftoverCash leftoverCash) {
+            LeftoverCash leftoverCash,
+            EndedProjects ended) {
         this.projects = projects;
         this.repository = repository;
         this.contributions = contributions;
@@ -71,6 +75,7 @@ class ProjectContributionRules implements FundedProjects {
         this.access = access;
         this.commands = commands;
         this.leftoverCash = leftoverCash;
+        this.ended = ended;
     }
 
     @Override
@@ -117,7 +122,7 @@ class ProjectContributionRules implements FundedProjects {
 
     @Override
     public Permission mayMoveMoney(UUID id) {
-        Optional<String> frozen = frozen(id);
+        Optional<String> frozen = frozen(id).filter(it -> ended.isFrozenForUser(projects.get(id)));
         return Permission.granted().unless(frozen.isPresent(), () -> new FundsFrozen(frozen.orElseThrow()));
     }
 
@@ -151,6 +156,11 @@ class ProjectContributionRules implements FundedProjects {
     @Override
     public void requireReleased(UUID project, BigDecimal amount) {
         money.require(projects.locked(project), amount);
+    }
+
+    @Override
+    public void recorded(UUID project, Movement movement, @Nullable String grounds) {
+        ended.recorded(projects.get(project), movement.id(), movement.concept(), grounds);
     }
 
     @Override

@@ -11,6 +11,7 @@ import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.SpendContribution;
 import org.hito.finance.ledger.ExpenseActions;
 import org.hito.finance.period.ClosedYearGuard;
+import org.hito.finance.period.LateEntries;
 import org.hito.form.FormInvalid;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
@@ -80,6 +81,7 @@ class RecordInitiativeExpense implements FormCommand<Initiative, RecordInitiativ
     private final MessageSource messages;
     private final ClosedYearGuard closedYearGuard;
     private final ExpenseActions actions;
+    private final LateEntries lateEntries;
 
     RecordInitiativeExpense(
             TeamAccess team,
@@ -88,7 +90,8 @@ class RecordInitiativeExpense implements FormCommand<Initiative, RecordInitiativ
             CommunityCalendar calendar,
             MessageSource messages,
             ClosedYearGuard closedYearGuard,
-            ExpenseActions actions) {
+            ExpenseActions actions,
+            LateEntries lateEntries) {
         this.team = team;
         this.sources = sources;
         this.commands = commands;
@@ -96,6 +99,7 @@ class RecordInitiativeExpense implements FormCommand<Initiative, RecordInitiativ
         this.messages = messages;
         this.closedYearGuard = closedYearGuard;
         this.actions = actions;
+        this.lateEntries = lateEntries;
     }
 
     @Override
@@ -114,11 +118,15 @@ class RecordInitiativeExpense implements FormCommand<Initiative, RecordInitiativ
     public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Initiative initiative) {
         List<FormOption> options = new ArrayList<>();
         Map<String, String> currencies = new LinkedHashMap<>();
-        for (ExpenseSources.Source source : sources.of(initiative.id())) {
+        List<ExpenseSources.Source> all = sources.of(initiative.id());
+        for (ExpenseSources.Source source : all) {
             options.add(new FormOption(source.key(), source.label()));
             currencies.put(source.key(), source.currency());
         }
-        FormSchema schema = actions.offer(closedYearGuard.adjust(form, initiative.id()), initiative.id(), null)
+        TaskForms.PreparedForm withReason = all.stream().anyMatch(ExpenseSources.Source::ended)
+                ? lateEntries.askForReason(form)
+                : closedYearGuard.adjust(form, initiative.id());
+        FormSchema schema = actions.offer(withReason, initiative.id(), null)
                 .schema()
                 .withChoice(SOURCE, options)
                 .withUnits("amount", SOURCE, currencies);

@@ -12,6 +12,7 @@ import org.hito.finance.ledger.ExpenseActions;
 import org.hito.finance.ledger.ProjectExpenses;
 import org.hito.finance.ledger.Spending;
 import org.hito.finance.period.ClosedYearGuard;
+import org.hito.finance.period.LateEntries;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.BadInput;
 import org.hito.platform.CurrentUser;
@@ -53,6 +54,8 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
     private final CurrentUser currentUser;
     private final Clock clock;
     private final ExpenseActions actions;
+    private final EndedProjects ended;
+    private final LateEntries lateEntries;
 
     RecordSpending(
             ProjectAccess access,
@@ -65,7 +68,9 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
             ProjectExpenses expenses,
             CurrentUser currentUser,
             Clock clock,
-            ExpenseActions actions) {
+            ExpenseActions actions,
+            EndedProjects ended,
+            LateEntries lateEntries) {
         this.access = access;
         this.team = team;
         this.projects = projects;
@@ -77,6 +82,8 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
         this.currentUser = currentUser;
         this.clock = clock;
         this.actions = actions;
+        this.ended = ended;
+        this.lateEntries = lateEntries;
     }
 
     @Override
@@ -114,7 +121,10 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
 
     @Override
     public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Project project) {
-        return actions.offer(closedYearGuard.adjust(form, project.initiative()), project.initiative(), null);
+        return actions.offer(
+                project.running() ? closedYearGuard.adjust(form, project.initiative()) : lateEntries.askForReason(form),
+                project.initiative(),
+                null);
     }
 
     @Override
@@ -154,6 +164,7 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
         expenses.check(project.initiative(), spending);
         expenses.add(
                 project.initiative(), project.name(), spending, input.form().reference());
+        ended.recorded(project, spending.id(), spending.concept(), form.grounds());
         return spending;
     }
 }

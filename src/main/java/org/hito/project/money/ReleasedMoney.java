@@ -11,9 +11,11 @@ import org.springframework.stereotype.Component;
 class ReleasedMoney {
 
     private final Spendings spendings;
+    private final EndedProjects ended;
 
-    ReleasedMoney(Spendings spendings) {
+    ReleasedMoney(Spendings spendings, EndedProjects ended) {
         this.spendings = spendings;
+        this.ended = ended;
     }
 
     BigDecimal left(Project project) {
@@ -22,7 +24,7 @@ class ReleasedMoney {
 
     /** Whether any of the money may be spent. */
     Permission permission(Project project) {
-        if (project.frozen()) {
+        if (ended.isFrozenForUser(project)) {
             return Permission.granted().unless(true, () -> FundsFrozen.of(project));
         }
         BigDecimal left = left(project);
@@ -31,7 +33,7 @@ class ReleasedMoney {
 
     /** Refuses an expense above what is left. */
     void require(Project project, BigDecimal amount) {
-        if (project.frozen()) {
+        if (ended.isFrozenForUser(project)) {
             throw FundsFrozen.of(project);
         }
         BigDecimal left = left(project);

@@ -127,7 +127,7 @@ final class StatementSections {
 
     /** A contribution that the statement no longer lists has no number, so its purpose names it. */
     private TableBuilder<?> differences() {
-        return text.table("differences", statement.differences())
+        return text.table("differences", statement.allDifferences())
                 .column("statement", it -> text.get("statement.short", String.valueOf(it.statement())))
                 .column("period-end", StatementDifference::to)
                 .column("contribution", it -> labels.get(it.contribution()))
@@ -200,6 +200,11 @@ final class StatementSections {
     }
 
     private String concept(StatementLine statementLine) {
+        if (statementLine.entry().transfer()) {
+            return text.get(
+                    statementLine.entry().additional() ? "statement.transfer.additional" : "statement.transfer",
+                    statementLine.entry().concept());
+        }
         if (statementLine.entry().refund()) {
             return text.get("statement.refund", statementLine.entry().concept());
         }

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param initiatives the initiatives that the statement covers
  * @param documents the evidence files; only of initiatives whose files the reader may see
  * @param differences changes within the periods of issued statements that no issued statement has listed yet
+ * @param outstandingChanges the same for what those statements gave as outstanding
  * @param number only in the file of an issued statement
  */
 public record FunderStatement(
@@ -36,13 +37,18 @@ public record FunderStatement(
         List<Outcome> initiatives,
         List<Evidence> documents,
         List<StatementDifference> differences,
+        List<StatementDifference> outstandingChanges,
         @Nullable Integer number) {
+
+    public List<StatementDifference> allDifferences() {
+        return Stream.concat(differences.stream(), outstandingChanges.stream()).toList();
+    }
 
     /** The initiatives whose money it shows, also as a difference. */
     public List<UUID> coveredInitiatives() {
         return Stream.concat(
                         contributions.stream().map(StatementAccount::initiative),
-                        differences.stream().map(StatementDifference::initiative))
+                        allDifferences().stream().map(StatementDifference::initiative))
                 .distinct()
                 .sorted()
                 .toList();

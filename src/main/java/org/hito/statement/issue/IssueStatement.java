@@ -83,7 +83,8 @@ class IssueStatement implements InputCommand<Funder, StatementScope, IssuedState
         }
         permissions.of(initiatives).require();
         IssuedStatement stored = issued.add(
-                new Draft(number, funder.id(), scope, initiatives, statement.contributions(), statement.differences()),
+                new Draft(
+                        number, funder.id(), scope, initiatives, statement.contributions(), statement.allDifferences()),
                 files.all(statement, scope));
         initiatives.forEach(notifications::refresh);
         return stored;

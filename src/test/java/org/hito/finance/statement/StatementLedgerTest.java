@@ -172,6 +172,8 @@ class StatementLedgerTest {
                     List.of(),
                     null,
                     Instant.EPOCH,
+                    false,
+                    false,
                     false);
         }
     }

@@ -11,7 +11,10 @@ import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.ContributionSource;
 import org.hito.finance.contribution.ContributionStatus;
 import org.hito.finance.contribution.ResourcePlan;
+import org.hito.finance.ledger.Movement;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how far an initiative's own resources cover its budget, exactly and in one currency, and which are overdue. */
 class FundingCoverageTest {
@@ -27,6 +30,7 @@ class FundingCoverageTest {
                         given("COP", null, "60.10", "20", ContributionSource.LOCAL),
                         given("USD", null, "1000", "0", ContributionSource.PRIVATE),
                         given("COP", UUID.randomUUID(), "500", "500", ContributionSource.LOCAL)),
+                null,
                 TODAY);
 
         FundingCoverage fundingCoverage = funding.coverage();
@@ -61,20 +65,58 @@ class FundingCoverageTest {
         assertThat(due.late(LocalDate.of(2026, 5, 21))).isTrue();
         assertThat(given("COP", null, "10", "10", ContributionSource.LOCAL).late(TODAY))
                 .isFalse();
-        assertThat(Funding.of(null, List.of(due), TODAY).late()).containsExactly(due);
-        assertThat(Funding.of(null, List.of(due), TODAY).coverage()).isNull();
+        assertThat(Funding.of(null, List.of(due), null, TODAY).late()).containsExactly(due);
+        assertThat(Funding.of(null, List.of(due), null, TODAY).coverage()).isNull();
     }
 
     @Test
     void theUnpaidPledgeOfAnEndedProjectIsNeitherPromisedNorLate() {
         Contribution gone = given("COP", UUID.randomUUID(), "500", "120", ContributionSource.LOCAL, true);
 
-        Funding funding = Funding.of(null, List.of(gone), TODAY);
+        Funding funding = Funding.of(null, List.of(gone), null, TODAY);
 
         assertThat(funding.late()).isEmpty();
         assertThat(funding.sources())
                 .singleElement()
                 .satisfies(it -> assertThat(it.sum().promised()).isEqualByComparingTo("120"));
+    }
+
+    /** The budget is 1,000. The pledge of 300 is due in 2026, and 100 of it were paid in December 2025, when 40 were spent. */
+    @ParameterizedTest
+    @CsvSource({"2025, 900, 90", "2026, 740, 74", "2027, 800, 80"})
+    void stillToFinanceCountsTheOpeningCashAndAnEarlyPaymentOnce(int year, int amount, int percent) {
+        Contribution pledge = given("COP", null, "300", "100", ContributionSource.LOCAL);
+        Contribution ofProject = given("COP", UUID.randomUUID(), "500", "0", ContributionSource.LOCAL);
+        List<MovementSum> movements = List.of(
+                moved(pledge, Movement.Kind.RECEIVED, 2025, 100),
+                moved(pledge, Movement.Kind.SPENT, 2025, 40),
+                moved(pledge, Movement.Kind.SPENT, 2026, 25));
+
+        YearGap gap = YearGap.of(
+                year,
+                new ResourcePlan(new BigDecimal(1000), "COP", BigDecimal.ONE),
+                List.of(pledge, ofProject),
+                movements,
+                TODAY);
+
+        assertThat(gap.amount()).isEqualByComparingTo(BigDecimal.valueOf(amount));
+        assertThat(gap.percent()).isEqualTo(percent);
+    }
+
+    private static MovementSum moved(Contribution of, Movement.Kind kind, int year, int amount) {
+        return new MovementSum(
+                of.initiative(),
+                of.id(),
+                null,
+                kind,
+                year,
+                "COP",
+                null,
+                true,
+                false,
+                false,
+                BigDecimal.valueOf(amount),
+                1);
     }
 
     @Test
@@ -116,6 +158,7 @@ class FundingCoverageTest {
                 "Salarios",
                 List.of(),
                 here,
+                BigDecimal.ZERO,
                 BigDecimal.ZERO,
                 BigDecimal.ZERO,
                 BigDecimal.ZERO,

@@ -130,6 +130,69 @@ class PlanSpendingIT extends YearTestBase {
         assertThat(links.of(UUID.fromString(actionId(1)))).isEmpty();
     }
 
+    @Test
+    void assigningKeepsTheEntriesAndTheComparisonWithTheAccounts() {
+        MoneyFixture money = new MoneyFixture(context, stage);
+        String file =
+                "Fecha;Tipo;Valor;Concepto;Acción\n%1$s;Gasto;5;Taxi;%2$s\n%1$s;Gasto;7;Salón;%3$s\n%1$s;Gasto;9;Afiches;%4$s\n";
+        String batch = money.confirm(money.upload(file.formatted(today, "", "", ""), "contribution:" + pledge))
+                .path("import")
+                .asString();
+        List<String> ids = unassigned(money);
+        assertThat(year(year).path("unassignedSpent").asInt()).isEqualTo(21);
+        assertThat(readByCouncil().path("unassignedSpent").asInt()).isEqualTo(21);
+        assertThat(page(home + "/years")).contains("Gastos sin acción", "movements?unassigned=true");
+        String taxi =
+                money.get(money.path() + "/movements?q=Taxi").at("/items/0/id").asString();
+
+        assertThat(page(home + "/movements/assign?id=" + taxi)).contains(actionId(0), "Taxi");
+        money.send(302, home + "/movements/assign", "movements", taxi, "action", actionId(0));
+        assertThat(spent(year(year))).containsExactly("5", "0", "0");
+        assertThat(readByCouncil().path("unassignedSpent").isNull())
+                .as("the year's total would reveal the taxi")
+                .isTrue();
+
+        String second = year(year).at("/actions/1/name").asString();
+        JsonNode report = money.confirm(money.upload(file.formatted(today, second, second, "Otra cosa")));
+        assertThat(report.path("warnings").findValuesAsString("code"))
+                .contains("ACTION_ASSIGNED", "ACTION_KEPT", "ACTION_UNKNOWN");
+        assertThat(spent(year(year))).containsExactly("5", "7", "0");
+
+        send(200, home + "/movements/assign", Map.of("movements", ids, "action", "NONE"));
+        assertThat(unassigned(money)).isEqualTo(ids);
+        assertThat(page(home + "/movements")).contains("Asignar a una acción", "no ha cambiado");
+        assertThat(money.differences()).isEmpty();
+        money.annul(200, "import", batch);
+        assertThat(unassigned(money)).isEmpty();
+    }
+
+    @Test
+    void expensesAreAssignedAllOrNoneAndInAClosedYearWithAReason() {
+        MoneyFixture money = new MoneyFixture(context, stage);
+        String expense = money.spend(pledge, 5);
+        String receipt = money.receive(pledge, 5);
+        String path = home + "/movements/assign";
+        send(422, path, Map.of("movements", List.of(expense, receipt), "action", actionId(0)));
+        send(422, path, Map.of("movements", List.of(expense), "action", UUID.randomUUID()));
+        moveTo(LocalDate.of(year + 1, 1, 12));
+        send(201, home + "/closed-years", Map.of("year", year));
+        send(409, path, Map.of("movements", List.of(expense), "action", actionId(0)));
+        assertThat(unassigned(money)).containsExactly(expense);
+
+        send(200, path, Map.of("movements", List.of(expense), "action", actionId(0), "grounds", "Faltaba"));
+        move(pledge, "spendings", 1, LocalDate.of(year + 1, 1, 12), Map.of("action", actionId(0)));
+        assertThat(spent(year(year))).containsExactly("1000005", "0", "0");
+        assertThat(year(year).path("otherSpent").toString()).contains("\"otherYears\":1000000", "\"total\":5");
+    }
+
+    private static List<String> unassigned(MoneyFixture money) {
+        return money.get(money.path() + "/movements?unassigned=true")
+                .path("items")
+                .valueStream()
+                .map(it -> it.path("id").asString())
+                .toList();
+    }
+
     private JsonNode readByCouncil() {
         UUID member = jdbc.sql(
                         "SELECT holder FROM council_tenure t JOIN council_seat s ON s.id = t.seat JOIN initiative i ON i.body = s.body WHERE i.id = ? AND until IS NULL LIMIT 1")

@@ -53,7 +53,8 @@ class FunderAuditFilterTest {
                 LineKind.PROJECT_SHARE,
                 DAY,
                 ONE,
-                new StatementEntry(EXPENSE, DAY, TEN, "Ensayos", null, null, null, null, List.of(), false));
+                new StatementEntry(
+                        EXPENSE, DAY, TEN, "Ensayos", null, null, null, null, List.of(), false, false, false));
         StatementAccount statementAccount = new StatementAccount(
                 PLEDGE,
                 UUID.randomUUID(),
@@ -83,6 +84,7 @@ class FunderAuditFilterTest {
                 List.of(),
                 List.of(),
                 List.of(statementAccount),
+                List.of(),
                 List.of(),
                 List.of(),
                 List.of(),

@@ -61,6 +61,7 @@ public record ContributionJson(
         String purpose,
         BigDecimal received,
         BigDecimal refunded,
+        BigDecimal additional,
         BigDecimal spent,
         BigDecimal spentByProjects,
         BigDecimal balance,
@@ -82,6 +83,7 @@ public record ContributionJson(
     /**
      * @param kind RECEIVED or SPENT
      * @param refund whether it returns money to the funder. It is a receipt with a negative amount
+     * @param transfer whether it is one of the two halves of a transfer
      * @param recordedBy the username; null if it came from a phase form
      */
     public record MovementJson(
@@ -96,6 +98,7 @@ public record ContributionJson(
             @Nullable String budgetLine,
             @Nullable UUID action,
             boolean refund,
+            boolean transfer,
             List<String> evidence,
             @Nullable String recordedBy) {}
 
@@ -160,6 +163,7 @@ public record ContributionJson(
                 it.purpose(),
                 it.received(),
                 it.refunded(),
+                it.additional(),
                 it.spent(),
                 balance.shared(),
                 balance.left(),

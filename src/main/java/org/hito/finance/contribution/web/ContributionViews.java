@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.command.ApiView;
@@ -84,6 +85,7 @@ public class ContributionViews implements ApiView<Contribution, ContributionJson
                 .map(Movement::recordedBy)
                 .filter(Objects::nonNull)
                 .collect(Collectors.toSet()));
+        Set<UUID> transfers = contributions.transferHalves(it.id());
         return ContributionJson.of(
                 it,
                 initiatives.get(it.initiative()).name(),
@@ -92,7 +94,9 @@ public class ContributionViews implements ApiView<Contribution, ContributionJson
                 calendar.today(),
                 settled(it),
                 leftOver(it),
-                movements.stream().map(moved -> json(moved, recorders)).toList(),
+                movements.stream()
+                        .map(moved -> json(moved, transfers.contains(moved.id()), recorders))
+                        .toList(),
                 changes.of(it.id()).stream().map(PledgeChangeJson::of).toList(),
                 commands.may(it));
     }
@@ -135,7 +139,7 @@ public class ContributionViews implements ApiView<Contribution, ContributionJson
         return names;
     }
 
-    private static MovementJson json(Movement it, Map<UUID, PersonView> recorders) {
+    private static MovementJson json(Movement it, boolean transfer, Map<UUID, PersonView> recorders) {
         PersonView recorder = it.recordedBy() == null ? null : recorders.get(it.recordedBy());
         return new MovementJson(
                 it.id(),
@@ -149,6 +153,7 @@ public class ContributionViews implements ApiView<Contribution, ContributionJson
                 it.budgetLine(),
                 it.action(),
                 it.refund(),
+                transfer,
                 it.evidence(),
                 recorder == null ? null : recorder.username());
     }

@@ -76,12 +76,16 @@ class LedgerPages {
                 lists.of("ledger", entries.source(initiative, filter).with(provenance::register));
         columns(list, initiative == null);
         provenance.addTo(list);
+        if (initiative != null) {
+            list.actionPage("ledger.assign", "/initiatives/" + initiative + "/movements/assign");
+        }
         list.filter(PageFilter.search("q", "ledger.search"))
                 .filter(PageFilter.number("year", "funding.year"))
                 .filter(PageFilter.date("from", "portfolio.filter.from"))
                 .filter(PageFilter.date("to", "portfolio.filter.to"))
                 .filter(PageFilter.select("kind", "ledger.kind", Movement.Kind.values(), "ledger.kind"))
                 .filter(PageFilter.select("funds", "ledger.funds", LedgerFilter.Funds.values(), "ledger.funds"))
+                .filter(PageFilter.checkbox("unassigned", "ledger.unassigned"))
                 .filter(PageFilter.checkbox("annulled", "ledger.annulled"))
                 .filter(PageFilter.hidden("project"))
                 .filter(PageFilter.hidden("contribution"))

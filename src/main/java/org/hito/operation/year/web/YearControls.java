@@ -3,6 +3,7 @@ package org.hito.operation.year.web;
 import org.hito.command.Commands;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
+import org.hito.initiative.TeamAccess;
 import org.hito.operation.plan.YearActions;
 import org.hito.operation.year.AddAction;
 import org.hito.operation.year.AmendPlan;
@@ -25,12 +26,19 @@ class YearControls {
     private final YearActions actions;
     private final Initiatives initiatives;
     private final Commands commands;
+    private final TeamAccess team;
 
-    YearControls(OperatingYearRepository years, YearActions actions, Initiatives initiatives, Commands commands) {
+    YearControls(
+            OperatingYearRepository years,
+            YearActions actions,
+            Initiatives initiatives,
+            Commands commands,
+            TeamAccess team) {
         this.years = years;
         this.actions = actions;
         this.initiatives = initiatives;
         this.commands = commands;
+        this.team = team;
     }
 
     void addTo(Model model, OperatingYear year) {
@@ -46,6 +54,12 @@ class YearControls {
                         .limit(1)
                         .anyMatch(it -> commands.permits(DropAction.class, new PlannedAction(year, it))));
         model.addAttribute("mayAddAction", approved && commands.permits(AddAction.class, initiative));
+        model.addAttribute(
+                "unassignedPath",
+                team.readsConfidential(initiative)
+                        ? "/initiatives/" + initiative.id() + "/movements?unassigned=true&funds=OPERATIONS&year="
+                                + year.number()
+                        : null);
         model.addAttribute("mayAmend", commands.permits(AmendPlan.class, year));
         model.addAttribute("mayPlanAhead", year.open() && commands.permits(PlanNextYear.class, initiative));
         model.addAttribute("mayDiscard", ahead && commands.permits(DiscardPlanning.class, year));

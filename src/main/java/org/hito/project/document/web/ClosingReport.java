@@ -1,5 +1,6 @@
 package org.hito.project.document.web;
 
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -20,6 +21,7 @@ import org.hito.platform.web.DateFormatter;
 import org.hito.project.document.ProjectView;
 import org.hito.project.document.ReadProject;
 import org.hito.project.register.ExpectedResult;
+import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.ProjectStatus;
 import org.hito.workflow.task.FormEntries;
@@ -72,7 +74,8 @@ class ClosingReport {
 
     /** Returns the same bytes for the same project and language. Throws {@link StateConflict} if the project is not closed. */
     byte[] print(UUID id) {
-        ProjectView project = read.view(access.atWork(id));
+        Project stored = access.atWork(id);
+        ProjectView project = read.view(stored);
         if (project.status() != ProjectStatus.CLOSED) {
             throw new StateConflict("problem.project-not-closed");
         }
@@ -87,7 +90,7 @@ class ClosingReport {
         values.put("lessons", text(resultsEntry, "lessons"));
         values.put("continuation", text(resultsEntry, "continuation"));
         values.put("results", project.results().stream().map(this::line).toList());
-        values.put("money", money(project));
+        values.put("money", money(project, read.addedLater(stored).spent()));
         values.put(
                 "deliverables",
                 project.deliverables().stream()
@@ -123,7 +126,8 @@ class ClosingReport {
                 Objects.requireNonNullElse(it.comment(), ""));
     }
 
-    private List<Fact> money(ProjectView project) {
+    /** @param later the expenses that were recorded after the end, which the report leaves out */
+    private List<Fact> money(ProjectView project, BigDecimal later) {
         return List.of(
                 new Fact(
                         message("project.money.total"),
@@ -135,7 +139,7 @@ class ClosingReport {
                         ""),
                 new Fact(
                         message("project.money.spent"),
-                        amounts.of(project.budget().spent(), CURRENCY),
+                        amounts.of(project.budget().spent().subtract(later), CURRENCY),
                         ""));
     }
 

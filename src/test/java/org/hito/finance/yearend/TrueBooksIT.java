@@ -1,0 +1,53 @@
+package org.hito.finance.yearend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.hito.finance.MoneyFixture;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
+import tools.jackson.databind.JsonNode;
+
+/** Compares Hito with books that are kept outside it, across New Year. {@code -Dhito.books.seeds=3-7} chooses the seeds. */
+@HitoTest
+@AtDepth(Depth.CI)
+class TrueBooksIT {
+
+    @Autowired
+    ApplicationContext context;
+
+    static IntStream seeds() {
+        String[] range =
+                System.getProperty("hito.books.seeds", Depth.of("1-3", "1-200")).split("-");
+        return IntStream.rangeClosed(Integer.parseInt(range[0]), Integer.parseInt(range[range.length - 1]));
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void everyContributionEndsWithItsTrueFigures(int seed) {
+        Random random = new Random(seed * 7919L);
+        MoneyFixture money = new MoneyFixture(context);
+        TrueBooks books = new TrueBooks(random, money.today.getYear() - 2);
+        Bookkeeper bookkeeper = new Bookkeeper(money, books, random);
+
+        bookkeeper.work();
+
+        for (TrueBooks.Fund fund : TrueBooks.Fund.values()) {
+            JsonNode it = money.contribution(bookkeeper.pledges.get(fund));
+            assertThat(new TrueBooks.Figures(
+                            it.path("received").asLong(),
+                            it.path("spent").asLong(),
+                            it.path("balance").asLong(),
+                            it.path("outstanding").asLong()))
+                    .as("seed %d, %s, after %s", seed, fund, bookkeeper.log)
+                    .isEqualTo(books.figures(fund));
+        }
+        assertThat(money.differences()).isEmpty();
+    }
+}
