@@ -1,9 +1,11 @@
 package org.hito.history;
 
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.history.diagram.DiagramLine;
 import org.hito.history.diagram.DiagramNavigation;
@@ -11,6 +13,7 @@ import org.hito.history.diagram.DiagramNavigation.Crumb;
 import org.hito.history.diagram.Lifecycle;
 import org.hito.history.diagram.ProcessFacts;
 import org.hito.history.diagram.ProcessFactsLoader;
+import org.hito.history.diagram.StepDecision;
 import org.hito.history.diagram.StepFacts;
 import org.hito.initiative.Initiative;
 import org.hito.platform.CommunityCalendar;
@@ -187,9 +190,32 @@ public class LiveDiagram {
         return models.stepsOf(node.definitionId(), LocaleContextHolder.getLocale()).stream();
     }
 
+    /** A request's review is no vote and no gate, so only its model says what was decided. */
+    private StepFacts withChoices(Lifecycle lifecycle, ProcessNode node, Models.Step step, StepFacts facts) {
+        if (!lifecycle.isRequest()
+                || !facts.decisions().isEmpty()
+                || !node.definition().equals(lifecycle.process())) {
+            return facts;
+        }
+        List<Instant> completed = facts.runs().stream()
+                .filter(it -> !it.cancelled())
+                .flatMap(it -> Stream.ofNullable(it.left()))
+                .toList();
+        List<String> choices = models.choices(node, step.id(), LocaleContextHolder.getLocale());
+        return choices.size() != completed.size()
+                ? facts
+                : new StepFacts(
+                        facts.runs(),
+                        facts.people(),
+                        IntStream.range(0, choices.size())
+                                .mapToObj(i -> new StepDecision(
+                                        "DECIDED", choices.get(i), completed.get(i), null, null, null, null, null))
+                                .toList());
+    }
+
     private DiagramLine line(Lifecycle lifecycle, ProcessNode node, Models.Step step, ProcessFacts loaded) {
         ProcessFacts all = loaded.inside(node);
-        StepFacts facts = all.at(step.id());
+        StepFacts facts = withChoices(lifecycle, node, step, all.at(step.id()));
         boolean before = facts.runs().isEmpty()
                 && node.definition().equals(lifecycle.process())
                 && lifecycle.elsewhere().containsKey(step.id());

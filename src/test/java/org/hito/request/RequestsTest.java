@@ -87,6 +87,7 @@ class RequestsTest extends ReleaseTestBase {
                 .endsWith("Feria <b>grande</b>");
 
         review(stage.director(), "BACK");
+        assertThat(page(professional, path + "/diagram")).containsSubsequence("Revisar el viaje", "Devolver");
         assertThat(task(stage.director(), "ask-trip")).isEmpty();
         assertThat(page(professional, "/tasks/" + taskId(professional, "ask-trip")))
                 .contains("Falta la agenda");

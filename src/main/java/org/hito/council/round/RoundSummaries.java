@@ -2,6 +2,8 @@ package org.hito.council.round;
 
 import java.util.Locale;
 import org.hito.council.rule.Outcome;
+import org.hito.council.rule.Tally;
+import org.hito.council.rule.Vote;
 import org.hito.platform.CurrentUser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -39,8 +41,16 @@ public class RoundSummaries {
         return new Summary(
                 outcome == null ? round.end().status().name() : outcome.name(),
                 messages.getMessage(outcome == null ? round.end().label() : "status." + outcome, null, locale),
-                counted ? round.tally().voteCounts().in(messages, locale) : null,
+                counted ? counts(round.tally(), locale) : null,
                 dispute == null ? null : dispute.sentence().in(messages, locale),
                 "/rounds/" + round.id());
+    }
+
+    /** Without the page around it, "no votes in favour" would make a conditional approval read like a defeat. */
+    private String counts(Tally tally, Locale locale) {
+        boolean onlyConditional = tally.count(Vote.APPROVE) == 0 && tally.count(Vote.APPROVE_WITH_CONDITIONS) > 0;
+        return onlyConditional
+                ? tally.voteCounts("council.tally.votes.conditional").in(messages, locale)
+                : tally.voteCounts().in(messages, locale);
     }
 }

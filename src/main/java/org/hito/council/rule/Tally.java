@@ -59,8 +59,13 @@ public record Tally(
 
     /** The sentence that says how many votes of each kind there are. */
     public RuleMessage voteCounts() {
+        return voteCounts("council.tally.votes");
+    }
+
+    /** The same counts in other words. */
+    public RuleMessage voteCounts(String key) {
         return RuleMessage.of(
-                "council.tally.votes",
+                key,
                 count(Vote.APPROVE),
                 count(Vote.APPROVE_WITH_CONDITIONS),
                 count(Vote.RETURN),

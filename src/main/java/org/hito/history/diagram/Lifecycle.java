@@ -29,4 +29,8 @@ public record Lifecycle(
         Predicate<Instant> readable) {
 
     public static final String OF_INITIATIVE = "initiative-lifecycle";
+
+    public boolean isRequest() {
+        return project == null && !process.equals(OF_INITIATIVE);
+    }
 }

@@ -4,7 +4,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A council's round, or a gate decision, at a step of a diagram.
+ * A council's round, a gate decision or the review of a request, at a step of a diagram.
  *
  * @param status the constant whose badge stands for the outcome
  * @param at null while the vote is open

@@ -205,6 +205,13 @@ class CamundaModels implements Models {
         return ModelSteps.flowsWalked(model(node.definitionId()), node);
     }
 
+    @Override
+    public List<String> choices(Processes.ProcessNode node, String elementId, Locale locale) {
+        return ModelSteps.choices(model(node.definitionId()), node, elementId).stream()
+                .map(it -> flowLabel(node.definitionId(), it, locale))
+                .toList();
+    }
+
     private BpmnModelInstance translated(BpmnModelInstance copy, String definitionId, Locale locale) {
         for (BaseElement element : copy.getModelElementsByType(BaseElement.class)) {
             String name = element.getId() == null || element.getAttributeValue(NAME) == null

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
@@ -50,6 +51,25 @@ final class ModelSteps {
                 .filter(it -> node.went(it.getSource().getId(), it.getTarget().getId()))
                 .filter(it -> !(it.getSource() instanceof ExclusiveGateway gateway) || chosen(gateway, it, node))
                 .map(SequenceFlow::getId)
+                .toList();
+    }
+
+    /** The ids of the named flows that the gateway after a user task chose, in order. */
+    static List<String> choices(BpmnModelInstance model, ProcessNode node, String element) {
+        if (!(model.getModelElementById(element) instanceof UserTask task)
+                || task.getOutgoing().size() != 1
+                || !(task.getOutgoing().iterator().next().getTarget() instanceof ExclusiveGateway gateway)) {
+            return List.of();
+        }
+        List<String> order = node.order();
+        return IntStream.range(2, order.size())
+                .filter(i ->
+                        order.get(i - 2).equals(element) && order.get(i - 1).equals(gateway.getId()))
+                .mapToObj(i -> gateway.getOutgoing().stream()
+                        .filter(it -> it.getTarget().getId().equals(order.get(i)))
+                        .toList())
+                .filter(flows -> flows.size() == 1 && flows.get(0).getName() != null)
+                .map(flows -> flows.get(0).getId())
                 .toList();
     }
 

@@ -91,6 +91,9 @@ public interface Models {
      */
     java.util.List<String> defaultPath(String processDefinitionId, @org.jspecify.annotations.Nullable String elementId);
 
+    /** What a person decided at a step, each time that it was completed: the label of the path that its gateway then chose. Empty without such a gateway. */
+    java.util.List<String> choices(Processes.ProcessNode node, String elementId, Locale locale);
+
     /** Returns the ids of the sequence flows that were taken. */
     java.util.List<String> flowsWalked(Processes.ProcessNode node);
 
