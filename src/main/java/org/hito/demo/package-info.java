@@ -19,6 +19,7 @@
             "creation :: revision",
             "document",
             "finance :: contribution",
+            "finance :: ledger",
             "finance :: receivable",
             "firms :: anchor",
             "firms :: commitment",

@@ -79,7 +79,7 @@ class MisleadingFilesTest {
     void anAmountThatCommasHaveSplitWaits() {
         AccountingFileReader file = AccountingFiles.read(map("ledger-split-amount.csv"));
         assertThat(file.rows()).extracting(AccountingRow::number).containsExactly(2, 4, 5);
-        assertThat(file.problems().get(3).in(AccountingFiles.TEXTS)).contains("comas");
+        assertThat(file.problems().get(3).key()).endsWith("split-amount");
     }
 
     @Test

@@ -85,7 +85,7 @@ class LedgerPages {
                 .filter(PageFilter.date("to", "portfolio.filter.to"))
                 .filter(PageFilter.select("kind", "ledger.kind", Movement.Kind.values(), "ledger.kind"))
                 .filter(PageFilter.select("funds", "ledger.funds", LedgerFilter.Funds.values(), "ledger.funds"))
-                .filter(PageFilter.checkbox("unassigned", "ledger.unassigned"))
+                .filter(PageFilter.hidden("unassigned"))
                 .filter(PageFilter.checkbox("annulled", "ledger.annulled"))
                 .filter(PageFilter.hidden("project"))
                 .filter(PageFilter.hidden("contribution"))
@@ -94,6 +94,7 @@ class LedgerPages {
                 .empty("coins", "ledger.empty.title", "ledger.empty.text")
                 .addTo(model);
         // Operating funds and project funds are summed apart.
+        model.addAttribute("unassigned", Boolean.TRUE.equals(filter.unassigned()));
         model.addAttribute("totals", entries.totals(initiative, filter));
         return "finance/ledger";
     }
