@@ -124,7 +124,7 @@ final class AccountingFileReader {
         rows.add(new AccountingRow(
                 row.number(),
                 values,
-                sources.namedFunder(line, kind, source),
+                sources.funder(line, kind, source),
                 source.contribution() == null ? category(line) : null,
                 ofExpense.apply(AccountingField.ACTION),
                 new EntryOrigins.Origin(layout, StringUtils.truncate(cells.voucher(line), MAX_VOUCHER), row.hash()),

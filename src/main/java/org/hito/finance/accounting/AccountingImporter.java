@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.Contributions;
 import org.hito.finance.contribution.FundedProjectLookup;
+import org.hito.finance.ledger.EntryOrigins;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamAccess;
@@ -48,6 +49,7 @@ public class AccountingImporter implements Importer {
     private final TeamAccess team;
     private final MessageSource texts;
     private final ImportMemory memory;
+    private final EntryOrigins origins;
 
     AccountingImporter(
             Imports imports,
@@ -57,7 +59,8 @@ public class AccountingImporter implements Importer {
             InitiativeAccess access,
             TeamAccess team,
             MessageSource texts,
-            ImportMemory memory) {
+            ImportMemory memory,
+            EntryOrigins origins) {
         this.imports = imports;
         this.contributions = contributions;
         this.projects = projects;
@@ -66,6 +69,7 @@ public class AccountingImporter implements Importer {
         this.team = team;
         this.texts = texts;
         this.memory = memory;
+        this.origins = origins;
     }
 
     @Override
@@ -157,6 +161,7 @@ public class AccountingImporter implements Importer {
                                 it.currency(),
                                 it.cash()))
                         .toList(),
-                List.copyOf(known.values()));
+                List.copyOf(known.values()),
+                origins.contributions(initiative));
     }
 }

@@ -3,6 +3,8 @@ package org.hito.finance.accounting;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -11,14 +13,19 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.hito.finance.ledger.EntryOrigins;
 import org.hito.finance.ledger.Movement;
 import org.hito.finance.ledger.Spendings;
 import org.hito.platform.NameNormaliser;
 import org.hito.platform.TaxId;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the contribution or project to which a row of an imported accounting file refers, among those of the initiative. */
-record FundingSourceMatcher(List<Pledge> pledges, List<Project> projects) {
+/**
+ * Finds the contribution or project to which a row of an imported accounting file refers, among those of the initiative.
+ *
+ * @param imported the contribution on which an earlier import recorded each row
+ */
+record FundingSourceMatcher(List<Pledge> pledges, List<Project> projects, Map<EntryOrigins.FileLine, UUID> imported) {
 
     private static final int SHORTEST_MENTION = 13;
 
@@ -91,6 +98,11 @@ record FundingSourceMatcher(List<Pledge> pledges, List<Project> projects) {
     Set<String> currencies() {
         return Stream.concat(Stream.of(Spendings.CURRENCY), pledges.stream().map(Pledge::currency))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    Optional<Source> recorded(String layout, String rowHash) {
+        return pledge(Objects.toString(imported.get(new EntryOrigins.FileLine(layout, rowHash)), null))
+                .map(Pledge::source);
     }
 
     Optional<Pledge> pledge(@Nullable String id) {

@@ -2,6 +2,7 @@ package org.hito.finance.accounting;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.hito.annulment.batch.ImportItem;
 import org.hito.finance.accounting.AccountingReport.ReportedRow;
@@ -33,7 +34,7 @@ public class LedgerSheetImporter {
 
     /** The columns and questions. The sources of the rows are found only when they are recorded. */
     public ImportSchema schema() {
-        return new AccountingSchema(texts, new FundingSourceMatcher(List.of(), List.of()), true);
+        return new AccountingSchema(texts, new FundingSourceMatcher(List.of(), List.of(), Map.of()), true);
     }
 
     /** Records the rows that the ledger lacks, with the ordinary commands. */

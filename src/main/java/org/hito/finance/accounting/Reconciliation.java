@@ -187,17 +187,32 @@ final class Reconciliation {
                 (row, entry) ->
                         !row.sameLayout(entry) && row.fits(entry) && row.daysFrom(entry) <= LedgerEntry.NEAR_DAYS);
         pairAcrossSources(returned, (row, it) -> RefundRows.namesNobody(row, it.entry()));
+        pairAcrossSources(current, this::isOnOtherAgreement);
+    }
+
+    /** A bank statement does not say to which of a funder's contributions a payment belongs. */
+    private boolean isOnOtherAgreement(AccountingRow row, Candidate candidate) {
+        Facts facts = Objects.requireNonNull(open.get(row));
+        Facts entry = candidate.facts();
+        return row.isOfFunderOf(candidate.entry())
+                && isSamePayment(facts.values, entry.values)
+                && !facts.sameLayout(entry)
+                && !facts.otherVoucher(entry)
+                && facts.fits(entry);
+    }
+
+    private static boolean isSamePayment(EntryValues row, EntryValues entry) {
+        return row.kind() == entry.kind()
+                && row.day().equals(entry.day())
+                && row.amount().compareTo(entry.amount()) == 0;
     }
 
     /** Whether an earlier import recorded this row. Members who pay the same dues may share a voucher. */
     private static boolean isSameRow(AccountingRow row, Candidate candidate) {
         Facts entry = candidate.facts();
         String voucher = code(row.origin().voucher());
-        boolean sameFunder = row.namedFunder().isEmpty()
-                || row.namedFunder().equals(candidate.entry().funder());
-        return row.values().kind() == entry.values.kind()
-                && row.values().day().equals(entry.values.day())
-                && row.values().amount().compareTo(entry.values.amount()) == 0
+        boolean sameFunder = !row.funder().named() || row.isOfFunderOf(candidate.entry());
+        return isSamePayment(row.values(), entry.values)
                 && row.origin().layout().equals(entry.origin.layout())
                 && (row.origin().rowHash().equals(entry.origin.rowHash())
                         || (sameFunder && !voucher.isEmpty() && voucher.equals(entry.voucher)));

@@ -14,7 +14,7 @@ final class RefundRows {
     static boolean namesFunder(AccountingRow row, Reconciliation.Recorded entry) {
         String funder = NameNormaliser.withoutLegalForm(entry.funder());
         return fits(row, entry)
-                && (entry.funder().equals(row.namedFunder()) && !entry.refund()
+                && (row.funder().named() && row.isOfFunderOf(entry) && !entry.refund()
                         || NameNormaliser.withoutLegalForm(row.values().payee()).equals(funder)
                         || (" " + NameNormaliser.of(row.values().concept()) + " ").contains(" " + funder + " "));
     }
@@ -24,7 +24,7 @@ final class RefundRows {
         EntryValues file = row.values();
         return fits(row, entry)
                 && file.payee().isEmpty()
-                && (entry.refund() || row.namedFunder().isEmpty())
+                && (entry.refund() || !row.funder().named())
                 && (Objects.equals(file.contribution(), entry.values().contribution())
                         || file.day().equals(entry.values().day()));
     }

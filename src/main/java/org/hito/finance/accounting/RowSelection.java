@@ -50,7 +50,10 @@ final class RowSelection {
                 ask(it);
             }
         }
-        CashTotal sum = CashTotal.of(remaining());
+        // A closing entry makes the two sides equal, although each payment appears once.
+        CashTotal sum = CashTotal.of(remaining().stream()
+                .filter(it -> !RowWording.isOfYearEnd(cells.text(it.line(), AccountingField.CONCEPT)))
+                .toList());
         if (blocking.isEmpty()
                 && sum.net().signum() == 0
                 && sum.gross().signum() > 0

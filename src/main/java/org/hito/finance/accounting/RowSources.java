@@ -35,6 +35,7 @@ final class RowSources {
 
     private final RowCells cells;
     private final MappedSheet sheet;
+    private final String layout;
     private final FundingSourceMatcher matcher;
     private final @Nullable Pledge fallback;
     private final List<Integer> unusedColumns;
@@ -43,6 +44,7 @@ final class RowSources {
     RowSources(RowCells cells, FundingSourceMatcher matcher) {
         this.cells = cells;
         this.sheet = cells.sheet();
+        this.layout = sheet.layout();
         this.matcher = matcher;
         this.fallback = matcher.pledge(sheet.answers().get(AccountingSchema.CONTRIBUTION))
                 .orElse(null);
@@ -73,13 +75,12 @@ final class RowSources {
         return key.startsWith(SOURCE + "." + OF_ROW);
     }
 
-    /** Empty if the row does not name the funder of its source. */
-    String namedFunder(Sheet.Line line, Movement.Kind kind, Source source) {
+    AccountingRow.Funder funder(Sheet.Line line, Movement.Kind kind, Source source) {
         String words = NameNormaliser.of(cells.text(line, AccountingField.CONCEPT));
+        boolean inColumn = !contributors(line, kind == Movement.Kind.SPENT).isEmpty();
         return matcher.pledge(Objects.toString(source.contribution(), null))
-                .filter(it -> !contributors(line, kind == Movement.Kind.SPENT).isEmpty() || it.isMentionedIn(words))
-                .map(Pledge::contributor)
-                .orElse("");
+                .map(it -> new AccountingRow.Funder(it.contributor(), inColumn || it.isMentionedIn(words)))
+                .orElse(new AccountingRow.Funder("", false));
     }
 
     private Optional<Source> resolve(FileRow row, Movement.Kind kind, Named named) {
@@ -91,6 +92,10 @@ final class RowSources {
             if (unclear.candidates().isEmpty()) {
                 boolean namesNothing = named.contributors().isEmpty()
                         && Objects.toString(named.project(), "").isEmpty();
+                Optional<Source> recorded = recorded(row);
+                if (namesNothing && recorded.isPresent()) {
+                    return recorded;
+                }
                 if (namesNothing && EACH.equals(sheet.answers().get(AccountingSchema.CONTRIBUTION))) {
                     return askAboutRow(
                             row, matcher.pledges().stream().filter(Pledge::cash).toList(), unclear);
@@ -136,8 +141,14 @@ final class RowSources {
 
     private Optional<Source> ask(
             FileRow row, String written, List<Pledge> candidates, AccountingRowException unanswered) {
+        String subject = Sha256.hex(NameNormaliser.of(written)).substring(0, KEY_LENGTH);
+        String given = sheet.answers().get(sheet.answerKey(SOURCE, subject));
+        Optional<Source> recorded = recorded(row);
+        if (recorded.isPresent() && (given == null || given.equals(EACH))) {
+            return recorded;
+        }
         String answer = answer(
-                        Sha256.hex(NameNormaliser.of(written)).substring(0, KEY_LENGTH),
+                        subject,
                         Message.of("accounting.question.source", written),
                         options(candidates, candidates.size() > 1))
                 .orElseThrow(() -> unanswered);
@@ -153,6 +164,11 @@ final class RowSources {
                         options(candidates, false))
                 .orElseThrow(() -> unanswered);
         return matcher.pledge(answer).map(Pledge::source);
+    }
+
+    /** A row that an earlier import recorded is not asked about. */
+    private Optional<Source> recorded(FileRow row) {
+        return matcher.recorded(layout, row.hash());
     }
 
     private static List<Question.Option> options(List<Pledge> candidates, boolean several) {

@@ -91,14 +91,22 @@ class ReplacedEntries {
 
     /** Leaves the field out if there is nothing to choose. */
     TaskForms.PreparedForm offer(TaskForms.PreparedForm form, Contribution from) {
+        boolean transfer = form.schema().field("to").isPresent();
         if (form.schema().field(FIELD).isEmpty()) {
             return form;
         }
         List<FormOption> options = candidates(from).stream()
-                .map(it -> new FormOption(it.id().toString(), titles.of(it)))
+                .filter(it -> transfer || !it.receipt())
+                .map(it -> new FormOption(it.id().toString(), label(from, it)))
                 .toList();
         return form.offering(
                 options.isEmpty() ? form.schema().without(FIELD) : form.schema().withChoice(FIELD, options));
+    }
+
+    private String label(Contribution from, LedgerEntry entry) {
+        boolean elsewhere =
+                entry.contribution() != null && !entry.contribution().equals(from.id());
+        return titles.of(entry) + (elsewhere ? " · " + entry.contributionPurpose() : "");
     }
 
     List<FieldError> check(Answers answers) {

@@ -24,6 +24,9 @@ public class EntryOrigins {
         public static final Origin NONE = new Origin("", "", "");
     }
 
+    /** Identifies a row in every file of its layout. */
+    public record FileLine(String layout, String rowHash) {}
+
     private final JdbcClient jdbc;
 
     EntryOrigins(JdbcClient jdbc) {
@@ -54,6 +57,21 @@ public class EntryOrigins {
                             new Origin(row.getString("layout"), row.getString("voucher"), row.getString("row_hash")));
                 });
         return origins;
+    }
+
+    /** The contribution on which each imported row is recorded. A row that is recorded on several is left out. */
+    public Map<FileLine, UUID> contributions(UUID initiative) {
+        Map<FileLine, UUID> found = new HashMap<>();
+        jdbc.sql(
+                        """
+SELECT o.layout, o.row_hash, min(m.contribution::text)::uuid FROM finance_movement m JOIN finance_entry_origin o ON o.entry = m.id
+WHERE m.initiative = ? GROUP BY 1, 2 HAVING count(DISTINCT m.contribution) = 1
+""")
+                .param(initiative)
+                .query(row -> {
+                    found.put(new FileLine(row.getString(1), row.getString(2)), row.getObject(3, UUID.class));
+                });
+        return found;
     }
 
     /** The contributions that have an imported expense, and the projects that have an imported shared one. */

@@ -27,7 +27,8 @@ final class AccountingFiles {
                     pledge("Telares S.A.S.", "900123456", "Ferias", null, "COP"),
                     pledge("Telares S.A.S.", "900123456", "Diseño de marca", BRAND, "COP"),
                     pledge("BID", "800100200", "Misiones", null, "USD")),
-            List.of(BRAND));
+            List.of(BRAND),
+            Map.of());
 
     /** The answers for a bank account that holds the first pledge. */
     static final Map<String, String> BANK = Map.of(

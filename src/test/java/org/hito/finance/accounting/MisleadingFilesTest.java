@@ -104,6 +104,14 @@ class MisleadingFilesTest {
     }
 
     @Test
+    void aClosingEntryThatEmptiesTheAccountIsNoSecondLeg() {
+        Mapping mapping = AccountingFiles.map(
+                "Fecha;Concepto;Débito;Crédito\n13/12/2026;Giro;50;\n14/12/2026;Taxi;;8\n31/12/2026;Cierre del ejercicio;;42",
+                AccountingFiles.BANK);
+        assertThat(booked(mapping)).isEqualTo("50/8");
+    }
+
+    @Test
     void bothLegsOfAVoucherWaitForTheAccount() {
         Mapping asked = map("ledger-both-legs-voucher-type.csv", "debit", "RECEIVED");
         assertThat(booked(asked)).isEqualTo("0/0");

@@ -90,6 +90,28 @@ class OnePaymentOnceTest {
     }
 
     @Test
+    void aBankStatementDoesNotRecordAgainWhatIsOnTheFundersOtherContribution() {
+        JsonNode preview = money.upload(
+                "Fecha;Descripción;Valor\n" + row(60, "ABONO ACH;60"),
+                "amounts:RECEIVED",
+                "contribution:" + newAgreement());
+
+        assertThat(outcomes(preview)).containsExactly("DIFFERENT");
+    }
+
+    @Test
+    void onlyTheNewRowsOfAnOverlappingFileAreAskedAbout() {
+        newAgreement();
+        String file = HEADINGS + row(60, "RC-1;;Giro;60;") + row(5, "RC-2;;Giro;5;");
+
+        assertThat(outcomes(money.upload(file))).containsExactly("RECORDED", "INVALID");
+        assertThat(questions(money.upload(file, "contribution:EACH")))
+                .singleElement()
+                .asString()
+                .startsWith("source.row");
+    }
+
+    @Test
     void twoMembersWhoPayTheSameDuesWithOneVoucherAreTwoPayments() {
         String member = money.organisation("ACADEMIA").path("name").asString();
         money.pledge(10, "contributor", member);
