@@ -49,7 +49,7 @@ class ProjectMoneyTest extends ProjectJourney {
         for (ApiClient.Answer refused : List.of(receive(contribution, 1), spend(contribution, 1, "Universidad"))) {
             assertThat(refused.status()).isEqualTo(409);
             assertThat(refused.body().path("type").asString()).isEqualTo("urn:hito:problem:funds-frozen");
-            assertThat(refused.body().path("detail").asString()).contains("cancelado", "Retírelo");
+            assertThat(refused.body().path("detail").asString()).contains("cancelado", "Solo la dirección");
         }
         assertThat(promise(id, "Tarde", 5).status()).isEqualTo(422);
         assertThat(client.get("director", "/api/forms/record-contribution?initiative=" + initiative)

@@ -6,6 +6,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.hito.finance.statement.OutstandingChange;
 import org.hito.finance.statement.StatementAccount;
 import org.hito.finance.statement.StatementDifference;
 import org.hito.finance.statement.StatementTotal;
@@ -37,11 +38,12 @@ public record FunderStatement(
         List<Outcome> initiatives,
         List<Evidence> documents,
         List<StatementDifference> differences,
-        List<StatementDifference> outstandingChanges,
+        List<OutstandingChange> outstandingChanges,
         @Nullable Integer number) {
 
     public List<StatementDifference> allDifferences() {
-        return Stream.concat(differences.stream(), outstandingChanges.stream()).toList();
+        return Stream.concat(differences.stream(), outstandingChanges.stream().map(OutstandingChange::asDifference))
+                .toList();
     }
 
     /** The initiatives whose money it shows, also as a difference. */

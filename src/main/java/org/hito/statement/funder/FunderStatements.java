@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.finance.allocation.AvailableCashRule;
 import org.hito.finance.statement.FigureKind;
+import org.hito.finance.statement.OutstandingChange;
 import org.hito.finance.statement.StatementAccount;
 import org.hito.finance.statement.StatementDifference;
 import org.hito.finance.statement.StatementDifferences;
@@ -109,6 +110,7 @@ public class FunderStatements {
                         .toList(),
                 changed.stream()
                         .filter(it -> it.kind() == FigureKind.OUTSTANDING)
+                        .map(OutstandingChange::of)
                         .toList(),
                 number);
     }

@@ -43,7 +43,7 @@ class YearFundsTest {
     @Test
     void theBudgetIsThatOfTheApprovedPlanOrElseOfPhaseThree() {
         String levels = money.get(money.path() + "/status").path("dimensions").toString();
-        assertThat(levels).contains("1.300 COP", "para todos los años");
+        assertThat(levels).contains("500 COP", "del presupuesto de " + money.today.getYear());
         assertBudget("600", "500");
 
         UUID plan = plan(150, 100);
@@ -56,7 +56,10 @@ class YearFundsTest {
         assertBudget("250", "150");
         JsonNode nextYear = money.get(money.path() + "/status?year=" + (money.today.getYear() + 1));
         assertThat(nextYear.at("/money/0/needed").asInt()).isEqualTo(600);
-        assertThat(nextYear.path("dimensions")).hasToString(levels);
+        assertThat(nextYear.path("dimensions").toString())
+                .contains("150 COP")
+                .isEqualTo(
+                        money.get(money.path() + "/status").path("dimensions").toString());
         assertThat(money.get("/api/portfolio")
                         .at("/items/0/health/money/0/needed")
                         .asInt())
