@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
@@ -20,6 +21,9 @@ import org.springframework.stereotype.Component;
 /** Finds the contributions that an import remembers from earlier files, but must ask about again. */
 @Component
 class OutdatedSources {
+
+    /** @param contradicted the contributions of rows that the ledger has on another one */
+    private record Rows(List<EntryValues> added, Set<UUID> contradicted) {}
 
     private final Contributions contributions;
     private final RecordedEntries entries;
@@ -45,11 +49,13 @@ class OutdatedSources {
                 remembered.stream()
                         .filter(it -> siblings(it, all).anyMatch(other -> isNewer(other, it)))
                         .toList());
-        List<EntryValues> rows = newRows(initiative, mapping.with(RememberedAnswers.applyTo(mapping, current)));
+        Rows rows = compare(initiative, mapping.with(RememberedAnswers.applyTo(mapping, current)));
         return without(
                 current,
                 remembered.stream()
-                        .filter(it -> exceedsOutstanding(it, rows) || belongsToOlder(it, all, rows))
+                        .filter(it -> rows.contradicted().contains(it.id())
+                                || exceedsOutstanding(it, rows.added())
+                                || belongsToOlder(it, all, rows.added()))
                         .toList());
     }
 
@@ -99,16 +105,24 @@ class OutdatedSources {
     }
 
     /** None while the file cannot be read. Its own step then says why. */
-    private List<EntryValues> newRows(UUID initiative, Mapping mapping) {
+    private Rows compare(UUID initiative, Mapping mapping) {
         if (!mapping.problems().isEmpty()
                 || mapping.sheet().sheet().lines().isEmpty()
                 || mapping.sheet().sheet().lines().size() > AccountingFileReader.MAX_ROWS) {
-            return List.of();
+            return new Rows(List.of(), Set.of());
         }
         AccountingFileReader file =
                 new AccountingFileReader(mapping.sheet(), (AccountingSchema) mapping.schema(), texts);
         RecordedEntries.Ledger ledger = entries.of(initiative);
-        return new Reconciliation(file.rows(), ledger.current(), ledger.annulled())
-                .newRows().stream().map(AccountingRow::values).toList();
+        Reconciliation reconciliation = new Reconciliation(file.rows(), ledger.current(), ledger.annulled());
+        List<AccountingRow> elsewhere = reconciliation.matches().entrySet().stream()
+                .filter(it -> it.getValue().differences().contains(AccountingField.CONTRIBUTOR))
+                .map(Map.Entry::getKey)
+                .toList();
+        return new Rows(
+                reconciliation.newRows().stream().map(AccountingRow::values).toList(),
+                elsewhere.stream()
+                        .flatMap(it -> Stream.ofNullable(it.values().contribution()))
+                        .collect(Collectors.toSet()));
     }
 }

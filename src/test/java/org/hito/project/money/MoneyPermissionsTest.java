@@ -116,7 +116,7 @@ class MoneyPermissionsTest {
         assertThat(spendsOfProject(stage.director())).isFalse();
 
         change(it -> it.decide(GateOutcome.KILL, null, true, NOW));
-        assertThat(offered(expected)).containsExactly("withdraw");
+        assertThat(offered(expected)).as("the director records a last receipt").containsExactly("receive", "withdraw");
         assertThat(spendsOfProject(stage.director())).isFalse();
     }
 
