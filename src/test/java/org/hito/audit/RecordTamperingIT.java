@@ -233,7 +233,7 @@ class RecordTamperingIT {
                 UPDATE operation_action SET note = 'Nada'
                 UPDATE operation_action SET money = 1
                 UPDATE operation_action SET owner = 'Nadie'
-                DELETE FROM operation_action
+                DELETE FROM operation_action a WHERE NOT EXISTS (SELECT FROM contribution_movement WHERE action = a.id)
                 """));
         assertThat(missed).isEmpty();
     }

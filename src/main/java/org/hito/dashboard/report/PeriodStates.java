@@ -47,7 +47,6 @@ class PeriodStates {
     private final PendingDecisions pending;
     private final RunningYears years;
     private final RateIndicators indicators;
-    private final FundingPeriods funding;
     private final FundingPeriods periods;
     private final ApprovedBudgets budgets;
 
@@ -58,7 +57,6 @@ class PeriodStates {
             PendingDecisions pending,
             RunningYears years,
             RateIndicators indicators,
-            FundingPeriods funding,
             FundingPeriods periods,
             ApprovedBudgets budgets) {
         this.periodEnd = periodEnd;
@@ -67,7 +65,6 @@ class PeriodStates {
         this.pending = pending;
         this.years = years;
         this.indicators = indicators;
-        this.funding = funding;
         this.periods = periods;
         this.budgets = budgets;
     }
@@ -86,17 +83,23 @@ class PeriodStates {
     }
 
     Map<UUID, YearFunds> funds(List<UUID> ids, ReportPeriod period) {
-        Map<UUID, BigDecimal> then = periodEnd
+        return periods.until(ids, period.year(), period.to(), budgetsThen(ids, period)).entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, it -> YearFunds.of(it.getValue())));
+    }
+
+    private Map<UUID, BigDecimal> budgetsThen(List<UUID> ids, ReportPeriod period) {
+        return periodEnd
                 .readInYear(period, () -> budgets.of(ids, period.year()))
                 .orElse(Map.of());
-        return periods.until(ids, period.year(), period.to(), then).entrySet().stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, it -> YearFunds.of(it.getValue())));
     }
 
     private PeriodState past(List<Timeline.Line> today, ReportPeriod period) {
         List<UUID> ids = ids(today);
         DatedFacts dated = new DatedFacts(
-                period.to(), plans(ids, period), measured(ids, period), funding.summaries(ids, period.to()));
+                period.to(),
+                plans(ids, period),
+                measured(ids, period),
+                periods.summaries(ids, period.to(), budgetsThen(ids, period)));
         List<PendingDecision> waiting = new ArrayList<>();
         List<Timeline.Line> recorded = periodEnd
                 .read(period, () -> {

@@ -81,7 +81,7 @@ class StatusFactsLoader {
         List<RunningProject> running = projects.of(open);
         Map<UUID, List<RunningProject>> projectsOf = running.stream().collect(groupingBy(RunningProject::initiative));
         Map<UUID, FundingSummary> fundingOf =
-                funding.summaries(initiatives.stream().map(Initiative::id).toList(), calendar.today());
+                funding.summaries(initiatives.stream().map(Initiative::id).toList(), calendar.today(), Map.of());
         Map<UUID, List<OverdueTask>> tasksOf = OverdueTask.among(tasks.openIn(open), calendar).stream()
                 .collect(groupingBy(it -> Objects.requireNonNull(it.row().initiative())));
         Map<UUID, List<Vote>> votesOf = votes.of(open).stream().map(this::vote).collect(groupingBy(it -> it.matter()

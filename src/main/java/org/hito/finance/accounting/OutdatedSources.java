@@ -23,7 +23,13 @@ import org.springframework.stereotype.Component;
 class OutdatedSources {
 
     /** @param contradicted the contributions of rows that the ledger has on another one */
-    private record Rows(List<EntryValues> added, Set<UUID> contradicted) {}
+    private record Rows(List<EntryValues> added, Set<UUID> contradicted) {
+        List<EntryValues> addedTo(Contribution contribution) {
+            return added.stream()
+                    .filter(it -> contribution.id().equals(it.contribution()))
+                    .toList();
+        }
+    }
 
     private final Contributions contributions;
     private final RecordedEntries entries;
@@ -44,19 +50,20 @@ class OutdatedSources {
         if (remembered.isEmpty()) {
             return memory;
         }
-        Answers current = without(
+        Rows rows = compare(initiative, mapping.with(RememberedAnswers.applyTo(mapping, memory)));
+        return without(
                 memory,
                 remembered.stream()
-                        .filter(it -> siblings(it, all).anyMatch(other -> isNewer(other, it)))
+                        .filter(it -> rows.contradicted().contains(it.id()) || isDoubtful(it, all, rows.addedTo(it)))
                         .toList());
-        Rows rows = compare(initiative, mapping.with(RememberedAnswers.applyTo(mapping, current)));
-        return without(
-                current,
-                remembered.stream()
-                        .filter(it -> rows.contradicted().contains(it.id())
-                                || exceedsOutstanding(it, rows.added())
-                                || belongsToOlder(it, all, rows.added()))
-                        .toList());
+    }
+
+    /** A file that adds nothing to a contribution raises no doubt about it. */
+    private boolean isDoubtful(Contribution it, List<Contribution> all, List<EntryValues> added) {
+        return !added.isEmpty()
+                && (siblings(it, all).anyMatch(other -> isNewer(other, it))
+                        || exceedsOutstanding(it, added)
+                        || belongsToOlder(it, all, added));
     }
 
     private static Answers without(Answers memory, List<Contribution> outdated) {
@@ -83,8 +90,7 @@ class OutdatedSources {
 
     private static boolean exceedsOutstanding(Contribution it, List<EntryValues> rows) {
         return rows.stream()
-                        .filter(row ->
-                                row.kind() == Movement.Kind.RECEIVED && it.id().equals(row.contribution()))
+                        .filter(row -> row.kind() == Movement.Kind.RECEIVED)
                         .map(EntryValues::amount)
                         .reduce(BigDecimal.ZERO, BigDecimal::add)
                         .compareTo(it.outstanding())
@@ -100,8 +106,7 @@ class OutdatedSources {
                 .map(Movement::day)
                 .max(Comparator.naturalOrder())
                 .orElse(it.day());
-        return rows.stream()
-                .anyMatch(row -> it.id().equals(row.contribution()) && row.day().isBefore(latest));
+        return rows.stream().anyMatch(row -> row.day().isBefore(latest));
     }
 
     /** None while the file cannot be read. Its own step then says why. */

@@ -1,6 +1,7 @@
 package org.hito.finance.totals;
 
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.hito.finance.contribution.Contribution;
 import org.hito.initiative.Initiatives;
@@ -40,7 +41,7 @@ public class FundingOfInitiative {
         Funding funding = Funding.of(
                 summaries.plans(List.of(initiative), calendar.today()).get(initiative),
                 all,
-                periods.gaps(List.of(initiative), calendar.today()).get(initiative),
+                periods.gaps(List.of(initiative), calendar.today(), Map.of()).get(initiative),
                 calendar.today());
         return team.readsConfidential(initiatives.get(initiative)) ? funding : funding.totalsOnly();
     }

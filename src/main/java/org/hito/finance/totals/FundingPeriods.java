@@ -102,11 +102,16 @@ public class FundingPeriods {
                                 () -> readsEntries(it))));
     }
 
-    /** The totals of all years as they stood at the end of a day. */
-    public Map<UUID, FundingSummary> summaries(Collection<UUID> initiatives, LocalDate day) {
+    /**
+     * The totals of all years as they stood at the end of a day.
+     *
+     * @param budgetsThen the budgets of the plans on that day, where they are known
+     */
+    public Map<UUID, FundingSummary> summaries(
+            Collection<UUID> initiatives, LocalDate day, Map<UUID, BigDecimal> budgetsThen) {
         Map<UUID, ResourcePlan> plans = summaries.plans(initiatives, day);
         Map<UUID, List<Contribution>> pledges = summaries.contributions(initiatives, day);
-        Map<UUID, YearGap> gaps = gaps(initiatives, day);
+        Map<UUID, YearGap> gaps = gaps(initiatives, day, budgetsThen);
         return initiatives.stream()
                 .collect(Collectors.toMap(
                         it -> it,
@@ -115,7 +120,7 @@ public class FundingPeriods {
     }
 
     /** For the year of that day. An initiative without a budget for it is left out. */
-    Map<UUID, YearGap> gaps(Collection<UUID> initiatives, LocalDate day) {
+    Map<UUID, YearGap> gaps(Collection<UUID> initiatives, LocalDate day, Map<UUID, BigDecimal> budgetsThen) {
         Map<UUID, YearGap> gaps = new HashMap<>();
         if (initiatives.isEmpty()) {
             return gaps;
@@ -123,7 +128,8 @@ public class FundingPeriods {
         int year = day.getYear();
         Map<UUID, ResourcePlan> plans = summaries.plans(initiatives, day);
         Map<UUID, List<Contribution>> pledges = summaries.contributions(initiatives, day);
-        Map<UUID, BigDecimal> approved = approved(initiatives, year);
+        Map<UUID, BigDecimal> approved = new HashMap<>(approved(initiatives, year));
+        approved.putAll(budgetsThen);
         Set<UUID> inactive = inactiveIn(initiatives, year);
         Map<UUID, List<MovementSum>> movements = movements(initiatives, day);
         for (UUID it : initiatives) {

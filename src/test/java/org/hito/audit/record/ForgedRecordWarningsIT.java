@@ -55,25 +55,32 @@ class ForgedRecordWarningsIT {
             "regexp_replace(regexp_replace(%s, '([a-z]) ([a-zA-Z])', '\\1 falso \\2'), '^([0-9])[0-8](?![0-9a-f]{6}-)', '\\19')");
 
     /** For types of which the demonstration has no record with such a value, the forger invents one. */
-    private static final Map<String, String> INVENTED = Map.of(
-            "agreement",
-            "initiative, 1, 'Acuerdo', requester, started_at FROM request",
-            "assessment-gap",
-            "gen_random_uuid(), initiative, scheme, item, gen_random_uuid() FROM assessment_gap",
-            "instance-migration",
-            "id, initiative, 'process', 'source', 1, started_at FROM request",
-            "vote-objection",
-            "gen_random_uuid(), round, seat, person, 'No llamé', cast_at, true FROM council_ballot",
-            "member-question",
-            "r.id, i.id, i.submitter, i.submitted_at, '¿Cuánto?' FROM council_round r JOIN council_item i ON i.id = r.item WHERE i.initiative IS NOT NULL",
-            "representation",
-            "id, 1, initiative, 'Tema', 'Foro', '', '', '', '[]', 'REFUSED', '', '{}', requester, started_at FROM request",
-            "request-paper",
-            "q.id, 1, r.item, '[]', q.started_at FROM request q, council_round r",
-            "step-waiver",
-            "id, initiative, 'UserTask_Review', 'Revisar', 'Sin motivo', started_at FROM request",
-            "task-group",
-            "gen_random_uuid(), 'legal', 'Jurídica', '{}'");
+    private static final Map<String, String> INVENTED = Map.ofEntries(
+            Map.entry("agreement", "initiative, 1, 'Acuerdo', requester, started_at FROM request"),
+            Map.entry(
+                    "assessment-gap",
+                    "gen_random_uuid(), initiative, scheme, item, gen_random_uuid() FROM assessment_gap"),
+            Map.entry(
+                    "expense-assignment",
+                    "gen_random_uuid(), initiative, id, 1, NULL, recorded_by, recorded_at FROM finance_movement WHERE recorded_by IS NOT NULL"),
+            Map.entry(
+                    "late-entry",
+                    "gen_random_uuid(), initiative, id, recorded_by, recorded_at FROM finance_movement WHERE recorded_by IS NOT NULL"),
+            Map.entry("instance-migration", "id, initiative, 'process', 'source', 1, started_at FROM request"),
+            Map.entry(
+                    "vote-objection",
+                    "gen_random_uuid(), round, seat, person, 'No llamé', cast_at, true FROM council_ballot"),
+            Map.entry(
+                    "member-question",
+                    "r.id, i.id, i.submitter, i.submitted_at, '¿Cuánto?' FROM council_round r JOIN council_item i ON i.id = r.item WHERE i.initiative IS NOT NULL"),
+            Map.entry(
+                    "representation",
+                    "id, 1, initiative, 'Tema', 'Foro', '', '', '', '[]', 'REFUSED', '', '{}', requester, started_at FROM request"),
+            Map.entry("request-paper", "q.id, 1, r.item, '[]', q.started_at FROM request q, council_round r"),
+            Map.entry(
+                    "step-waiver",
+                    "id, initiative, 'UserTask_Review', 'Revisar', 'Sin motivo', started_at FROM request"),
+            Map.entry("task-group", "gen_random_uuid(), 'legal', 'Jurídica', '{}'"));
 
     @Autowired
     ApplicationContext context;
