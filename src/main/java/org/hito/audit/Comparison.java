@@ -66,6 +66,9 @@ public record Comparison(
     /** A field that is in the entry's leaf: the person who acted. */
     public static final String AUTHOR = "actor";
 
+    /** The field that {@link Match#NUMBERED} checks. */
+    public static final String NUMBER = "number";
+
     /** What a {@link Reading} returns for an entry that clears the value. */
     public static final String NOTHING = "";
 
@@ -276,6 +279,8 @@ public record Comparison(
         LAST,
         /** Each entry is a row of its own. */
         EACH,
+        /** Like EACH, and the field {@code number}, which no entry has, is the position of the entry among those with its ids. */
+        NUMBERED,
         /** Like EACH, but some entries are about rows that this comparison does not read. */
         SOME,
         /** Like LAST, but any number of rows, or none, may hold a copy of the value. */

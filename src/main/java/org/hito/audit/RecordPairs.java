@@ -433,8 +433,9 @@ final class RecordPairs {
     }
 
     /** Pairs the sides that agree most, so that a changed record is compared with its own entry. */
-    private void match(Matched found) {
+    private void match(Matched matched) {
         pairs.forEach((key, pair) -> {
+            Matched found = kind.match() == Match.NUMBERED ? checkingPositions(pair, matched) : matched;
             if (kind.match() == Match.COPY) {
                 Side logged = pair.logged.isEmpty() ? NOTHING : pair.logged.get(0);
                 pair.kept.forEach(kept -> found.accept(key, logged, kept));
@@ -461,9 +462,23 @@ final class RecordPairs {
         });
     }
 
+    /** A row's number is a value to compare only if it contradicts the order of the entries. */
+    private static Matched checkingPositions(Pair pair, Matched found) {
+        List<Long> order = pair.logged.stream().map(Side::seq).toList();
+        return (key, logged, kept) -> {
+            if (kept.value(Comparison.NUMBER).isSame(Value.kept(order.indexOf(logged.seq) + 1))
+                    || kept != NOTHING && logged == NOTHING) {
+                kept.values.remove(Comparison.NUMBER);
+            }
+            found.accept(key, logged, kept);
+        };
+    }
+
     private long agreed(Side logged, Side kept) {
         return kind.fields().stream()
-                .filter(it -> logged.value(it).isSame(kept.value(it)) || !isComparable(it, logged))
+                .filter(it -> kind.match() == Match.NUMBERED && it.equals(Comparison.NUMBER)
+                        || logged.value(it).isSame(kept.value(it))
+                        || !isComparable(it, logged))
                 .count();
     }
 }

@@ -59,13 +59,12 @@ class AssessmentRecords implements RecordDeclaration {
                                 "assessment",
                                 Set.of(ProjectAuditEvents.GATE_ASSESSED),
                                 List.of(PROJECT),
-                                List.of("gate", SHA256, "assessedAt", "number"),
-                                Match.EACH,
+                                List.of("gate", SHA256, "assessedAt", Comparison.NUMBER),
+                                Match.NUMBERED,
                                 of(
                                         """
                                         SELECT a.project, p.initiative, a.gate, encode(sha256(convert_to(a.finding, 'UTF8')), 'hex') AS sha256,
-                                          a.at AS "assessedAt", CASE WHEN a.number <> (SELECT count(*) FROM project_assessment o
-                                            WHERE o.project = a.project AND (o.at, o.number) <= (a.at, a.number)) THEN a.number END AS number
+                                          a.at AS "assessedAt", a.number
                                         FROM project_assessment a JOIN project p ON p.id = a.project ORDER BY a.project, a.number
                                         """))
                         .since(SHA256, "assessedAt"),

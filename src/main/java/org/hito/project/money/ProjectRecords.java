@@ -74,14 +74,21 @@ class ProjectRecords implements RecordDeclaration {
             """
             (SELECT concat_ws(' ', it, nullif(s.sha256, it)) FROM encode(sha256(convert_to(s.content, 'UTF8')), 'hex') it)""";
 
-    /**
-     * The sheet's number if it differs from the sheet's position. No audit entry has the number, so a wrong one appears as a
-     * mismatch.
-     */
+    /** The position in the audit log of the entry that sent a sheet to a council or to advisers. */
+    private static final String SHEET_ENTRY =
+            """
+            (SELECT min(e.seq) FROM audit_entry e JOIN audit_value v USING (stream, seq)
+             WHERE e.stream = 'initiative:' || p.initiative AND e.event IN ('%2$s', '%3$s')
+               AND strpos(v.data, CAST(coalesce(%1$s.item, %1$s.request) AS text)) > 0)""";
+
+    /** The sheet's number if it contradicts the order of those entries. No entry has the number, so it appears as a mismatch. */
     private static final String OTHER_NUMBER =
             """
-            CASE WHEN s.number <> (SELECT count(*) FROM project_sheet o WHERE o.project = s.project AND (o.at, o.number) <= (s.at, s.number))
-              THEN s.number END AS number, """;
+            CASE WHEN s.number <> (SELECT count(*) FROM project_sheet o WHERE o.project = s.project
+              AND (o.id = s.id OR coalesce((%s, o.number) < (%s, s.number), o.number < s.number)))
+            THEN s.number END AS number,
+            """
+                    .formatted(sheetEntry("o"), sheetEntry("s"));
 
     /** Likewise the sheet's council, if it differs from the matter's. The matter's own audit entry has the council. */
     private static final String OTHER_BODY =
@@ -339,15 +346,14 @@ class ProjectRecords implements RecordDeclaration {
                                         "warnings",
                                         "assessmentNumber",
                                         NUMBER),
-                                EACH,
+                                Comparison.Match.NUMBERED,
                                 of(
                                         """
                                         SELECT d.project, d.gate, d.outcome AS decision, d.released, d.grounds, d.held_until AS until, d.item,
                                           d.at AS "decidedAt", d.decided_by AS "decidedBy", d.rule AS "gateRule",
                                           d.before_gate AS "beforeGate", p.initiative,
                                           d.facts AS "gateFacts:json", to_jsonb(d.warnings) AS "warnings:json", d.assessment AS "assessmentNumber",
-                                          CASE WHEN d.number <> (SELECT count(*) FROM project_decision o
-                                            WHERE o.project = d.project AND (o.at, o.number) <= (d.at, d.number)) THEN d.number END AS number
+                                          d.number
                                         FROM project_decision d JOIN project p ON p.id = d.project ORDER BY d.project, d.number
                                         """),
                                 (event, value) ->
@@ -614,6 +620,10 @@ class ProjectRecords implements RecordDeclaration {
                                 "budgetLine",
                                 ExpenseActions.AUDITED)
                         .listedBy(EXPENSE));
+    }
+
+    private static String sheetEntry(String sheet) {
+        return SHEET_ENTRY.formatted(sheet, ProjectAuditEvents.BEFORE_COUNCIL, CouncilAuditEvents.OPINIONS_ASKED);
     }
 
     private Rows sheets(String columns, String which) {
