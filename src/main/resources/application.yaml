@@ -18,10 +18,13 @@ spring:
     hikari:
       maximum-pool-size: 8
       # no parallel query workers: they would take CPU cores from the many short concurrent queries
-      connection-init-sql: SET max_parallel_workers_per_gather = 0
+      # a transaction that waits longer for a lock gives its connection back, and starts again later (ADR 23)
+      connection-init-sql: SET max_parallel_workers_per_gather = 0; SET lock_timeout = '2s'
       data-source-properties:
         reWriteBatchedInserts: true
         tcpKeepAlive: true
+        # seconds without an answer after which a connection counts as lost; LongStatements allows more
+        socketTimeout: 60
         prepareThreshold: 3
         preparedStatementCacheQueries: 512
         ApplicationName: hito

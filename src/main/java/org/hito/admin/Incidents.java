@@ -9,6 +9,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.identity.People;
 import org.hito.identity.Role;
+import org.hito.initiative.Initiatives;
+import org.hito.platform.scheduling.JobItems;
 import org.hito.workflow.engine.ModelIncidents;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.StuckJobs;
@@ -32,6 +34,8 @@ public class Incidents {
     private final ExternalTasks externalTasks;
     private final BlockedSteps steps;
     private final RepairRules rules;
+    private final JobItems scheduled;
+    private final Initiatives initiatives;
 
     Incidents(
             StuckJobs jobs,
@@ -41,7 +45,9 @@ public class Incidents {
             MessageSource texts,
             ExternalTasks externalTasks,
             BlockedSteps steps,
-            RepairRules rules) {
+            RepairRules rules,
+            JobItems scheduled,
+            Initiatives initiatives) {
         this.jobs = jobs;
         this.modelIncidents = modelIncidents;
         this.models = models;
@@ -50,6 +56,8 @@ public class Incidents {
         this.externalTasks = externalTasks;
         this.steps = steps;
         this.rules = rules;
+        this.scheduled = scheduled;
+        this.initiatives = initiatives;
     }
 
     /**
@@ -100,7 +108,11 @@ public class Incidents {
                         it.initiativeName(),
                         may(repairs, steps.of(it)),
                         false));
-        return Stream.of(stuck, external, modelIncidents.open().stream().map(it -> describe(it, repairs, language)))
+        return Stream.of(
+                        stuck,
+                        external,
+                        scheduled.failures().stream().map(it -> describe(it, language)),
+                        modelIncidents.open().stream().map(it -> describe(it, repairs, language)))
                 .flatMap(it -> it)
                 .toList();
     }
@@ -120,6 +132,24 @@ public class Incidents {
                 incident.initiativeName(),
                 may(repairs, Optional.of(steps.of(incident))),
                 !incident.cause().isOwnError());
+    }
+
+    private Incident describe(JobItems.Failure failure, Locale language) {
+        UUID initiative = failure.item().initiative();
+        String record = failure.item().id().toString();
+        return new Incident(
+                failure.job() + "-" + record,
+                texts.getMessage("upkeep.job", new Object[] {record}, language),
+                texts.getMessage("upkeep.job." + failure.job(), null, language),
+                failure.since(),
+                reasonText(failure.reason(), language),
+                false,
+                initiative,
+                initiative == null
+                        ? null
+                        : initiatives.names(List.of(initiative)).get(initiative),
+                List.of(),
+                false);
     }
 
     /** @param step empty for an automatic step */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
+import java.util.function.Consumer;
 import org.hito.audit.StreamHeadLog.Step;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
@@ -30,17 +31,25 @@ class ChainedAuditLog implements AuditLog, AuditLog.EngineHistory {
     private final Clock clock;
     private final ChainWriter writer;
     private final StreamHeadLog heads;
+    private final Consumer<AuditEntry> lockCheck;
 
-    ChainedAuditLog(CurrentUser currentUser, Clock clock, ChainWriter writer, StreamHeadLog heads) {
+    ChainedAuditLog(
+            CurrentUser currentUser,
+            Clock clock,
+            ChainWriter writer,
+            StreamHeadLog heads,
+            Consumer<AuditEntry> lockCheck) {
         this.currentUser = currentUser;
         this.clock = clock;
         this.writer = writer;
         this.heads = heads;
+        this.lockCheck = lockCheck;
     }
 
     @Override
     public void record(AuditEntry entry) {
         mustBeInTransaction(entry.event());
+        lockCheck.accept(entry);
         pending().add(attributed(entry, currentUser.get()));
     }
 

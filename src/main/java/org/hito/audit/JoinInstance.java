@@ -58,8 +58,8 @@ public final class JoinInstance {
         AuditEntry entry = AuditEntry.of(AuditStream.SYSTEM, LogAuditEvents.COPY_JOINED)
                 .with("person", person)
                 .with("aside", aside);
-        ChainedAuditLog auditLog =
-                new ChainedAuditLog(new CurrentUser(), clock, new ChainWriter(jdbc, new CachedSigningKey(data)), heads);
+        ChainedAuditLog auditLog = new ChainedAuditLog(
+                new CurrentUser(), clock, new ChainWriter(jdbc, new CachedSigningKey(data)), heads, it -> {});
         transaction.executeWithoutResult(status -> auditLog.record(entry));
         return Optional.of(new Joined(checkpoints.make().number(), aside));
     }

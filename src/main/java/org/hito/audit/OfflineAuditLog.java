@@ -14,6 +14,10 @@ public final class OfflineAuditLog {
     /** @param data the installation's data folder. Entries are appended when the transaction on {@code jdbc} commits */
     public static AuditLog open(Path data, JdbcTemplate jdbc, MovableClock clock) {
         return new ChainedAuditLog(
-                new CurrentUser(), clock, new ChainWriter(jdbc, new CachedSigningKey(data)), new StreamHeadLog(data));
+                new CurrentUser(),
+                clock,
+                new ChainWriter(jdbc, new CachedSigningKey(data)),
+                new StreamHeadLog(data),
+                entry -> {});
     }
 }

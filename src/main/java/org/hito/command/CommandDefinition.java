@@ -129,6 +129,12 @@ public record CommandDefinition<S, R>(
         return route.operation().isEmpty() ? StringUtils.uncapitalize(type.getSimpleName()) : route.operation();
     }
 
+    @Nullable
+    LocksInitiative initiativeLock() {
+        LocksInitiative own = type.getAnnotation(LocksInitiative.class);
+        return own == null ? AopUtils.getTargetClass(subjects).getAnnotation(LocksInitiative.class) : own;
+    }
+
     /** The GET route that sends the ETag of a {@link Versioned} command. */
     String tagSource() {
         ETagSource source = type.getAnnotation(ETagSource.class);

@@ -6,10 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.hito.platform.Ids;
 import org.hito.platform.Permission;
 import org.hito.platform.RequestCache;
+import org.hito.platform.lock.InitiativeLocks;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.ResponseEntity;
@@ -29,6 +32,7 @@ public class Commands {
     private final EditLock lock;
     private final EntityTags tags;
     private final FormVersions versions;
+    private final InitiativeLocks initiativeLocks;
 
     Commands(
             ObjectProvider<Command<?, ?>> commands,
@@ -39,7 +43,8 @@ public class Commands {
             TransactionTemplate transaction,
             EditLock lock,
             EntityTags tags,
-            FormVersions versions) {
+            FormVersions versions,
+            InitiativeLocks initiativeLocks) {
         this.definitions = SingletonSupplier.of(() -> {
             List<SubjectLoader<?>> allLoaders = loaders.stream().toList();
             List<ApiView<?, ?>> allViews = views.stream().toList();
@@ -57,6 +62,7 @@ public class Commands {
         this.lock = lock;
         this.tags = tags;
         this.versions = versions;
+        this.initiativeLocks = initiativeLocks;
     }
 
     public Collection<CommandDefinition<?, ?>> all() {
@@ -109,13 +115,16 @@ public class Commands {
         });
     }
 
-    /** Locks the subject, checks the permission and the version, and applies the effect, in one transaction. Every command runs here. */
+    /** Locks the initiative and the subject, checks the permission and the version, and applies the effect, in one transaction. Every command runs here. */
     public <S, T> T execute(CommandDefinition<S, ?> definition, Target target, Function<S, T> effect) {
         boolean conditional = definition.command() instanceof Versioned && tags.isConditional();
         Optional<FormVersion> opened = definition.command() instanceof Edit ? FormVersion.sent() : Optional.empty();
         // A command with its own transaction repeats the check there, through EntityTags.replace.
         boolean guarded = definition.route().transactional() && (conditional || opened.isPresent());
         Supplier<T> steps = () -> {
+            if (definition.route().transactional()) {
+                lockInitiative(definition, target);
+            }
             if (guarded) {
                 lock.acquire(target);
             }
@@ -134,6 +143,19 @@ public class Commands {
         return definition.route().transactional()
                 ? Objects.requireNonNull(transaction.execute(status -> steps.get()))
                 : steps.get();
+    }
+
+    private void lockInitiative(CommandDefinition<?, ?> definition, Target target) {
+        Optional<UUID> id = Ids.find(target.text("id"));
+        LocksInitiative declared = definition.initiativeLock();
+        if (declared == null || id.isEmpty()) {
+            return;
+        }
+        if (declared.value().isEmpty()) {
+            initiativeLocks.lock(id.get());
+        } else {
+            initiativeLocks.lockOwner(declared.value(), id.get());
+        }
     }
 
     /** The API response after success. The ETag of an unconditional write shares its reads with the body. */

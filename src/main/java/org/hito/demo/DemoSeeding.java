@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import org.hito.platform.MovableClock;
+import org.hito.platform.lock.HeavyReads;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.ApplicationRunner;
@@ -38,6 +39,7 @@ class DemoSeeding implements ApplicationRunner {
     private final DemoActionRunner runner;
     private final MovableClock clock;
     private final ZoneId zone;
+    private final HeavyReads heavyReads;
 
     DemoSeeding(
             DemoTexts texts,
@@ -56,7 +58,8 @@ class DemoSeeding implements ApplicationRunner {
             Map<String, DemoFeature> features,
             DemoActionRunner runner,
             MovableClock clock,
-            @Value("${hito.zone}") ZoneId zone) {
+            @Value("${hito.zone}") ZoneId zone,
+            HeavyReads heavyReads) {
         this.texts = texts;
         this.demoScheduler = demoScheduler;
         this.demoStateTable = demoStateTable;
@@ -74,6 +77,7 @@ class DemoSeeding implements ApplicationRunner {
         this.runner = runner;
         this.clock = clock;
         this.zone = zone;
+        this.heavyReads = heavyReads;
     }
 
     @Override
@@ -82,7 +86,8 @@ class DemoSeeding implements ApplicationRunner {
             Instant now = clock.instant();
             LocalDate today = LocalDate.ofInstant(now, zone);
             try {
-                demoScheduler.play(storylines(texts.story(today), today), now);
+                // A step that is refused on purpose logs that on a second connection.
+                heavyReads.run(() -> demoScheduler.play(storylines(texts.story(today), today), now));
             } finally {
                 clock.release();
             }

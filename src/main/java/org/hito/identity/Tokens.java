@@ -30,6 +30,17 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 public class Tokens {
 
+    /**
+     * A token needs a warning a week before it expires, or halfway through a shorter life. Throw-away tokens get none: those that
+     * last a day at most, and unnamed ones that no program keeps using.
+     */
+    private static final String EXPIRING =
+            """
+            NOT warned AND expires_at > :now AND expires_at > created_at + interval '1 day'
+              AND expires_at - least(interval '7 days', (expires_at - created_at) / 2) <= :now
+              AND (name IS NOT NULL OR last_used_at > greatest(created_at + interval '1 day', expires_at - interval '14 days'))
+            """;
+
     /** The last use is stored at most once in this interval, so that read requests rarely write. */
     private static final Duration NOTED_EVERY = Duration.ofHours(1);
 
@@ -189,21 +200,20 @@ public class Tokens {
         return PageOf.cut(rows, limit, it -> Cursor.of(it.expiresAt, it.id));
     }
 
-    /**
-     * Returns each token once, a week before it expires or halfway through a shorter life, also with several instances.
-     * Throw-away tokens are skipped: those that last a day at most, and unnamed ones that no program keeps using.
-     */
+    /** The people and service accounts that have a token to be warned about. */
+    public List<UUID> ownersOfExpiring() {
+        return jdbc.sql("SELECT DISTINCT person FROM access_token WHERE " + EXPIRING)
+                .param("now", PeopleQueries.utc(clock.instant()))
+                .query((row, n) -> row.getObject(1, UUID.class))
+                .list();
+    }
+
+    /** Returns each of the owner's expiring tokens once, also with several instances. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public List<TokenSummary> claimExpiring() {
+    public List<TokenSummary> claimExpiring(UUID owner) {
         List<UUID> ids = jdbc.sql(
-                        """
-                        UPDATE access_token SET warned = true
-                        WHERE NOT warned AND expires_at > :now AND expires_at > created_at + interval '1 day'
-                          AND expires_at - least(interval '7 days', (expires_at - created_at) / 2) <= :now
-                          AND (name IS NOT NULL
-                            OR last_used_at > greatest(created_at + interval '1 day', expires_at - interval '14 days'))
-                        RETURNING id
-                        """)
+                        "UPDATE access_token SET warned = true WHERE person = :owner AND " + EXPIRING + " RETURNING id")
+                .param("owner", owner)
                 .param("now", PeopleQueries.utc(clock.instant()))
                 .query((row, n) -> row.getObject("id", UUID.class))
                 .list();

@@ -1,6 +1,7 @@
 package org.hito.initiative;
 
 import java.util.UUID;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.platform.BadInput;
@@ -8,6 +9,7 @@ import org.springframework.stereotype.Component;
 
 /** Loads the initiative that a command acts on. */
 @Component
+@LocksInitiative
 public class InitiativeLoader implements SubjectLoader<Initiative> {
 
     private final InitiativeAccess access;

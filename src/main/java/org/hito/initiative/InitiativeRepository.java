@@ -11,9 +11,6 @@ import org.springframework.data.repository.ListCrudRepository;
 
 interface InitiativeRepository extends ListCrudRepository<Initiative, UUID> {
 
-    @Query("SELECT * FROM initiative WHERE id = :id FOR UPDATE")
-    Optional<Initiative> findLocked(UUID id);
-
     @Schema(name = "Named")
     record NameRow(UUID id, String name) {}
 

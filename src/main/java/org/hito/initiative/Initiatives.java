@@ -22,6 +22,7 @@ import org.hito.platform.ReferenceNumbers;
 import org.hito.platform.RequestCache;
 import org.hito.platform.StateConflict;
 import org.hito.platform.StoredEnum;
+import org.hito.platform.lock.InitiativeLocks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -39,18 +40,21 @@ public class Initiatives {
     private final Team team;
     private final AuditLog auditLog;
     private final Clock clock;
+    private final InitiativeLocks locks;
 
     Initiatives(
             InitiativeRepository repository,
             InitiativeReader initiativeReader,
             Team team,
             AuditLog auditLog,
-            Clock clock) {
+            Clock clock,
+            InitiativeLocks locks) {
         this.repository = repository;
         this.initiativeReader = initiativeReader;
         this.team = team;
         this.auditLog = auditLog;
         this.clock = clock;
+        this.locks = locks;
     }
 
     public Initiative get(UUID id) {
@@ -171,6 +175,7 @@ public class Initiatives {
         String reference = ReferenceNumbers.next("IC", now, repository::nextReference);
         Initiative initiative = repository.save(
                 Initiative.imported(UUID.randomUUID(), reference, data, passed, launched, director, now));
+        locks.lock(initiative.id());
         team.add(initiative.id(), director, TeamRole.DIRECTOR, now);
         if (data.professional() != null) {
             team.add(initiative.id(), data.professional(), TeamRole.PROFESSIONAL, now);
@@ -201,19 +206,21 @@ public class Initiatives {
         return initiative;
     }
 
-    /** Locks the initiative's row, changes it and stores it. Lock order: round, then initiative, then the audit log. */
+    /** Locks the initiative, changes it and stores it. */
     @Transactional(propagation = Propagation.MANDATORY)
     public <T> T change(UUID id, Function<Initiative, T> change) {
-        Initiative initiative = locked(id).orElseThrow(() -> new NotFound("problem.initiative-not-found"));
+        Initiative initiative = locked(id);
         T result = change.apply(initiative);
         repository.save(initiative);
         return result;
     }
 
-    /** An initiative with an invalid stored status can be read but not changed. */
-    private Optional<Initiative> locked(UUID id) {
+    /** Locks the initiative and returns its current state. One with an invalid stored status can be read but not changed. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public Initiative locked(UUID id) {
+        locks.lock(id);
         try {
-            return repository.findLocked(id);
+            return repository.findById(id).orElseThrow(() -> new NotFound("problem.initiative-not-found"));
         } catch (IllegalArgumentException noSuchState) {
             throw new StateConflict("problem.initiative-spoiled");
         }

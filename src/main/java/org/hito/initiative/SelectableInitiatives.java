@@ -2,6 +2,7 @@ package org.hito.initiative;
 
 import java.util.List;
 import java.util.UUID;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.form.FormOption;
@@ -23,6 +24,7 @@ public record SelectableInitiatives(List<Initiative> all) {
 
     /** Throws if the current user may record nothing in the named initiative, or in any. */
     @Component
+    @LocksInitiative
     static class Loader implements SubjectLoader<SelectableInitiatives> {
 
         private final TeamAccess team;

@@ -5,6 +5,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.platform.lock.InitiativeLocks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;

@@ -9,12 +9,13 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.identity.Tokens;
+import org.hito.platform.scheduling.JobItem;
+import org.hito.platform.scheduling.JobItems;
 import org.hito.platform.scheduling.OnTheHour;
 import org.hito.platform.web.DateFormatter;
 import org.hito.workflow.task.InAppNotifications;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.support.TransactionTemplate;
 
 /** Warns once that an API token will expire: its owner, or the administrators if it belongs to a service account. */
 @Component
@@ -27,7 +28,7 @@ class TokenExpiryNotification implements NotificationKind {
     private final Outbox outbox;
     private final InAppNotifications inAppNotifications;
     private final DateFormatter dateFormatter;
-    private final TransactionTemplate transaction;
+    private final JobItems items;
 
     TokenExpiryNotification(
             Tokens tokens,
@@ -35,13 +36,13 @@ class TokenExpiryNotification implements NotificationKind {
             Outbox outbox,
             InAppNotifications inAppNotifications,
             DateFormatter dateFormatter,
-            TransactionTemplate transaction) {
+            JobItems items) {
         this.tokens = tokens;
         this.people = people;
         this.outbox = outbox;
         this.inAppNotifications = inAppNotifications;
         this.dateFormatter = dateFormatter;
-        this.transaction = transaction;
+        this.items = items;
     }
 
     @Override
@@ -57,26 +58,30 @@ class TokenExpiryNotification implements NotificationKind {
     /** Does not use {@link #remind}, because the notification must also appear where no mail server is configured. */
     @OnTheHour
     void warn() {
-        transaction.executeWithoutResult(status -> tokens.claimExpiring().forEach(token -> {
-            String id = token.id().toString();
-            inAppNotifications.putLatest(
-                    recipients(token).stream()
-                            .map(it -> InAppNotifications.key("person", it))
-                            .toList(),
-                    NOTICE,
-                    Map.of(
-                            "token",
-                            id,
-                            "name",
-                            token.label(),
-                            "owner",
-                            token.owner().name(),
-                            "until",
-                            token.expiresAt().toString()),
-                    path(token),
-                    token.expiresAt());
-            outbox.putForEveryone(this, id, Map.of());
-        }));
+        // An item is an owner, because the warnings of one transaction share a mail.
+        items.forEach("tokens", tokens.ownersOfExpiring(), it -> new JobItem(it, null), it -> tokens.claimExpiring(it)
+                .forEach(this::warn));
+    }
+
+    private void warn(Tokens.TokenSummary token) {
+        String id = token.id().toString();
+        inAppNotifications.putLatest(
+                recipients(token).stream()
+                        .map(it -> InAppNotifications.key("person", it))
+                        .toList(),
+                NOTICE,
+                Map.of(
+                        "token",
+                        id,
+                        "name",
+                        token.label(),
+                        "owner",
+                        token.owner().name(),
+                        "until",
+                        token.expiresAt().toString()),
+                path(token),
+                token.expiresAt());
+        outbox.putForEveryone(this, id, Map.of());
     }
 
     @EventListener

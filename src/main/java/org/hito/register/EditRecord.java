@@ -77,6 +77,13 @@ public abstract class EditRecord<T extends Record> implements FormCommand<T, T>,
     }
 
     @Override
+    public T lock(Target target) {
+        T record = find(target);
+        register.store().lock(record);
+        return find(target);
+    }
+
+    @Override
     public String page(T record) {
         return register.page(record);
     }

@@ -126,6 +126,10 @@ public final class RecordStore<T extends Record> {
         return changed;
     }
 
+    void lock(T record) {
+        services.rows.lock(type.table(), id(record), initiative(record));
+    }
+
     private ObjectNode signed(ObjectNode columns) {
         type.authorColumn()
                 .ifPresent(it -> columns.put(it, services.actor.person().toString()));

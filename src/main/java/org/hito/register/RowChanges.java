@@ -126,8 +126,8 @@ class RowChanges {
                 JsonNodeFactory.instance.objectNode());
     }
 
-    void lock(String name, UUID id) {
-        store.lock(amendments.get(name).records().table(), id);
+    void lock(String name, StoredRow row) {
+        store.lock(amendments.get(name).records().table(), row.id(), row.owner());
     }
 
     ChangeLog log(String name, StoredRow row) {

@@ -281,7 +281,7 @@ public final class RowCorrections implements Correctable<StoredRow> {
         StoredRow row = find(id);
         if (!row.annulled()) {
             lock.accept(row);
-            changes.get().lock(name, id);
+            changes.get().lock(name, row);
         }
         return find(id);
     }

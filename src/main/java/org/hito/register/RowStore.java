@@ -5,6 +5,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.hito.platform.lock.InitiativeLocks;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -22,12 +24,14 @@ class RowStore {
     private final Map<String, ObjectNode> emptyValues = new ConcurrentHashMap<>();
     private final JdbcClient jdbc;
     private final JsonMapper json;
+    private final InitiativeLocks locks;
 
-    RowStore(JdbcClient jdbc, JsonMapper json) {
+    RowStore(JdbcClient jdbc, JsonMapper json, InitiativeLocks locks) {
         this.jdbc = jdbc;
         this.json = json.rebuild()
                 .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
                 .build();
+        this.locks = locks;
     }
 
     /** @param described SQL on the row {@code it} for its initiative, title, page and list */
@@ -44,7 +48,12 @@ class RowStore {
                 .optional();
     }
 
-    void lock(String table, UUID id) {
+    /** Locks the row's initiative, or the row itself if it belongs to the whole community. */
+    void lock(String table, UUID id, @Nullable UUID initiative) {
+        if (initiative != null) {
+            locks.lock(initiative);
+            return;
+        }
         jdbc.sql("SELECT id FROM %s WHERE id = ? FOR UPDATE".formatted(table))
                 .param(id)
                 .query(UUID.class)

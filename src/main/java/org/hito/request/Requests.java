@@ -3,6 +3,7 @@ package org.hito.request;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.identity.People;
@@ -22,6 +23,7 @@ import org.springframework.stereotype.Component;
  * reported as not found.
  */
 @Component
+@LocksInitiative("SELECT initiative FROM request WHERE id = :id")
 public class Requests implements SubjectLoader<Request> {
 
     static final String NOT_FOUND = "problem.request-not-found";

@@ -12,6 +12,7 @@ import org.hito.form.FieldError;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Ids;
 import org.hito.platform.Permission;
+import org.hito.platform.lock.InitiativeLocks;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.StartableProcess;
 import org.hito.workflow.task.FormCommands;
@@ -53,6 +54,7 @@ public class StartRequest implements InputCommand<None, StartRequest.NewRequest,
     private final Models models;
     private final CurrentUser currentUser;
     private final Clock clock;
+    private final InitiativeLocks locks;
 
     StartRequest(
             RequestTypes types,
@@ -61,7 +63,8 @@ public class StartRequest implements InputCommand<None, StartRequest.NewRequest,
             FormCommands forms,
             Models models,
             CurrentUser currentUser,
-            Clock clock) {
+            Clock clock,
+            InitiativeLocks locks) {
         this.types = types;
         this.table = table;
         this.startForms = startForms;
@@ -69,6 +72,7 @@ public class StartRequest implements InputCommand<None, StartRequest.NewRequest,
         this.models = models;
         this.currentUser = currentUser;
         this.clock = clock;
+        this.locks = locks;
     }
 
     /** The type and the initiative are part of the input, so {@link RequestTypes#require} checks the permission. */
@@ -86,6 +90,7 @@ public class StartRequest implements InputCommand<None, StartRequest.NewRequest,
         }
         check.validate();
         UUID initiative = Ids.ofInitiative(sentInitiative);
+        locks.lock(initiative);
         StartableProcess process = types.require(type, initiative);
         FormInput answers =
                 forms.input(startForms.blank(process, initiative), Objects.requireNonNull(input.data()), initiative);

@@ -82,8 +82,8 @@ final class TamperableAuditLog implements AutoCloseable {
     private void open() {
         JdbcTemplate jdbc = new JdbcTemplate(application);
         heads = new StreamHeadLog(data);
-        auditLog =
-                new ChainedAuditLog(new CurrentUser(), clock, new ChainWriter(jdbc, new CachedSigningKey(data)), heads);
+        auditLog = new ChainedAuditLog(
+                new CurrentUser(), clock, new ChainWriter(jdbc, new CachedSigningKey(data)), heads, entry -> {});
         checkpoints = new Checkpoints(data, heads, jdbc, transaction(), json, clock);
     }
 

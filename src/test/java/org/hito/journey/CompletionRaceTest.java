@@ -4,12 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CyclicBarrier;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import org.hito.testing.As;
+import org.hito.testing.AtOnce;
 import org.hito.testing.DemoTest;
 import org.junit.jupiter.api.RepeatedTest;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -62,7 +58,7 @@ class CompletionRaceTest {
                         .fill(client.get("director", path + "/form").body()));
         client.get("professional", "/api/me").must(200);
 
-        List<Integer> statuses = atOnce(
+        List<Integer> statuses = AtOnce.run(
                 () -> client.post("director", path + "/complete", data).status(),
                 () -> client.post("professional", path + "/complete", data).status());
 
@@ -77,23 +73,5 @@ class CompletionRaceTest {
                         .path("items")
                         .size())
                 .isEqualTo(1);
-    }
-
-    private static List<Integer> atOnce(Callable<Integer> one, Callable<Integer> other) throws Exception {
-        CyclicBarrier start = new CyclicBarrier(2);
-        ExecutorService threads = Executors.newFixedThreadPool(2);
-        try {
-            Future<Integer> first = threads.submit(() -> {
-                start.await();
-                return one.call();
-            });
-            Future<Integer> second = threads.submit(() -> {
-                start.await();
-                return other.call();
-            });
-            return List.of(first.get(), second.get());
-        } finally {
-            threads.shutdown();
-        }
     }
 }

@@ -58,6 +58,7 @@ import org.springframework.test.context.bean.override.mockito.MockitoSpyBean;
     CouncilFixture.class,
     CreationFixture.class,
     JobRunner.class,
+    LockRuleCheck.class,
     StubSessionReader.class,
     MinutesFixture.class,
     NotificationFixture.class,

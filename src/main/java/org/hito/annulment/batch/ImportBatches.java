@@ -14,6 +14,7 @@ import org.hito.annulment.Annulments;
 import org.hito.audit.AuditLog;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Rows;
+import org.hito.platform.lock.InitiativeLocks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -44,12 +45,14 @@ public class ImportBatches {
     private final AuditLog auditLog;
     private final CurrentUser currentUser;
     private final Clock clock;
+    private final InitiativeLocks locks;
 
-    ImportBatches(JdbcClient jdbc, AuditLog auditLog, CurrentUser currentUser, Clock clock) {
+    ImportBatches(JdbcClient jdbc, AuditLog auditLog, CurrentUser currentUser, Clock clock, InitiativeLocks locks) {
         this.jdbc = jdbc;
         this.auditLog = auditLog;
         this.currentUser = currentUser;
         this.clock = clock;
+        this.locks = locks;
     }
 
     /**
@@ -140,6 +143,7 @@ public class ImportBatches {
     }
 
     void lock(UUID id) {
+        locks.lockOwner("SELECT initiative FROM import_batch WHERE id = :id", id);
         jdbc.sql("SELECT id FROM import_batch WHERE id = ? FOR UPDATE")
                 .param(id)
                 .query()

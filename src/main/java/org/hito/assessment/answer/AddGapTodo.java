@@ -10,14 +10,15 @@ import org.hito.audit.AuditLog;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.initiative.Initiative;
-import org.hito.initiative.InitiativeLocks;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
+import org.hito.platform.lock.InitiativeLocks;
 import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.teamwork.AddTodo;
 import org.hito.workflow.teamwork.Todo;
@@ -35,6 +36,7 @@ import tools.jackson.databind.node.ObjectNode;
         optionalBody = true,
         errors = CommandRoute.Errors.ALL,
         notice = "todo.added")
+@LocksInitiative
 public class AddGapTodo
         implements InputCommand<AddGapTodo.Subject, AddGapTodo.GapTodoInput, Todo>, SubjectLoader<AddGapTodo.Subject> {
 
@@ -84,13 +86,6 @@ public class AddGapTodo
                 selection.initiative(),
                 selection.questionnaire(),
                 selection.questionnaire().item(target.text("item")));
-    }
-
-    @Override
-    public Subject lock(Target target) {
-        Subject subject = find(target);
-        locks.lock(subject.initiative.id());
-        return subject;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package org.hito.council.advisory;
 
 import java.util.List;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.council.item.ItemTitles;
@@ -9,6 +10,7 @@ import org.springframework.stereotype.Component;
 
 /** Loads the consultation that a command's route names. */
 @Component
+@LocksInitiative(OpinionTable.INITIATIVE)
 class OpinionLoader implements SubjectLoader<OpinionContext> {
 
     private final OpinionTable table;
@@ -24,11 +26,6 @@ class OpinionLoader implements SubjectLoader<OpinionContext> {
     @Override
     public OpinionContext find(Target target) {
         return context(visible(target));
-    }
-
-    @Override
-    public OpinionContext lock(Target target) {
-        return context(table.lock(visible(target).id()));
     }
 
     private OpinionRequest visible(Target target) {

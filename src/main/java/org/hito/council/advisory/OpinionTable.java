@@ -12,6 +12,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
 import org.hito.platform.Rows;
+import org.hito.platform.lock.InitiativeLocks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -20,6 +21,8 @@ import tools.jackson.databind.json.JsonMapper;
 /** SQL access to consultations and their advisers. */
 @Component
 class OpinionTable {
+
+    static final String INITIATIVE = "SELECT initiative FROM council_opinion_request WHERE id = :id";
 
     private static final Rows<OpinionRequest> ROW = Rows.of(OpinionRequest.class);
 
@@ -48,11 +51,13 @@ class OpinionTable {
     private final JdbcClient jdbc;
     private final InitiativeAccess access;
     private final JsonMapper json;
+    private final InitiativeLocks locks;
 
-    OpinionTable(JdbcClient jdbc, InitiativeAccess access, JsonMapper json) {
+    OpinionTable(JdbcClient jdbc, InitiativeAccess access, JsonMapper json, InitiativeLocks locks) {
         this.jdbc = jdbc;
         this.access = access;
         this.json = json;
+        this.locks = locks;
     }
 
     void add(OpinionRequest request) {
@@ -99,10 +104,7 @@ class OpinionTable {
 
     /** Locks the row, so that opinions and closing are serialised. It reads after locking, to see earlier commits. */
     OpinionRequest lock(UUID id) {
-        jdbc.sql("SELECT id FROM council_opinion_request WHERE id = ? FOR UPDATE")
-                .param(id)
-                .query(UUID.class)
-                .optional();
+        locks.lockOwner(INITIATIVE, id);
         return get(id);
     }
 

@@ -49,19 +49,6 @@ class RoundSessionQueries implements SessionLookup {
     }
 
     @Override
-    public void lockAgendasOf(UUID initiative) {
-        jdbc.sql(
-                        """
-                        SELECT id FROM council_session WHERE id IN (
-                            SELECT p.session FROM council_session_point p JOIN council_item i ON i.id = p.item
-                            WHERE i.initiative = ? AND p.status = 'WAITING')
-                        ORDER BY id FOR UPDATE
-                        """)
-                .param(initiative)
-                .query(row -> {});
-    }
-
-    @Override
     public boolean isPresent(UUID round, UUID seat, UUID person) {
         return isAny(
                 """

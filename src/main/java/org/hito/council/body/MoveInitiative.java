@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
+import org.hito.command.LocksInitiative;
 import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
@@ -27,6 +28,7 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.NO_CONTENT,
         notice = "council.initiative.moved",
         errors = CommandRoute.Errors.ALL)
+@LocksInitiative
 public class MoveInitiative
         implements InputCommand<MoveInitiative.Movable, MoveInitiative.CouncilMove, None>,
                 SubjectLoader<MoveInitiative.Movable> {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.record.SearchScope;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.council.item.ItemVisibilitySql;
@@ -23,6 +24,7 @@ import org.springframework.stereotype.Component;
 
 /** Lists the conditions attached to council approvals that the current user can see, earliest due date first. */
 @Component
+@LocksInitiative(ConditionTable.INITIATIVE)
 public class ConditionList implements SubjectLoader<ConditionContext> {
 
     private static final String VISIBLE =

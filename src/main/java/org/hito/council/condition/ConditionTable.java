@@ -10,6 +10,7 @@ import java.util.UUID;
 import org.hito.council.body.BodyNameSql;
 import org.hito.platform.NotFound;
 import org.hito.platform.Rows;
+import org.hito.platform.lock.InitiativeLocks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -18,6 +19,9 @@ import tools.jackson.databind.json.JsonMapper;
 /** SQL access to the conditions that councils attach to approvals. Lock a condition before changing it. */
 @Component
 class ConditionTable {
+
+    static final String INITIATIVE =
+            "SELECT i.initiative FROM council_condition c JOIN council_item i ON i.id = c.item WHERE c.id = :id";
 
     static final Rows<TrackedCondition> ROW = Rows.of(TrackedCondition.class);
 
@@ -40,10 +44,12 @@ class ConditionTable {
 
     private final JdbcClient jdbc;
     private final JsonMapper json;
+    private final InitiativeLocks locks;
 
-    ConditionTable(JdbcClient jdbc, JsonMapper json) {
+    ConditionTable(JdbcClient jdbc, JsonMapper json, InitiativeLocks locks) {
         this.jdbc = jdbc;
         this.json = json;
+        this.locks = locks;
     }
 
     /** Inserts a condition. Its owner is the initiative's director or, if there is none, the matter's submitter. */
@@ -62,7 +68,9 @@ class ConditionTable {
         return jdbc.sql(CONDITIONS + " WHERE c.id = ?").param(id).query(ROW).optional();
     }
 
+    /** The row lock serves the conditions of a body, which have no initiative. */
     TrackedCondition lock(UUID id) {
+        locks.lockOwner(INITIATIVE, id);
         return jdbc.sql(CONDITIONS + " WHERE c.id = ? FOR UPDATE OF c")
                 .param(id)
                 .query(ROW)

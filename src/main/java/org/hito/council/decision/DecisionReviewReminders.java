@@ -6,12 +6,13 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.scheduling.JobItem;
+import org.hito.platform.scheduling.JobItems;
 import org.hito.workflow.task.InAppNotifications;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
 /** Notifies the body's chair and the initiative's director, once per review date, that a decision is due for review. */
 @Component
@@ -22,36 +23,50 @@ class DecisionReviewReminders {
     private final InAppNotifications inAppNotifications;
     private final DecisionAuditWriter auditLog;
     private final ApplicationEventPublisher events;
+    private final JobItems items;
 
     DecisionReviewReminders(
             JdbcClient jdbc,
             CommunityCalendar calendar,
             InAppNotifications inAppNotifications,
             DecisionAuditWriter auditLog,
-            ApplicationEventPublisher events) {
+            ApplicationEventPublisher events,
+            JobItems items) {
         this.jdbc = jdbc;
         this.calendar = calendar;
         this.inAppNotifications = inAppNotifications;
         this.auditLog = auditLog;
         this.events = events;
+        this.items = items;
     }
 
-    /** Sends the due notifications. A second node waits for the row locks and then finds the rows already notified. */
-    @Transactional
+    /** Sends the due notifications. A second instance finds that they have been sent. */
     @Scheduled(initialDelayString = "1m", fixedDelayString = "1h")
     public void sendReminders() {
-        jdbc.sql(
+        List<ReviewDue> due = jdbc.sql(
                         """
-                        UPDATE council_review w SET told = w.due FROM council_round r JOIN council_item i ON i.id = r.item
-                        WHERE r.id = w.round AND w.due <= ? AND w.told IS DISTINCT FROM w.due
+                        SELECT r.id AS round, i.title, i.body, i.initiative, w.due, w.grounds
+                        FROM council_review w JOIN council_round r ON r.id = w.round JOIN council_item i ON i.id = r.item
+                        WHERE w.due <= ? AND w.told IS DISTINCT FROM w.due
                           AND NOT EXISTS (SELECT 1 FROM council_item o JOIN council_round x ON x.item = o.id
-                            WHERE o.supersedes = i.id AND x.outcome IS NOT NULL)
-                        RETURNING r.id AS round, i.title, i.body, i.initiative, w.due, w.grounds
+                                          WHERE o.supersedes = i.id AND x.outcome IS NOT NULL)
                         """)
                 .param(calendar.today())
                 .query(ReviewDue.class)
-                .list()
-                .forEach(this::sendReminders);
+                .list();
+        items.forEach("decision-reviews", due, it -> new JobItem(it.round(), it.initiative()), it -> {
+            if (claim(it)) {
+                sendReminders(it);
+            }
+        });
+    }
+
+    private boolean claim(ReviewDue review) {
+        return jdbc.sql(
+                                "UPDATE council_review SET told = due WHERE round = ? AND due = ? AND told IS DISTINCT FROM due")
+                        .params(review.round(), review.due())
+                        .update()
+                > 0;
     }
 
     /** Withdraws the notification after the last planned review. */

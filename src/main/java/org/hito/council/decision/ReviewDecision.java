@@ -11,10 +11,12 @@ import java.util.stream.Stream;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
+import org.hito.command.LocksInitiative;
 import org.hito.command.Redirect;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.council.body.Bodies;
+import org.hito.council.round.RoundAccess;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.CommunityCalendar;
@@ -36,6 +38,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
         optionalBody = true,
         may = "review",
         notice = "council.review.planned")
+@LocksInitiative(RoundAccess.INITIATIVE)
 public class ReviewDecision
         implements InputCommand<DecisionContext, DecisionReviewRequest, ReviewDecision.Reviewed>,
                 SubjectLoader<DecisionContext> {
@@ -96,15 +99,6 @@ public class ReviewDecision
     public DecisionContext find(Target target) {
         Decision decision = visible(target);
         return new DecisionContext(decision, reviewer(List.of(decision)));
-    }
-
-    @Override
-    public DecisionContext lock(Target target) {
-        jdbc.sql("SELECT id FROM council_round WHERE id = ? FOR UPDATE")
-                .param(visible(target).id())
-                .query(UUID.class)
-                .single();
-        return find(target);
     }
 
     private Decision visible(Target target) {

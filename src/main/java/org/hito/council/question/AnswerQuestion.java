@@ -9,6 +9,7 @@ import org.hito.command.ApiView;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.council.CouncilAuditEvents;
@@ -33,6 +34,7 @@ import org.hito.platform.StateConflict;
         optionalBody = true,
         may = "answer",
         notice = "council.question.answered")
+@LocksInitiative(RoundAccess.INITIATIVE)
 class AnswerQuestion
         implements InputCommand<QuestionContext, QuestionTextRequest, QuestionContext>,
                 SubjectLoader<QuestionContext>,

@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -15,6 +16,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Rows;
 import org.hito.platform.StateConflict;
+import org.hito.platform.lock.InitiativeLocks;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -65,6 +67,7 @@ public class AgendaVoteTransfers {
     private final Clock clock;
     private final RequestOfItem requests;
     private final CurrentUser currentUser;
+    private final InitiativeLocks locks;
 
     AgendaVoteTransfers(
             JdbcClient jdbc,
@@ -79,7 +82,8 @@ public class AgendaVoteTransfers {
             ApplicationEventPublisher events,
             Clock clock,
             RequestOfItem requests,
-            CurrentUser currentUser) {
+            CurrentUser currentUser,
+            InitiativeLocks locks) {
         this.jdbc = jdbc;
         this.rounds = rounds;
         this.writer = writer;
@@ -93,6 +97,7 @@ public class AgendaVoteTransfers {
         this.clock = clock;
         this.requests = requests;
         this.currentUser = currentUser;
+        this.locks = locks;
     }
 
     /** Returns a body's pending matters that are on no agenda, oldest first. */
@@ -152,6 +157,7 @@ public class AgendaVoteTransfers {
         if (secret && item.choice() != null && item.choice().tie() == TieBreak.CHAIR) {
             throw new StateConflict("problem.secret-tie");
         }
+        locks.lock(item.initiative());
         jdbc.sql("UPDATE council_item SET secret = ? WHERE id = ?")
                 .params(secret, id)
                 .update();
@@ -274,6 +280,7 @@ public class AgendaVoteTransfers {
         for (UUID id : items.stream().filter(it -> !met.contains(it)).toList()) {
             Item item = rounds.item(id).orElseThrow();
             UUID initiative = item.initiative();
+            locks.lock(initiative);
             if (initiative != null && !initiatives.status(initiative).atWork()) {
                 continue;
             }
@@ -284,6 +291,17 @@ public class AgendaVoteTransfers {
                 postponedVotes.resume(last.get());
             }
         }
+    }
+
+    /** Locks the initiatives that these matters concern. */
+    public void lockInitiatives(Collection<UUID> items) {
+        if (items.isEmpty()) {
+            return;
+        }
+        locks.lockAll(all(List.copyOf(items)).stream()
+                .map(Item::initiative)
+                .filter(Objects::nonNull)
+                .toList());
     }
 
     /** Locks the latest rounds of several matters at once, for a caller that then changes them one by one. */

@@ -23,7 +23,6 @@ public class InitiativeRoundUpdater {
     private final WorkingDays days;
     private final CouncilAuditWriter auditLog;
     private final Clock clock;
-    private final SessionLookup sessions;
 
     InitiativeRoundUpdater(
             RoundTable rounds,
@@ -31,28 +30,19 @@ public class InitiativeRoundUpdater {
             RoundProcess process,
             WorkingDays days,
             CouncilAuditWriter auditLog,
-            Clock clock,
-            SessionLookup sessions) {
+            Clock clock) {
         this.rounds = rounds;
         this.writer = writer;
         this.process = process;
         this.days = days;
         this.auditLog = auditLog;
         this.clock = clock;
-        this.sessions = sessions;
     }
 
-    /** Locks the open rounds. Call it before locking the initiative, to avoid a deadlock. */
+    /** Locks and returns the open rounds. */
     @Transactional(propagation = Propagation.MANDATORY)
     public List<Round> lockOpen(UUID initiative) {
         return locked(initiative);
-    }
-
-    /** Like {@link #lockOpen}, for a change that may close the initiative. Closing changes agendas, and sessions are locked first. */
-    @Transactional(propagation = Propagation.MANDATORY)
-    public void lockSessionsAndRounds(UUID initiative) {
-        sessions.lockAgendasOf(initiative);
-        locked(initiative);
     }
 
     /** Applies to every kind of closure: a rejected milestone can also leave other matters open. */

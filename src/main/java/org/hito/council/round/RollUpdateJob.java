@@ -1,11 +1,9 @@
 package org.hito.council.round;
 
-import java.util.UUID;
-import org.hito.council.body.SeatsChanged;
+import org.hito.platform.scheduling.JobItem;
+import org.hito.platform.scheduling.JobItems;
 import org.hito.platform.scheduling.OnTheHour;
-import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * An hourly job that updates the voter lists of open council votes. It catches changes that publish no event: a
@@ -16,19 +14,25 @@ import org.springframework.transaction.support.TransactionTemplate;
 class RollUpdateJob {
 
     private final RoundTable rounds;
-    private final ApplicationEventPublisher events;
-    private final TransactionTemplate transaction;
+    private final JobItems items;
+    private final UpdateRolls rolls;
 
-    RollUpdateJob(RoundTable rounds, ApplicationEventPublisher events, TransactionTemplate transaction) {
+    RollUpdateJob(RoundTable rounds, JobItems items, UpdateRolls rolls) {
         this.rounds = rounds;
-        this.events = events;
-        this.transaction = transaction;
+        this.items = items;
+        this.rolls = rolls;
     }
 
     @OnTheHour
     void run() {
-        for (UUID body : rounds.bodiesWithOpenRounds()) {
-            transaction.executeWithoutResult(status -> events.publishEvent(new SeatsChanged(body)));
-        }
+
+        items.forEach(
+                "rolls",
+                rounds.bodiesWithOpenRounds().stream()
+                        .flatMap(it -> rounds.openIn(it).stream())
+                        .toList(),
+                it -> new JobItem(it.id(), it.item().initiative()),
+                UpdateRolls::mayBeOutdated,
+                it -> rolls.update(it.id()));
     }
 }

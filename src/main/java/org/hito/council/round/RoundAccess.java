@@ -26,6 +26,10 @@ import org.springframework.stereotype.Component;
 @Component
 public class RoundAccess implements DossierRestrictions {
 
+    /** Selects the initiative of the record {@code :id}. */
+    public static final String INITIATIVE =
+            "SELECT i.initiative FROM council_round r JOIN council_item i ON i.id = r.item WHERE r.id = :id";
+
     private static final Set<Sight> ENOUGH = EnumSet.of(Sight.AUDIT, Sight.TEAM, Sight.BODY);
 
     private final RoundTable rounds;

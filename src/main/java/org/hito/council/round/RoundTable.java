@@ -19,6 +19,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotFound;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
+import org.hito.platform.lock.InitiativeLocks;
 import org.hito.platform.past.AsOfReader;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -80,18 +81,21 @@ class RoundTable {
     private final CommunityCalendar calendar;
     private final RevisionOfItem revisions;
     private final RequestOfItem requests;
+    private final InitiativeLocks locks;
 
     RoundTable(
             JdbcClient jdbc,
             AsOfReader asOfReader,
             CommunityCalendar calendar,
             RevisionOfItem revisions,
-            RequestOfItem requests) {
+            RequestOfItem requests,
+            InitiativeLocks locks) {
         this.jdbc = jdbc;
         this.asOfReader = asOfReader;
         this.calendar = calendar;
         this.revisions = revisions;
         this.requests = requests;
+        this.locks = locks;
     }
 
     Optional<Item> item(UUID id) {
@@ -111,7 +115,9 @@ class RoundTable {
 
     private record Last(UUID item) {}
 
+    /** The row lock serves the matters of a body, which have no initiative. */
     Round lock(UUID id) {
+        locks.lockOwner(RoundAccess.INITIATIVE, id);
         return read(ROUNDS + " WHERE r.id = ? FOR UPDATE OF r", id)
                 .orElseThrow(() -> new NotFound("problem.round-not-found"));
     }
@@ -162,6 +168,7 @@ class RoundTable {
     }
 
     Optional<Round> lockLast(UUID item) {
+        locks.lockOwner("SELECT initiative FROM council_item WHERE id = :id", item);
         return read(ROUNDS + " WHERE r.item = ? ORDER BY r.number DESC LIMIT 1 FOR UPDATE OF r", item);
     }
 
@@ -416,11 +423,16 @@ class RoundTable {
         Map<UUID, List<SeatRow>> rolls =
                 ids.isEmpty() ? Map.of() : RequestCache.read(new Rolls(ids), () -> rolls(rows));
         Set<UUID> stillOpen = stillOpen(rolls.keySet());
-        return rows.stream()
+        List<Round> found = rows.stream()
                 .map(it -> it.with(
                         rolls.getOrDefault(it.start().id(), List.of()),
                         stillOpen.contains(it.start().id())))
                 .toList();
+        for (Round round : found) {
+            locks.rememberOwner(round.id(), round.item().initiative());
+            locks.rememberOwner(round.item().id(), round.item().initiative());
+        }
+        return found;
     }
 
     /** Returns those of the rounds that are still open today, when a past date is read. */

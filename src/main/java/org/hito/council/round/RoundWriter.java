@@ -7,6 +7,7 @@ import java.util.UUID;
 import org.hito.council.item.Item;
 import org.hito.council.round.CastBallot.BallotContent;
 import org.hito.platform.Rows;
+import org.hito.platform.lock.InitiativeLocks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Component;
@@ -19,15 +20,18 @@ class RoundWriter {
     private final JdbcTemplate jdbc;
     private final JsonMapper json;
     private final SealedVotes sealed;
+    private final InitiativeLocks locks;
 
-    RoundWriter(JdbcTemplate jdbc, JsonMapper json, SealedVotes sealed) {
+    RoundWriter(JdbcTemplate jdbc, JsonMapper json, SealedVotes sealed, InitiativeLocks locks) {
         this.jdbc = jdbc;
         this.json = json;
         this.sealed = sealed;
+        this.locks = locks;
     }
 
     /** @param onlyInSession whether it may be decided only in a session */
     void add(Item item, boolean onlyInSession) {
+        locks.rememberOwner(item.id(), item.initiative());
         jdbc.update(
                 """
                 INSERT INTO council_item

@@ -12,9 +12,6 @@ public interface SessionLookup {
     /** Whether the matter is reserved for a session: it is on an agenda, or it may be decided only in a session. */
     boolean isOnAgenda(UUID item);
 
-    /** Locks the sessions on whose agendas a matter of the initiative waits. */
-    void lockAgendasOf(UUID initiative);
-
     /** Whether the person is currently present for that seat at the round's session. */
     boolean isPresent(UUID round, UUID seat, UUID person);
 

@@ -54,11 +54,18 @@ class UpdateRolls {
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(SeatsChanged event) {
-        rounds.openIn(event.body()).stream()
-                .filter(it -> it.item().choice() != null || !outdated(it).isEmpty())
-                .map(it -> rounds.lock(it.id()))
-                .filter(Round::open)
-                .forEach(this::update);
+        rounds.openIn(event.body()).stream().filter(UpdateRolls::mayBeOutdated).forEach(it -> update(it.id()));
+    }
+
+    static boolean mayBeOutdated(Round round) {
+        return round.item().choice() != null || !outdated(round).isEmpty();
+    }
+
+    void update(UUID id) {
+        Round round = rounds.lock(id);
+        if (round.open()) {
+            update(round);
+        }
     }
 
     private void update(Round round) {

@@ -71,6 +71,7 @@ class AgendaBuilder {
 
     /** Returns the body's pending matters in the order of the ids; fails for any other id. */
     List<Item> waiting(UUID body, List<UUID> ids) {
+        voteTransfers.lockInitiatives(ids);
         List<Item> waiting = voteTransfers.waiting(body);
         return ids.stream()
                 .map(id -> waiting.stream()

@@ -34,7 +34,7 @@ class ObsoleteAgendaItemRemover {
         this.messages = messages;
     }
 
-    /** Locks the sessions on whose agenda the item waits. Sessions are locked before rounds. */
+    /** Locks the sessions on whose agenda the item waits. */
     List<Session> lock(UUID item) {
         return jdbc
                 .sql("SELECT session FROM council_session_point WHERE item = ? AND status = 'WAITING' ORDER BY session")
@@ -60,6 +60,16 @@ class ObsoleteAgendaItemRemover {
     @EventListener
     @Order(ListenerOrder.CLEAR_AGENDAS)
     void on(InitiativeClosed event) {
+        // Two initiatives that close at once must lock their common sessions in the same order.
+        jdbc.sql(
+                        """
+                        SELECT id FROM council_session WHERE id IN (
+                            SELECT p.session FROM council_session_point p JOIN council_item i ON i.id = p.item
+                            WHERE i.initiative = ? AND p.status = 'WAITING')
+                        ORDER BY id FOR UPDATE
+                        """)
+                .param(event.initiative())
+                .query(row -> {});
         jdbc.sql(
                         """
                         SELECT id FROM council_item i

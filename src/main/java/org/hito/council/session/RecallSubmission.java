@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
+import org.hito.command.LocksInitiative;
 import org.hito.command.ReasonRequest;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
@@ -35,6 +36,7 @@ import org.springframework.context.ApplicationEventPublisher;
         page = "/rounds/{id}/recall",
         operation = "round_recall",
         notice = "council.recall.done")
+@LocksInitiative(RoundAccess.INITIATIVE)
 public class RecallSubmission
         implements InputCommand<RecallSubmission.Submission, ReasonRequest, Round>,
                 SubjectLoader<RecallSubmission.Submission> {
@@ -137,13 +139,6 @@ public class RecallSubmission
     @Override
     public Submission find(Target target) {
         return new Submission(access.visible(target.id(NOT_FOUND)));
-    }
-
-    @Override
-    public Submission lock(Target target) {
-        Round round = find(target).round();
-        obsoleteAgendaItemRemover.lock(round.item().id());
-        return new Submission(access.lock(round.id()));
     }
 
     @Override

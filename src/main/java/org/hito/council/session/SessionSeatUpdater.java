@@ -12,6 +12,9 @@ import org.hito.council.body.SeatsChanged;
 import org.hito.council.round.NoteAttendance;
 import org.hito.identity.PeopleRegister;
 import org.hito.platform.ListenerOrder;
+import org.hito.platform.scheduling.JobItem;
+import org.hito.platform.scheduling.JobItems;
+import org.hito.platform.scheduling.OnTheHour;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
@@ -30,6 +33,7 @@ class SessionSeatUpdater {
     private final NoteAttendance noteAttendance;
     private final Bodies bodies;
     private final Clock clock;
+    private final JobItems items;
 
     SessionSeatUpdater(
             SessionTable table,
@@ -39,7 +43,8 @@ class SessionSeatUpdater {
             GuestsAndApologies guestsAndApologies,
             NoteAttendance noteAttendance,
             Bodies bodies,
-            Clock clock) {
+            Clock clock,
+            JobItems items) {
         this.table = table;
         this.writer = writer;
         this.auditLog = auditLog;
@@ -48,6 +53,7 @@ class SessionSeatUpdater {
         this.noteAttendance = noteAttendance;
         this.bodies = bodies;
         this.clock = clock;
+        this.items = items;
     }
 
     /** The seats of the body as they are held today, with nobody present. */
@@ -76,6 +82,13 @@ class SessionSeatUpdater {
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(PeopleRegister.RolesChanged event) {
         replaceOfficer(event.person());
+    }
+
+    /** Catches the changes that publish no event, such as the end of a substitute's term. */
+    @OnTheHour
+    void followAll() {
+        items.forEach("session-seats", table.bodiesInSession(), it -> new JobItem(it, null), it -> table.lockOpenOf(it)
+                .forEach(this::follow));
     }
 
     private void replaceOfficer(UUID person) {

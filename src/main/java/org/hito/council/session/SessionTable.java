@@ -97,6 +97,12 @@ class SessionTable {
 
     private record SecretaryLeft(UUID session) {}
 
+    List<UUID> bodiesInSession() {
+        return jdbc.sql("SELECT DISTINCT body FROM council_session WHERE status = 'OPEN'")
+                .query((row, n) -> row.getObject(1, UUID.class))
+                .list();
+    }
+
     private List<Session> lockOpen(String condition, Object value) {
         return all(jdbc.sql("SELECT id FROM council_session WHERE status = 'OPEN' AND " + condition
                         + " ORDER BY id FOR UPDATE")

@@ -8,6 +8,7 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
+import org.hito.command.LocksInitiative;
 import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
@@ -34,6 +35,7 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.NO_CONTENT,
         notice = "portfolio.ahead.withdrawn-notice",
         errors = CommandRoute.Errors.ALL)
+@LocksInitiative("SELECT initiative FROM council_item WHERE id = :id")
 public class WithdrawProposal
         implements ButtonCommand<WithdrawProposal.Proposed, None>, SubjectLoader<WithdrawProposal.Proposed> {
 

@@ -11,11 +11,11 @@ import org.hito.form.FieldError;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.initiative.Initiative;
-import org.hito.initiative.InitiativeLocks;
 import org.hito.initiative.TeamMembership;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
+import org.hito.platform.lock.InitiativeLocks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 

@@ -2,6 +2,7 @@ package org.hito.creation.direction;
 
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.command.LocksInitiative;
 import org.hito.command.Redirect;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
@@ -26,6 +27,7 @@ import org.springframework.stereotype.Component;
  * the current director, the chair of the deciding council or an administrator.
  */
 @Component
+@LocksInitiative
 public class DirectorChangeAccess implements SubjectLoader<DirectedInitiative> {
 
     private final Initiatives initiatives;

@@ -9,8 +9,9 @@ import org.hito.command.Redirect;
 import org.hito.initiative.DirectorHandover;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.Permission;
+import org.hito.platform.scheduling.JobItem;
+import org.hito.platform.scheduling.JobItems;
 import org.springframework.core.annotation.Order;
-import org.springframework.transaction.support.TransactionTemplate;
 
 /** Ends the term of an acting director, on request or because its last day has passed. */
 @Order(2)
@@ -27,19 +28,19 @@ class EndActingDirector implements InputCommand<DirectedInitiative, ReasonReques
     private final HandOverInitiative handOverInitiative;
     private final DirectorHandover handover;
     private final Initiatives initiatives;
-    private final TransactionTemplate transaction;
+    private final JobItems items;
 
     EndActingDirector(
             DirectorChangeAccess directorChangeAccess,
             HandOverInitiative handOverInitiative,
             DirectorHandover handover,
             Initiatives initiatives,
-            TransactionTemplate transaction) {
+            JobItems items) {
         this.directorChangeAccess = directorChangeAccess;
         this.handOverInitiative = handOverInitiative;
         this.handover = handover;
         this.initiatives = initiatives;
-        this.transaction = transaction;
+        this.items = items;
     }
 
     @Override
@@ -62,8 +63,10 @@ class EndActingDirector implements InputCommand<DirectedInitiative, ReasonReques
 
     /** Ends all expired terms, each in its own transaction. */
     public void endExpired() {
-        handover.withExpiredActingDirector()
-                .forEach(id -> transaction.executeWithoutResult(
-                        status -> handOverInitiative.returnToDirector(initiatives.get(id), null)));
+        items.forEach("acting-directors", handover.withExpiredActingDirector(), JobItem::ofInitiative, id -> {
+            if (handover.withExpiredActingDirector().contains(id)) {
+                handOverInitiative.returnToDirector(initiatives.get(id), null);
+            }
+        });
     }
 }

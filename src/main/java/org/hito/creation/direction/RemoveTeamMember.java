@@ -7,12 +7,12 @@ import java.util.UUID;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
+import org.hito.command.LocksInitiative;
 import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.initiative.InitiativeLocks;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamMembership;
 import org.hito.initiative.TeamRole;
@@ -20,6 +20,7 @@ import org.hito.platform.BadInput;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
+import org.hito.platform.lock.InitiativeLocks;
 import org.springframework.http.HttpStatus;
 
 /** Removes a professional or a secretary from the team, and hands their open work to a colleague. */
@@ -34,6 +35,7 @@ import org.springframework.http.HttpStatus;
         notice = "team.removed",
         errors = CommandRoute.Errors.ALL)
 @Irreversible("confirm.remove-team-member")
+@LocksInitiative
 public class RemoveTeamMember
         implements ButtonCommand<RemoveTeamMember.Removal, None>, SubjectLoader<RemoveTeamMember.Removal> {
 

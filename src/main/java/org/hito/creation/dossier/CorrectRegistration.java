@@ -114,7 +114,7 @@ class CorrectRegistration {
     @Transactional(propagation = Propagation.MANDATORY)
     void execute(UUID id, ObjectNode sent) {
         // The lock makes a concurrent submission of the milestone wait.
-        Initiative initiative = initiatives.change(id, it -> it);
+        Initiative initiative = initiatives.locked(id);
         permission(initiative).require();
         Registrations.StoredRegistration before = storedRegistration(id);
         TaskForms.PreparedForm preparedForm = form(initiative, before);

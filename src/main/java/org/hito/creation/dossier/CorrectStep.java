@@ -125,7 +125,7 @@ class CorrectStep {
     @Transactional(propagation = Propagation.MANDATORY)
     Optional<RecheckGaps.Move> execute(UUID id, String form, ObjectNode sent) {
         // The lock makes a concurrent submission or correction wait.
-        Initiative initiative = initiatives.change(id, it -> it);
+        Initiative initiative = initiatives.locked(id);
         Dossiers.Found found = found(initiative, form);
         boolean needsReason = reviewed.includes(initiative, found.phase(), found.entry());
         if (FormVersion.sent().isPresent()) {

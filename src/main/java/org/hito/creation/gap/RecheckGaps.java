@@ -80,7 +80,7 @@ public class RecheckGaps {
     /** Empty unless the phase is being worked on, and its process has passed the check. */
     private Optional<Recheck> recheck(UUID id, Phase phase) {
         // The lock makes a concurrent correction, justification or submission wait.
-        Initiative initiative = initiatives.change(id, it -> it);
+        Initiative initiative = initiatives.locked(id);
         if (!initiative.status().work().isGranted()
                 || !initiative.milestone(phase).status().open()) {
             return Optional.empty();

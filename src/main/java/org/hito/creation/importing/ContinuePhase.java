@@ -150,7 +150,7 @@ public class ContinuePhase implements FormCommand<InitiativeImportContext, Initi
     @Override
     public InitiativeImport execute(InitiativeImportContext subject, FormInput input) {
         InitiativeImport initiativeImport = subject.arrival();
-        UUID id = initiatives.change(initiativeImport.initiative(), it -> it).id();
+        UUID id = initiatives.locked(initiativeImport.initiative()).id();
         LocalDate arrivedOn = calendar.dayOf(initiativeImport.broughtAt());
         Study study =
                 input.validate(Study.class, answers -> answers

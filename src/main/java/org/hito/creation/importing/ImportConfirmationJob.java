@@ -7,8 +7,8 @@ import java.util.UUID;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Seat;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.ActingUser;
-import org.hito.platform.CurrentUser;
+import org.hito.platform.scheduling.JobItem;
+import org.hito.platform.scheduling.JobItems;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
@@ -24,7 +24,7 @@ public class ImportConfirmationJob {
     private final RequestImportConfirmation requestImportConfirmation;
     private final Initiatives initiatives;
     private final Bodies bodies;
-    private final CurrentUser currentUser;
+    private final JobItems items;
     private Map<UUID, List<Seat>> before = Map.of();
 
     ImportConfirmationJob(
@@ -32,29 +32,28 @@ public class ImportConfirmationJob {
             RequestImportConfirmation requestImportConfirmation,
             Initiatives initiatives,
             Bodies bodies,
-            CurrentUser currentUser) {
+            JobItems items) {
         this.importTable = importTable;
         this.requestImportConfirmation = requestImportConfirmation;
         this.initiatives = initiatives;
         this.bodies = bodies;
-        this.currentUser = currentUser;
+        this.items = items;
     }
 
     @Scheduled(initialDelayString = "5m", fixedDelayString = "1h")
     public synchronized void ask() {
         Map<UUID, List<Seat>> now = new HashMap<>();
-        List<UUID> ready = importTable.neverAsked().stream()
-                .filter(it -> {
+        items.forEach(
+                "import-confirmations",
+                importTable.neverAsked(),
+                JobItem::ofInitiative,
+                it -> {
                     UUID council = requestImportConfirmation.council(initiatives.get(it));
                     return council != null
                             && bodies.canDecide(council)
                             && now.computeIfAbsent(council, bodies::seats).equals(before.get(council));
-                })
-                .toList();
+                },
+                requestImportConfirmation::askAutomatically);
         before = now;
-        currentUser.as(ActingUser.PROCESS, () -> {
-            ready.forEach(requestImportConfirmation::askAutomatically);
-            return ready;
-        });
     }
 }

@@ -1,6 +1,7 @@
 package org.hito.creation.importing;
 
 import java.util.UUID;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.initiative.Initiative;
@@ -24,6 +25,7 @@ public record InitiativeImportContext(Initiative initiative, @Nullable Initiativ
     }
 
     @Component
+    @LocksInitiative
     static class Loader implements SubjectLoader<InitiativeImportContext> {
 
         private final InitiativeAccess access;

@@ -75,9 +75,7 @@ class MilestoneDecisionListener {
 
     private void decided(UUID initiative, Phase phase, RoundClosed event) {
         MilestoneStatus outcome = status(event.outcome());
-        if (outcome == MilestoneStatus.REJECTED) {
-            rounds.lockSessionsAndRounds(initiative);
-        }
+
         Initiative decided = initiatives.change(initiative, it -> {
             it.decided(phase, outcome, event.at());
             return it;

@@ -33,9 +33,9 @@ public class LifecycleTransition {
         this.events = events;
     }
 
-    /** Locks the initiative's sessions and open rounds, and then changes it; this lock order applies everywhere. */
+    /** Changes the initiative under its lock. */
     public <T> T change(UUID initiative, Function<Initiative, T> change) {
-        rounds.lockSessionsAndRounds(initiative);
+
         return initiatives.change(initiative, change);
     }
 

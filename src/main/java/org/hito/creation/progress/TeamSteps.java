@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.creation.phase.PhaseModels;
@@ -14,11 +15,11 @@ import org.hito.creation.revision.RevisionTable;
 import org.hito.creation.revision.StrategyRevision;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.InitiativeLocks;
 import org.hito.initiative.Phase;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
+import org.hito.platform.lock.InitiativeLocks;
 import org.hito.workflow.draft.DraftLocks;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.step.StepDraftTable;
@@ -31,6 +32,7 @@ import org.springframework.stereotype.Component;
 
 /** Finds the steps of an initiative for its team and for auditors. For anybody else they do not exist. */
 @Component
+@LocksInitiative
 public class TeamSteps implements SubjectLoader<TeamStep> {
 
     private final InitiativeAccess access;

@@ -11,11 +11,11 @@ import org.hito.command.Target;
 import org.hito.creation.CreationAuditEvents;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.InitiativeLocks;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
+import org.hito.platform.lock.InitiativeLocks;
 import org.springframework.http.HttpStatus;
 
 /** Opens a revision of an approved strategy. Nothing changes until the council approves it. */

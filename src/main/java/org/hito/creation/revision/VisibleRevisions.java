@@ -5,15 +5,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.council.round.RoundAccess;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.InitiativeLocks;
 import org.hito.platform.Ids;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
+import org.hito.platform.lock.InitiativeLocks;
 import org.springframework.stereotype.Component;
 
 /**
@@ -21,6 +22,7 @@ import org.springframework.stereotype.Component;
  * submitted, and advisers those that were approved.
  */
 @Component
+@LocksInitiative
 public class VisibleRevisions implements SubjectLoader<StrategyRevision> {
 
     private static final String NOT_FOUND = "problem.strategy-revision-not-found";
@@ -108,12 +110,6 @@ public class VisibleRevisions implements SubjectLoader<StrategyRevision> {
     @Override
     public StrategyRevision find(Target target) {
         return get(target.text("id"), target.text("revision"));
-    }
-
-    @Override
-    public StrategyRevision lock(Target target) {
-        locks.lock(find(target).initiative());
-        return find(target);
     }
 
     @Override

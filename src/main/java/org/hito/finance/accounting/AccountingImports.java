@@ -4,9 +4,11 @@ import java.util.Objects;
 import java.util.UUID;
 import org.hito.annulment.batch.ImportBatches;
 import org.hito.annulment.batch.ImportKind;
+import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.DryRuns;
 import org.hito.platform.StateConflict;
+import org.hito.platform.lock.InitiativeLocks;
 import org.hito.spreadsheet.upload.ImportProgress;
 import org.hito.spreadsheet.upload.Upload;
 import org.hito.spreadsheet.upload.UploadStore;
@@ -32,6 +34,8 @@ public class AccountingImports {
     private final DryRuns dryRuns;
     private final MessageSource texts;
     private final ImportMemory memory;
+    private final InitiativeLocks locks;
+    private final Initiatives initiatives;
 
     AccountingImports(
             LedgerWriter writer,
@@ -41,7 +45,9 @@ public class AccountingImports {
             TransactionTemplate transaction,
             DryRuns dryRuns,
             MessageSource texts,
-            ImportMemory memory) {
+            ImportMemory memory,
+            InitiativeLocks locks,
+            Initiatives initiatives) {
         this.writer = writer;
         this.batches = batches;
         this.uploads = uploads;
@@ -50,6 +56,8 @@ public class AccountingImports {
         this.dryRuns = dryRuns;
         this.texts = texts;
         this.memory = memory;
+        this.locks = locks;
+        this.initiatives = initiatives;
     }
 
     @Bean
@@ -86,6 +94,8 @@ public class AccountingImports {
 
     private AccountingPreview run(Upload upload, ImportProgress.Task task, boolean confirmed) {
         UUID initiative = Objects.requireNonNull(upload.scope());
+        locks.lock(initiative);
+        initiatives.requireActive(initiative);
         AccountingFileReader file = AccountingImporter.read(upload, texts);
         task.expect(file.rows().size());
         LedgerWriter.Written written = writer.write(initiative, file, () -> task.advance(1));

@@ -73,7 +73,7 @@ class LedgerWriter {
 
     Written write(UUID initiative, AccountingFileReader file, Runnable onRow) {
         // The second of two concurrent imports waits here, and then finds the entries of the first.
-        ledgerEntries.lock(initiative);
+
         RecordedEntries.Ledger ledger = entries.of(initiative);
         Reconciliation reconciliation = new Reconciliation(file.rows(), ledger.current(), ledger.annulled());
         List<ReportedRow> rows = new ArrayList<>();

@@ -78,7 +78,7 @@ public class AssignExpenses
 
     @Override
     public AssignedExpenses execute(Initiative initiative, ExpensesToAssign input, InputCheck check) {
-        entries.lock(initiative.id());
+
         UUID action = action(initiative, input.action(), check);
         List<LedgerEntry> expenses =
                 expenses(initiative, Objects.requireNonNullElse(input.movements(), List.of()), check);

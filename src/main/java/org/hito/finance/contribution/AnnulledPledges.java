@@ -12,6 +12,7 @@ import org.hito.finance.FinanceAuditEvents;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.correction.AnnulledOrganisationReferences;
 import org.hito.platform.Rows;
+import org.hito.platform.lock.InitiativeLocks;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -33,12 +34,14 @@ class AnnulledPledges implements AnnulledOrganisationReferences {
     private final TeamAccess team;
     private final Annulments annulments;
     private final AuditLog auditLog;
+    private final InitiativeLocks locks;
 
-    AnnulledPledges(JdbcClient jdbc, TeamAccess team, Annulments annulments, AuditLog auditLog) {
+    AnnulledPledges(JdbcClient jdbc, TeamAccess team, Annulments annulments, AuditLog auditLog, InitiativeLocks locks) {
         this.jdbc = jdbc;
         this.team = team;
         this.annulments = annulments;
         this.auditLog = auditLog;
+        this.locks = locks;
     }
 
     @Override
@@ -52,6 +55,7 @@ class AnnulledPledges implements AnnulledOrganisationReferences {
     }
 
     void remove(Pledge pledge, String grounds) {
+        locks.lock(pledge.initiative());
         for (String sql : List.of(
                 "DELETE FROM contribution_change WHERE contribution = ? RETURNING id",
                 "DELETE FROM contribution_movement WHERE contribution = ? RETURNING id",

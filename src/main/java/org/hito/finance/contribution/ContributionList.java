@@ -2,6 +2,7 @@ package org.hito.finance.contribution;
 
 import java.util.List;
 import java.util.UUID;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.initiative.Initiative;
@@ -18,6 +19,7 @@ import org.springframework.stereotype.Component;
  * receipts shows who is in debt.
  */
 @Component
+@LocksInitiative(ContributionTable.INITIATIVE)
 public class ContributionList implements SubjectLoader<Contribution> {
 
     /** Null components do not filter. Withdrawn contributions are listed only if that status is requested. */
@@ -79,9 +81,9 @@ public class ContributionList implements SubjectLoader<Contribution> {
     /** The project is locked before the contribution, as everywhere else. */
     @Override
     public Contribution lock(Target target) {
-        Contribution contribution = find(target);
+        Contribution contribution = table.locked(find(target).id()).orElseThrow();
         projects.lock(contribution.project());
-        return table.locked(contribution.id()).orElseThrow();
+        return contribution;
     }
 
     @Override

@@ -15,6 +15,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
+import org.hito.platform.lock.InitiativeLocks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -25,6 +26,8 @@ import org.springframework.stereotype.Component;
  */
 @Component
 class ContributionTable {
+
+    static final String INITIATIVE = "SELECT initiative FROM contribution WHERE id = :id";
 
     private static final Rows<Contribution> ROW = Rows.of(Contribution.class);
 
@@ -84,11 +87,13 @@ class ContributionTable {
     private final JdbcClient jdbc;
     private final InitiativeAccess access;
     private final CommunityCalendar calendar;
+    private final InitiativeLocks locks;
 
-    ContributionTable(JdbcClient jdbc, InitiativeAccess access, CommunityCalendar calendar) {
+    ContributionTable(JdbcClient jdbc, InitiativeAccess access, CommunityCalendar calendar, InitiativeLocks locks) {
         this.access = access;
         this.jdbc = jdbc;
         this.calendar = calendar;
+        this.locks = locks;
     }
 
     private String select() {
@@ -106,10 +111,7 @@ class ContributionTable {
 
     /** Locks the contribution, so that its movements are recorded one at a time. */
     Optional<Contribution> locked(UUID id) {
-        jdbc.sql("SELECT id FROM contribution WHERE id = ? FOR UPDATE")
-                .param(id)
-                .query(UUID.class)
-                .optional();
+        locks.lockOwner(INITIATIVE, id);
         return find(id);
     }
 

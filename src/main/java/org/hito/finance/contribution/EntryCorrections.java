@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.annulment.Annulments;
@@ -24,6 +23,7 @@ import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
+import org.hito.platform.lock.InitiativeLocks;
 import org.hito.workflow.correction.Correctable;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormInput;
@@ -80,6 +80,7 @@ class EntryCorrections implements Correctable<LedgerEntry> {
     private final DirectorMoneyNotifier director;
     private final RefundCorrections refunds;
     private final EntryOrigins origins;
+    private final InitiativeLocks locks;
 
     EntryCorrections(
             LedgerEntries entries,
@@ -99,7 +100,8 @@ class EntryCorrections implements Correctable<LedgerEntry> {
             TeamAccess team,
             DirectorMoneyNotifier director,
             RefundCorrections refunds,
-            EntryOrigins origins) {
+            EntryOrigins origins,
+            InitiativeLocks locks) {
         this.entries = entries;
         this.titles = titles;
         this.form = form;
@@ -118,6 +120,7 @@ class EntryCorrections implements Correctable<LedgerEntry> {
         this.director = director;
         this.refunds = refunds;
         this.origins = origins;
+        this.locks = locks;
     }
 
     @Override
@@ -130,13 +133,12 @@ class EntryCorrections implements Correctable<LedgerEntry> {
         return entries.readable(id);
     }
 
-    /** The project is locked before the contribution, as everywhere else. */
     @Override
     public LedgerEntry lock(UUID id) {
         LedgerEntry entry = find(id);
+        locks.lock(entry.initiative());
         refunds.of(entry).ifPresent(refunds::lock);
         projects.lock(entry.project());
-        Optional.ofNullable(entry.contribution()).ifPresent(table::locked);
         return find(id);
     }
 

@@ -173,7 +173,6 @@ class Refunds {
         projects.cashChanged(from.project());
     }
 
-    /** The project is locked before the contribution, as everywhere else. */
     Contribution lock(UUID id) {
         projects.lock(contributions.find(id).orElseThrow().project());
         return contributions.locked(id).orElseThrow();

@@ -73,14 +73,6 @@ public class LedgerEntries {
         this.team = team;
     }
 
-    /** Lets one import or assignment at a time change an initiative's ledger. The lock lasts until the transaction ends. */
-    public void lock(UUID initiative) {
-        jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('finance.accounting ' || ?))")
-                .param(initiative.toString())
-                .query()
-                .listOfRows();
-    }
-
     /** Also finds an annulled entry. */
     public Optional<LedgerEntry> find(UUID id) {
         return RequestCache.read(new One(id), () -> select("SELECT * FROM finance_movement_entered WHERE id = ?")

@@ -2,6 +2,7 @@ package org.hito.firms.anchor;
 
 import java.util.List;
 import java.util.UUID;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.initiative.InitiativeAccess;
@@ -16,6 +17,7 @@ import org.springframework.stereotype.Component;
  * auditors may see them.
  */
 @Component
+@LocksInitiative("SELECT initiative FROM business_anchor WHERE id = :id")
 public class AnchorFirms implements SubjectLoader<AnchorFirm> {
 
     static final String UNKNOWN = "problem.anchor-not-found";

@@ -6,18 +6,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import org.hito.initiative.InitiativeClosed;
-import org.hito.platform.ActingUser;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentUser;
+import org.hito.platform.scheduling.JobItem;
+import org.hito.platform.scheduling.JobItems;
 import org.hito.workflow.engine.Processes;
 import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
-import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * Gives an initiative's director a task to record whether organisations kept their commitments (promises of time,
@@ -33,51 +31,39 @@ public class CommitmentChecks {
     private final CommitmentTable table;
     private final Processes processes;
     private final CommunityCalendar calendar;
-    private final CurrentUser currentUser;
-    private final TransactionTemplate transaction;
     private final Clock clock;
+    private final JobItems items;
 
     CommitmentChecks(
-            CommitmentTable table,
-            Processes processes,
-            CommunityCalendar calendar,
-            CurrentUser currentUser,
-            TransactionTemplate transaction,
-            Clock clock) {
+            CommitmentTable table, Processes processes, CommunityCalendar calendar, Clock clock, JobItems items) {
         this.table = table;
         this.processes = processes;
         this.calendar = calendar;
-        this.currentUser = currentUser;
-        this.transaction = transaction;
         this.clock = clock;
+        this.items = items;
     }
 
     /** Handles each initiative separately. A second instance finds that the checks already exist. */
     @Scheduled(initialDelayString = "25m", fixedDelayString = "1h")
     public void startDueChecks() {
-        Map<UUID, List<UUID>> due = table.due(calendar.today()).stream()
-                .collect(Collectors.groupingBy(
-                        CommitmentTable.Due::initiative,
-                        Collectors.mapping(CommitmentTable.Due::commitment, Collectors.toList())));
-        if (!due.isEmpty()) {
-            currentUser.as(ActingUser.PROCESS, () -> {
-                due.forEach((initiative, commitments) -> transaction.executeWithoutResult(status -> {
-                    if (!begin(initiative, commitments)) {
-                        status.setRollbackOnly();
-                    }
-                }));
-                return due;
-            });
-        }
+        List<UUID> initiatives = table.due(calendar.today()).stream()
+                .map(CommitmentTable.Due::initiative)
+                .distinct()
+                .toList();
+        items.forEach("commitments", initiatives, JobItem::ofInitiative, this::begin);
     }
 
-    private boolean begin(UUID initiative, List<UUID> commitments) {
-        UUID ask = UUID.randomUUID();
-        if (!table.addCheck(ask, initiative, commitments, clock.instant())) {
-            return false;
+    private void begin(UUID initiative) {
+        List<UUID> commitments = table.due(calendar.today()).stream()
+                .filter(it -> it.initiative().equals(initiative))
+                .map(CommitmentTable.Due::commitment)
+                .toList();
+        if (commitments.isEmpty()) {
+            return;
         }
+        UUID ask = UUID.randomUUID();
+        table.addCheck(ask, initiative, commitments, clock.instant());
         processes.start(PROCESS, ask.toString(), Map.of("initiativeId", initiative.toString()));
-        return true;
     }
 
     public UUID initiative(UUID ask) {

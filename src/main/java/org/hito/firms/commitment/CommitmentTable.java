@@ -84,21 +84,15 @@ class CommitmentTable {
     }
 
     /** Returns false if another instance has already started a check for one of them. */
-    boolean addCheck(UUID ask, UUID initiative, List<UUID> commitments, Instant now) {
+    void addCheck(UUID ask, UUID initiative, List<UUID> commitments, Instant now) {
         jdbc.sql("INSERT INTO business_commitment_ask (id, initiative, asked_at) VALUES (?, ?, ?)")
                 .params(ask, initiative, Timestamp.from(now))
                 .update();
-        int inserted = 0;
-        for (UUID it : commitments) {
-            inserted += jdbc.sql(
-                            """
-                            INSERT INTO business_commitment_asked (commitment, ask, position) VALUES (?, ?, ?)
-                            ON CONFLICT (commitment) DO NOTHING
-                            """)
-                    .params(it, ask, inserted)
+        for (int i = 0; i < commitments.size(); i++) {
+            jdbc.sql("INSERT INTO business_commitment_asked (commitment, ask, position) VALUES (?, ?, ?)")
+                    .params(commitments.get(i), ask, i)
                     .update();
         }
-        return inserted == commitments.size();
     }
 
     UUID initiative(UUID ask) {

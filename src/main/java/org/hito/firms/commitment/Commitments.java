@@ -3,6 +3,7 @@ package org.hito.firms.commitment;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.firms.commitment.CommitmentWithResult.Result;
@@ -24,6 +25,7 @@ import org.springframework.stereotype.Component;
  * participants. A commitment of money shows who is in debt, so only the team and auditors may read it.
  */
 @Component
+@LocksInitiative("SELECT initiative FROM actor_commitment_view WHERE id = :id")
 public class Commitments implements SubjectLoader<CommitmentWithResult> {
 
     static final String UNKNOWN = "problem.commitment-not-found";

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
+import org.hito.command.LocksInitiative;
 import org.hito.firms.event.FirmEvent;
 import org.hito.firms.event.FirmEventChange.About;
 import org.hito.firms.event.FirmEventChanges;
@@ -27,6 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
         notice = "encounter.correct-contact.done")
 @CommandForm(title = "encounter.correct-contact", branching = true)
 @Irreversible(value = "confirm.remove-result", field = "action", option = "REMOVE")
+@LocksInitiative("SELECT e.initiative FROM encounter_contact c JOIN encounter e ON e.id = c.encounter WHERE c.id = :id")
 class CorrectContact extends CorrectFirmEventResult<AgreedContact, CorrectContactForm> {
     private final JsonMapper json;
 

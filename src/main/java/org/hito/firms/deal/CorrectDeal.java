@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
+import org.hito.command.LocksInitiative;
 import org.hito.firms.event.FirmEvent;
 import org.hito.firms.event.FirmEventChange.About;
 import org.hito.firms.event.FirmEventChanges;
@@ -29,6 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
         notice = "encounter.correct-deal.done")
 @CommandForm(title = "encounter.correct-deal", branching = true)
 @Irreversible(value = "confirm.remove-result", field = "action", option = "REMOVE")
+@LocksInitiative("SELECT e.initiative FROM encounter_deal d JOIN encounter e ON e.id = d.encounter WHERE d.id = :id")
 class CorrectDeal extends CorrectFirmEventResult<Deal, CorrectDealForm> {
     private static final Map<String, String> BY_FIRM = Map.of("buyer", "=true", "what", "=true");
 

@@ -7,6 +7,7 @@ import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
 import org.hito.command.Irreversible;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.firms.FirmAuditEvents;
@@ -32,6 +33,7 @@ import org.hito.workflow.task.FormPrefill;
         notice = "deals.corrected")
 @CommandForm(title = "encounter.correct-deal", branching = true)
 @Irreversible(value = "confirm.remove-deal", field = "action", option = "REMOVE")
+@LocksInitiative("SELECT initiative FROM encounter_deal WHERE id = :id")
 class CorrectDirectDeal implements FormCommand<Deal, Deal>, SubjectLoader<Deal>, Edit<Deal> {
 
     private static final String NOT_FOUND = "problem.direct-deal-not-found";
@@ -63,12 +65,6 @@ class CorrectDirectDeal implements FormCommand<Deal, Deal>, SubjectLoader<Deal>,
         return table.direct(target.id(NOT_FOUND))
                 .filter(it -> firmEvents.sees(it.initiative()))
                 .orElseThrow(() -> new NotFound(NOT_FOUND));
-    }
-
-    @Override
-    public Deal lock(Target target) {
-        table.lock(target.id(NOT_FOUND));
-        return find(target);
     }
 
     @Override

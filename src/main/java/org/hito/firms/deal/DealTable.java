@@ -75,13 +75,6 @@ class DealTable {
                 .optional();
     }
 
-    void lock(UUID deal) {
-        jdbc.sql("SELECT id FROM encounter_deal WHERE id = ? FOR UPDATE")
-                .param(deal)
-                .query(UUID.class)
-                .optional();
-    }
-
     List<Deal> ofSeller(UUID firm) {
         return jdbc.sql(DEALS
                         + " WHERE s.id = :firm AND d.seller = ANY (ARRAY(SELECT id FROM organisation_view WHERE id = :firm OR merged_into = :firm))"

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.identity.People;
@@ -20,6 +21,7 @@ import org.springframework.stereotype.Component;
  * it participates and the initiative is open.
  */
 @Component
+@LocksInitiative
 public class FirmAccountDirectory implements SubjectLoader<FirmAccountDirectory.Participant> {
 
     /** The current user's firm in one initiative, with its listing if it has ever had one. */

@@ -1,6 +1,7 @@
 package org.hito.firms.directory;
 
 import java.util.UUID;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.initiative.RecordAccess;
@@ -11,6 +12,7 @@ import org.springframework.stereotype.Component;
 
 /** Searches and loads the business directory (what firms offer and seek) for the initiative's team and auditors. */
 @Component
+@LocksInitiative("SELECT initiative FROM business_listing WHERE id = :id")
 public class Listings implements SubjectLoader<Listing> {
 
     static final String NOT_FOUND = "problem.listing-not-found";

@@ -11,6 +11,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
+import org.hito.platform.lock.InitiativeLocks;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -18,12 +19,16 @@ import org.springframework.stereotype.Component;
 @Component
 class FirmEventTable {
 
+    static final String INITIATIVE = "SELECT initiative FROM encounter WHERE id = :id";
+
     private static final Rows<FirmEvent> ROW = Rows.of(FirmEvent.class);
 
     private final JdbcClient jdbc;
+    private final InitiativeLocks locks;
 
-    FirmEventTable(JdbcClient jdbc) {
+    FirmEventTable(JdbcClient jdbc, InitiativeLocks locks) {
         this.jdbc = jdbc;
+        this.locks = locks;
     }
 
     void add(FirmEvent it) {
@@ -73,7 +78,8 @@ class FirmEventTable {
 
     /** Locks the event, so that changes to its guests happen one at a time. */
     FirmEvent lock(UUID id) {
-        return jdbc.sql("SELECT * FROM encounter WHERE id = ? FOR UPDATE")
+        locks.lockOwner(INITIATIVE, id);
+        return jdbc.sql("SELECT * FROM encounter WHERE id = ?")
                 .param(id)
                 .query(ROW)
                 .single();

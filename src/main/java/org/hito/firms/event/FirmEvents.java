@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.initiative.InitiativeAccess;
@@ -21,6 +22,7 @@ import org.springframework.stereotype.Component;
 
 /** Reads firm events. Dealings between firms are visible only to the initiative's team and auditors. */
 @Component
+@LocksInitiative(FirmEventTable.INITIATIVE)
 public class FirmEvents implements SubjectLoader<FirmEvent> {
 
     private final FirmEventTable table;

@@ -10,6 +10,7 @@ import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.hito.platform.list.SortKey;
 import org.hito.platform.list.SqlSource;
+import org.hito.platform.lock.InitiativeLocks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -17,6 +18,8 @@ import org.springframework.stereotype.Component;
 /** SQL access to needs, each with its current answer and outcome. */
 @Component
 class NeedTable {
+
+    static final String INITIATIVE = "SELECT initiative FROM business_need WHERE id = :id";
 
     private static final Rows<Need> ROW = Rows.of(Need.class);
 
@@ -46,11 +49,13 @@ class NeedTable {
     private final JdbcClient jdbc;
     private final String select;
     private final String selectWithAnswer;
+    private final InitiativeLocks locks;
 
-    NeedTable(JdbcClient jdbc, InitiativeProjects projects) {
+    NeedTable(JdbcClient jdbc, InitiativeProjects projects, InitiativeLocks locks) {
         this.jdbc = jdbc;
         this.select = SELECT.formatted("ORDER BY at DESC, id LIMIT 1", projects.namesQuery());
         this.selectWithAnswer = SELECT.formatted("AND id = :answer", projects.namesQuery());
+        this.locks = locks;
     }
 
     /** Selects every need with its answer and status. */
@@ -137,11 +142,8 @@ class NeedTable {
 
     /** Locks the need, so that its answers are recorded one at a time. */
     Optional<Need> lock(UUID id) {
-        return jdbc.sql("SELECT id FROM business_need WHERE id = ? FOR UPDATE")
-                .param(id)
-                .query(UUID.class)
-                .optional()
-                .flatMap(this::find);
+        locks.lockOwner(INITIATIVE, id);
+        return find(id);
     }
 
     /** @param form the phase form in which it was entered, or null */

@@ -2,6 +2,7 @@ package org.hito.firms.need;
 
 import java.util.List;
 import java.util.UUID;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.initiative.InitiativeAccess;
@@ -18,6 +19,7 @@ import org.springframework.stereotype.Component;
 
 /** Reads the needs of firms. They are visible only to the initiative's team and auditors. */
 @Component
+@LocksInitiative(NeedTable.INITIATIVE)
 public class Needs implements SubjectLoader<Need> {
 
     private final NeedTable table;

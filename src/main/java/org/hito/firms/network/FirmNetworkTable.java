@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.firms.need.Need;
 import org.hito.platform.Rows;
+import org.hito.platform.lock.InitiativeLocks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -14,6 +15,8 @@ import org.springframework.stereotype.Component;
 /** SQL access to networks of cooperating firms. Each is read with its members, rules, meetings and joint activities. */
 @Component
 class FirmNetworkTable {
+
+    static final String INITIATIVE = "SELECT initiative FROM business_network WHERE id = :id";
 
     private static final Rows<FirmNetwork> ROW = Rows.of(FirmNetwork.class);
 
@@ -37,9 +40,11 @@ class FirmNetworkTable {
             """;
 
     private final JdbcClient jdbc;
+    private final InitiativeLocks locks;
 
-    FirmNetworkTable(JdbcClient jdbc) {
+    FirmNetworkTable(JdbcClient jdbc, InitiativeLocks locks) {
         this.jdbc = jdbc;
+        this.locks = locks;
     }
 
     /** Newest first. */
@@ -66,11 +71,8 @@ class FirmNetworkTable {
 
     /** Locks the network, so that its changes happen one at a time. */
     Optional<FirmNetwork> lock(UUID id) {
-        return jdbc.sql("SELECT id FROM business_network WHERE id = ? FOR UPDATE")
-                .param(id)
-                .query(UUID.class)
-                .optional()
-                .flatMap(this::find);
+        locks.lockOwner(INITIATIVE, id);
+        return find(id);
     }
 
     /** Inserts the network with its members and its first rules. */

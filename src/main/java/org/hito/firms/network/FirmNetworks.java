@@ -2,6 +2,7 @@ package org.hito.firms.network;
 
 import java.util.List;
 import java.util.UUID;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.form.FormOption;
@@ -14,6 +15,7 @@ import org.springframework.stereotype.Component;
 
 /** Finds the networks that the current user may see. */
 @Component
+@LocksInitiative(FirmNetworkTable.INITIATIVE)
 public class FirmNetworks implements SubjectLoader<FirmNetwork> {
 
     static final String UNKNOWN = "problem.firm-network-not-found";

@@ -4,6 +4,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.FormDataRequest;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
+import org.hito.command.LocksInitiative;
 import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
@@ -28,6 +29,7 @@ import org.springframework.http.HttpStatus;
         operation = "ownFirm_answer",
         status = HttpStatus.NO_CONTENT,
         customPage = true)
+@LocksInitiative("SELECT initiative FROM business_question WHERE id = :id")
 public class AnswerOwnQuestion
         implements InputCommand<FirmAnswerLinks.OpenedQuestion, FormDataRequest, None>,
                 SubjectLoader<FirmAnswerLinks.OpenedQuestion> {

@@ -1,6 +1,7 @@
 package org.hito.firms.portal;
 
 import org.hito.command.CommandRoute;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.firms.need.Need;
@@ -25,6 +26,7 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.CREATED,
         customPage = true)
 @CommandForm(title = "business.own.need")
+@LocksInitiative
 public class StateOwnNeed implements FormCommand<Initiative, Need>, SubjectLoader<Initiative> {
 
     private final OwnFirm firm;

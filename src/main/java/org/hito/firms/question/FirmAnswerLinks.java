@@ -17,6 +17,7 @@ import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
 import org.hito.platform.StateConflict;
+import org.hito.platform.lock.InitiativeLocks;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.task.FormSubmission;
 import org.hito.workflow.task.StartFormSubject;
@@ -45,6 +46,7 @@ public class FirmAnswerLinks {
     private final JsonMapper json;
     private final Clock clock;
     private final FormSubmission submission;
+    private final InitiativeLocks locks;
 
     FirmAnswerLinks(
             FirmQuestionTable table,
@@ -57,7 +59,8 @@ public class FirmAnswerLinks {
             CurrentUser currentUser,
             JsonMapper json,
             Clock clock,
-            FormSubmission submission) {
+            FormSubmission submission,
+            InitiativeLocks locks) {
         this.table = table;
         this.questionTypes = questionTypes;
         this.calls = calls;
@@ -69,6 +72,7 @@ public class FirmAnswerLinks {
         this.json = json;
         this.clock = clock;
         this.submission = submission;
+        this.locks = locks;
     }
 
     /**
@@ -160,6 +164,7 @@ public class FirmAnswerLinks {
     /** Stores the reply that a firm sent through its link. */
     @Transactional
     public void submitReply(String secret, ObjectNode sent) {
+        table.findBySecret(secret).ifPresent(it -> locks.lock(it.initiative()));
         OpenedQuestion openedQuestion = open(secret);
         currentUser.as(ActingUser.PROCESS, () -> submitReply(openedQuestion, sent));
     }

@@ -171,11 +171,14 @@ class FirmQuestionTable {
                 .update();
     }
 
+    record Due(UUID answer, UUID initiative) {}
+
     /** Returns the current answers to needs whose outcome is due and has not been requested yet. */
-    List<UUID> due(LocalDate today) {
+    List<Due> due(LocalDate today) {
         return jdbc.sql(
                         """
-                        SELECT a.id FROM business_answer a JOIN business_need n ON n.id = a.need JOIN initiative_view i ON i.id = n.initiative
+                        SELECT a.id AS answer, n.initiative
+                        FROM business_answer a JOIN business_need n ON n.id = a.need JOIN initiative_view i ON i.id = n.initiative
                         WHERE a.ask_on <= ? AND n.organisation IS NOT NULL AND i.status NOT IN ('ON_HOLD', 'CLOSED')
                           AND NOT EXISTS (SELECT 1 FROM business_answer later WHERE later.need = a.need AND later.at > a.at)
                           AND NOT EXISTS (SELECT 1 FROM business_outcome o WHERE o.answer = a.id)
@@ -183,7 +186,7 @@ class FirmQuestionTable {
                         ORDER BY a.ask_on, a.id
                         """)
                 .param(today)
-                .query(UUID.class)
+                .query(Rows.of(Due.class))
                 .list();
     }
 }

@@ -8,6 +8,7 @@ import org.hito.audit.AuditStream;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
+import org.hito.command.LocksInitiative;
 import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
@@ -33,6 +34,7 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.NO_CONTENT,
         notice = "business.asked.withdrawn")
 @Irreversible("confirm.disable-link")
+@LocksInitiative
 class WithdrawFirmQuestion
         implements ButtonCommand<WithdrawFirmQuestion.Reference, None>, SubjectLoader<WithdrawFirmQuestion.Reference> {
 

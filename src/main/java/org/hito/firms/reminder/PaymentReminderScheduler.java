@@ -1,12 +1,10 @@
 package org.hito.firms.reminder;
 
-import java.util.List;
-import org.hito.platform.ActingUser;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentUser;
+import org.hito.platform.scheduling.JobItem;
+import org.hito.platform.scheduling.JobItems;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.support.TransactionTemplate;
 
 /** Sends the payment reminders that are due. Runs hourly, which is enough for dates. */
 @Component
@@ -16,38 +14,29 @@ public class PaymentReminderScheduler {
     private final ReminderPolicy policy;
     private final RemindPayment remind;
     private final CommunityCalendar calendar;
-    private final CurrentUser currentUser;
-    private final TransactionTemplate transaction;
+    private final JobItems items;
 
     PaymentReminderScheduler(
             UnpaidChargeTable table,
             ReminderPolicy policy,
             RemindPayment remind,
             CommunityCalendar calendar,
-            CurrentUser currentUser,
-            TransactionTemplate transaction) {
+            JobItems items) {
         this.table = table;
         this.policy = policy;
         this.remind = remind;
         this.calendar = calendar;
-        this.currentUser = currentUser;
-        this.transaction = transaction;
+        this.items = items;
     }
 
-    /** Uses one transaction per charge, and checks its current state again. */
     @Scheduled(initialDelayString = "25m", fixedDelayString = "1h")
     public void remind() {
-        List<UnpaidCharge> due = table.expected(policy.first(calendar.today()), policy.last(calendar.today())).stream()
-                .filter(this::due)
-                .toList();
-        if (!due.isEmpty()) {
-            currentUser.as(ActingUser.PROCESS, () -> {
-                due.forEach(it -> transaction.executeWithoutResult(status -> table.locked(it.charge())
-                        .filter(this::due)
-                        .ifPresent(now -> remind.sendAutomatic(now.charge()))));
-                return due;
-            });
-        }
+        items.forEach(
+                "payment-reminders",
+                table.expected(policy.first(calendar.today()), policy.last(calendar.today())),
+                it -> new JobItem(it.charge(), it.initiative()),
+                this::due,
+                it -> table.locked(it.charge()).filter(this::due).ifPresent(now -> remind.sendAutomatic(now.charge())));
     }
 
     private boolean due(UnpaidCharge it) {

@@ -9,6 +9,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
+import org.hito.command.LocksInitiative;
 import org.hito.command.Redirect;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
@@ -23,6 +24,7 @@ import org.hito.firms.question.FirmQuestionSender;
 import org.hito.firms.question.FirmQuestionType;
 import org.hito.firms.question.FirmQuestions;
 import org.hito.firms.question.FirmReply;
+import org.hito.firms.service.Services;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
@@ -47,6 +49,7 @@ import org.springframework.transaction.annotation.Transactional;
         page = "/charges/{id}/reminders",
         operation = "reminder_remind",
         status = HttpStatus.CREATED)
+@LocksInitiative(Services.INITIATIVE_OF_DELIVERY)
 public class RemindPayment implements ButtonCommand<Charge, FirmQuestion>, SubjectLoader<Charge>, FirmQuestionType {
 
     private static final FormPrefill BY_ITSELF = new FormPrefill(null, Map.of(), Map.of("reached", "=true"));

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 record UnpaidCharge(
         UUID charge,
+        UUID initiative,
         LocalDate knownSince,
         LocalDate payBy,
         @Nullable LocalDate promised,

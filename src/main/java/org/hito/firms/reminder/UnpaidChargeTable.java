@@ -4,8 +4,10 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.firms.service.Services;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Rows;
+import org.hito.platform.lock.InitiativeLocks;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -18,7 +20,7 @@ class UnpaidChargeTable {
     private static final String SELECT =
             """
             SELECT * FROM (
-              SELECT d.id AS charge, (d.recorded_at AT TIME ZONE :zone)::date AS known_since, d.price_pay_by AS pay_by,
+              SELECT d.id AS charge, s.initiative, (d.recorded_at AT TIME ZONE :zone)::date AS known_since, d.price_pay_by AS pay_by,
                 (SELECT c.promised_for FROM service_charge_change c WHERE c.delivery = d.id AND c.kind = 'PROMISED'
                   ORDER BY c.number DESC LIMIT 1) AS promised,
                 (SELECT (max(greatest(q.asked_at, CASE WHEN q.contact IS NULL THEN q.closed_at END)) AT TIME ZONE :zone)::date
@@ -32,10 +34,12 @@ class UnpaidChargeTable {
 
     private final JdbcClient jdbc;
     private final CommunityCalendar calendar;
+    private final InitiativeLocks locks;
 
-    UnpaidChargeTable(JdbcClient jdbc, CommunityCalendar calendar) {
+    UnpaidChargeTable(JdbcClient jdbc, CommunityCalendar calendar, InitiativeLocks locks) {
         this.jdbc = jdbc;
         this.calendar = calendar;
+        this.locks = locks;
     }
 
     /** Returns the charges whose payment is expected between two dates. */
@@ -50,10 +54,7 @@ class UnpaidChargeTable {
 
     /** Locks the charge, so that two instances handle it one after the other. */
     Optional<UnpaidCharge> locked(UUID charge) {
-        jdbc.sql("SELECT id FROM service_delivery WHERE id = ? FOR NO KEY UPDATE")
-                .param(charge)
-                .query(UUID.class)
-                .optional();
+        locks.lockOwner(Services.INITIATIVE_OF_DELIVERY, charge);
         return statement(SELECT + " WHERE charge = :charge")
                 .param("charge", charge)
                 .query(ROW)

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.form.FieldError;
@@ -49,6 +50,7 @@ import tools.jackson.databind.node.ObjectNode;
         status = HttpStatus.CREATED,
         customPage = true)
 @CommandForm(title = "delivery.deliver", subjectField = "service")
+@LocksInitiative("SELECT initiative FROM cluster_service WHERE id = :id")
 public class DeliverService
         implements FormCommand<DeliverService.Scope, ServiceDelivery>, SubjectLoader<DeliverService.Scope> {
 

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.UUID;
 import org.hito.finance.receivable.ChargedServices;
+import org.hito.platform.lock.InitiativeLocks;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -12,9 +13,11 @@ import org.springframework.stereotype.Component;
 class DeliveryPrices implements ChargedServices {
 
     private final JdbcClient jdbc;
+    private final InitiativeLocks locks;
 
-    DeliveryPrices(JdbcClient jdbc) {
+    DeliveryPrices(JdbcClient jdbc, InitiativeLocks locks) {
         this.jdbc = jdbc;
+        this.locks = locks;
     }
 
     @Override
@@ -24,10 +27,7 @@ class DeliveryPrices implements ChargedServices {
 
     @Override
     public void lock(UUID delivery) {
-        jdbc.sql("SELECT id FROM service_delivery WHERE id = ? FOR NO KEY UPDATE")
-                .param(delivery)
-                .query(UUID.class)
-                .optional();
+        locks.lockOwner(Services.INITIATIVE_OF_DELIVERY, delivery);
     }
 
     @Override

@@ -2,6 +2,7 @@ package org.hito.firms.service;
 
 import java.util.List;
 import java.util.UUID;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.initiative.InitiativeList;
@@ -16,7 +17,12 @@ import org.springframework.stereotype.Component;
 
 /** Reads the services, deliveries and exception requests of the initiatives that the current user may see. */
 @Component
+@LocksInitiative("SELECT initiative FROM cluster_service WHERE id = :id")
 public class Services implements SubjectLoader<ClusterService> {
+
+    /** Selects the initiative of the delivery {@code :id}. */
+    public static final String INITIATIVE_OF_DELIVERY =
+            "SELECT s.initiative FROM service_delivery d JOIN cluster_service s ON s.id = d.service WHERE d.id = :id";
 
     private static final String SERVICE = "problem.service-not-found";
     private static final String DELIVERY = "problem.delivery-not-found";

@@ -22,8 +22,11 @@ import org.hito.identity.erasure.ErasableTermSelector.Verdict;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotFound;
 import org.hito.platform.StateConflict;
+import org.hito.platform.database.LongStatements;
+import org.hito.platform.lock.InitiativeLocks;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -136,6 +139,8 @@ public class Erasure {
     private final Clock clock;
     private final ApplicationEventPublisher events;
     private final RecordTypes types;
+    private final JdbcTemplate connection;
+    private final InitiativeLocks locks;
 
     Erasure(
             ObjectProvider<ErasablePeople> people,
@@ -149,7 +154,9 @@ public class Erasure {
             CommunityCalendar calendar,
             Clock clock,
             ApplicationEventPublisher events,
-            RecordTypes types) {
+            RecordTypes types,
+            JdbcTemplate connection,
+            InitiativeLocks locks) {
         this.people = people;
         this.termSelector = termSelector;
         this.personalDataFinder = personalDataFinder;
@@ -162,6 +169,8 @@ public class Erasure {
         this.clock = clock;
         this.events = events;
         this.types = types;
+        this.connection = connection;
+        this.locks = locks;
     }
 
     @Transactional(readOnly = true)
@@ -185,11 +194,16 @@ public class Erasure {
 
     @Transactional(propagation = Propagation.MANDATORY)
     public void erase(String kind, UUID id, ErasureReason erasureReason) {
+        LongStatements.allow(connection);
         PersonIdentifiers personIdentifiers = known(kind, id);
         requireNoHold(personIdentifiers);
         Verdict verdict = termSelector.of(personIdentifiers);
         String mark = ErasureTerms.MARK + calendar.today() + ": " + erasureReason.mark() + "]";
         ErasureTerms erased = erased(personIdentifiers, verdict, mark);
+        List<String> retained = List.copyOf(types.retainedEvents().keySet());
+        locks.lockAll(() -> values.find(erased, retained).stream()
+                .flatMap(it -> new AuditStream(it.stream()).initiative().stream())
+                .toList());
         AuditEntry entry = AuditEntry.of(AuditStream.SYSTEM, IdentityAuditEvents.DATA_ERASED)
                 .with(kind, id.toString())
                 .with("ground", erasureReason.name())
@@ -197,7 +211,7 @@ public class Erasure {
         AuditEntry account = ErasureAuditSummary.addTo(entry, verdict, personalDataFinder.of(erased), calendar);
         of(kind).forget(id, verdict.acts() > 0 ? null : mark);
         auditLog.record(account);
-        values.erase(erased, List.copyOf(types.retainedEvents().keySet()), why(kind, id, erasureReason));
+        values.erase(erased, retained, why(kind, id, erasureReason));
         if (!erased.none()) {
             jdbc.sql("SELECT keeping_erase(?, ?, ?)")
                     .params(

@@ -9,12 +9,12 @@ import org.hito.audit.AuditStream;
 import org.hito.document.DocumentView;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAuditEvents;
-import org.hito.initiative.InitiativeLocks;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
+import org.hito.platform.lock.InitiativeLocks;
 import org.springframework.stereotype.Component;
 
 /** Withdraws a file that was uploaded by mistake. Its content stays stored, so that the audit log can still be verified. */

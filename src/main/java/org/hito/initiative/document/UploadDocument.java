@@ -8,6 +8,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.StateConflict;
+import org.hito.platform.lock.InitiativeLocks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.io.ByteArrayResource;
@@ -26,16 +27,19 @@ public class UploadDocument {
     private final InitiativeAccess access;
     private final ObjectProvider<UploadGrant> uploadGrant;
     private final DocumentStore store;
+    private final InitiativeLocks locks;
 
     UploadDocument(
             Initiatives initiatives,
             InitiativeAccess access,
             ObjectProvider<UploadGrant> uploadGrant,
-            DocumentStore store) {
+            DocumentStore store,
+            InitiativeLocks locks) {
         this.initiatives = initiatives;
         this.access = access;
         this.uploadGrant = uploadGrant;
         this.store = store;
+        this.locks = locks;
     }
 
     /** For a file that is already in memory. */
@@ -57,6 +61,7 @@ public class UploadDocument {
      */
     @Transactional
     public DocumentView stream(UUID initiativeId, String fileName, InputStreamSource content, @Nullable String form) {
+        locks.lock(initiativeId);
         // Working group members have tasks in an initiative of which they see only their projects.
         boolean holdsTask = uploadGrant.stream().anyMatch(it -> it.mayUpload(initiativeId));
         Initiative initiative = holdsTask ? initiatives.get(initiativeId) : access.visible(initiativeId);

@@ -1,6 +1,7 @@
 package org.hito.modelling.migration;
 
 import java.util.UUID;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.identity.People;
@@ -21,6 +22,7 @@ public record MigrationSubject(UUID id, String name, InitiativeAccess.Sight sigh
 
     /** Loads it for everybody who sees at least its name. Its director and administrators may migrate it. */
     @Component
+    @LocksInitiative
     public static class Loader implements SubjectLoader<MigrationSubject> {
 
         private static final String NOT_FOUND = "problem.initiative-not-found";

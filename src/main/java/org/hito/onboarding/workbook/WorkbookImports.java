@@ -124,6 +124,7 @@ public class WorkbookImports {
     }
 
     private Run run(Upload upload, ImportProgress.Task progress) {
+
         Mapping mapping = upload.mapping();
         WorkbookReport report = importer.report(mapping);
         UUID scope = upload.scope();
@@ -133,8 +134,7 @@ public class WorkbookImports {
         }
         Set<UUID> organisationsBefore = importSideEffects.organisations();
         // The lock makes the second of two concurrent imports find the records of the first.
-        Initiative initiative =
-                scope == null ? importer.bringIn(mapping, data, report) : initiatives.change(scope, it -> it);
+        Initiative initiative = scope == null ? importer.bringIn(mapping, data, report) : initiatives.locked(scope);
         List<ImportItem> ofForm = scope == null ? importSideEffects.ofNewInitiative(initiative.id()) : List.of();
         LocalDate arrivedOn =
                 calendar.dayOf(importTable.of(initiative.id()).orElseThrow().broughtAt());

@@ -7,6 +7,7 @@ import org.hito.command.ApiView;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
+import org.hito.command.LocksInitiative;
 import org.hito.command.Redirect;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
@@ -24,6 +25,7 @@ import org.hito.platform.Permission;
         page = "/initiatives/{id}/agreement/signatures/{organisation}",
         operation = "agreement_sign")
 @Irreversible("confirm.sign-agreement")
+@LocksInitiative
 class SignWithAccount
         implements ButtonCommand<SignWithAccount.Member, SignWithAccount.Member>,
                 SubjectLoader<SignWithAccount.Member>,

@@ -64,7 +64,7 @@ public class WindUpInitiative {
     @Transactional(propagation = Propagation.MANDATORY)
     public void execute(UUID year, List<ItemOutcome> decided, String farewell) {
         UUID initiative = lifecycle.end(year).initiative();
-        rounds.lockSessionsAndRounds(initiative);
+
         decided.forEach(it -> outcomes.settle(initiative, it.things(), it.money(), it.how()));
         Instant now = clock.instant();
         initiatives.change(initiative, it -> {

@@ -9,6 +9,8 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.initiative.InitiativeClosed;
 import org.hito.initiative.Initiatives;
+import org.hito.platform.scheduling.JobItem;
+import org.hito.platform.scheduling.JobItems;
 import org.hito.workflow.engine.Processes;
 import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -31,32 +33,59 @@ public class ExpiringBackings {
     private final Initiatives initiatives;
     private final ExpiringBackingTable table;
     private final Processes processes;
+    private final JobItems items;
 
-    ExpiringBackings(Backings backings, Initiatives initiatives, ExpiringBackingTable table, Processes processes) {
+    ExpiringBackings(
+            Backings backings,
+            Initiatives initiatives,
+            ExpiringBackingTable table,
+            Processes processes,
+            JobItems items) {
         this.backings = backings;
         this.initiatives = initiatives;
         this.table = table;
         this.processes = processes;
+        this.items = items;
     }
 
     /**
      * Opens a task for each expiring backing that has none. Cancels the tasks of backings that have ended or whose name or
      * date changed. Another instance creates no duplicates.
      */
-    @Transactional
     @Scheduled(initialDelayString = "1h", fixedDelayString = "1h")
     public void openDueTasks() {
-        List<UUID> atWork = initiatives.atWork();
-        List<Backing> due = atWork.isEmpty()
-                ? List.of()
-                : backings.of(initiatives.all(atWork)).stream()
-                        .filter(backings::due)
-                        .toList();
+        items.forEach("backings", initiatives.atWork(), JobItem::ofInitiative, this::isOutdated, this::update);
+    }
+
+    private boolean isOutdated(UUID initiative) {
+        return !due(initiative).stream()
+                .map(Backing::id)
+                .collect(Collectors.toSet())
+                .equals(withTask(initiative));
+    }
+
+    private void update(UUID initiative) {
+        if (!initiatives.status(initiative).atWork()) {
+            return;
+        }
+        List<Backing> due = due(initiative);
         due.forEach(this::open);
-        Set<UUID> dueIds = due.stream().map(Backing::id).collect(Collectors.toSet());
-        table.all().stream()
-                .filter(it -> atWork.contains(it.initiative()) && !dueIds.contains(it.backing()))
-                .forEach(it -> cancelTask(it.backing()));
+        withTask(initiative).stream()
+                .filter(id -> due.stream().noneMatch(it -> it.id().equals(id)))
+                .forEach(this::cancelTask);
+    }
+
+    private List<Backing> due(UUID initiative) {
+        return backings.of(List.of(initiatives.get(initiative))).stream()
+                .filter(backings::due)
+                .toList();
+    }
+
+    private Set<UUID> withTask(UUID initiative) {
+        return table.all().stream()
+                .filter(it -> it.initiative().equals(initiative))
+                .map(ExpiringBackingTable.ExpiringBacking::backing)
+                .collect(Collectors.toSet());
     }
 
     /** Opens the task at once if a newly added backing already ends soon. */

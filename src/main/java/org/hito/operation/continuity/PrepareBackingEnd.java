@@ -8,6 +8,7 @@ import org.hito.command.EditField;
 import org.hito.command.InlineEdit;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.initiative.Initiative;
@@ -23,6 +24,7 @@ import org.hito.platform.Permission;
         page = "/initiatives/{id}/continuity/{backing}",
         operation = "continuity_prepare",
         customPage = true)
+@LocksInitiative
 public class PrepareBackingEnd
         implements InputCommand<PrepareBackingEnd.Subject, BackingPreparationRequest, Backing>,
                 SubjectLoader<PrepareBackingEnd.Subject>,

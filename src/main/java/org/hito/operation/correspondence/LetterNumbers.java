@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.form.FieldError;
 import org.hito.form.FormSchema;
-import org.hito.initiative.InitiativeLocks;
+import org.hito.platform.lock.InitiativeLocks;
 import org.hito.register.StoredRow;
 import org.hito.workflow.task.Answers;
 import org.springframework.context.MessageSource;

@@ -7,6 +7,7 @@ import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
+import org.hito.platform.lock.InitiativeLocks;
 import org.hito.workflow.task.TaskOperations;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
@@ -26,6 +27,7 @@ class FoundingBackfill {
     private final TaskOperations tasks;
     private final CurrentUser currentUser;
     private final TransactionTemplate transaction;
+    private final InitiativeLocks locks;
 
     FoundingBackfill(
             Initiatives initiatives,
@@ -33,13 +35,15 @@ class FoundingBackfill {
             OpenFoundings open,
             TaskOperations tasks,
             CurrentUser currentUser,
-            TransactionTemplate transaction) {
+            TransactionTemplate transaction,
+            InitiativeLocks locks) {
         this.initiatives = initiatives;
         this.foundings = foundings;
         this.open = open;
         this.tasks = tasks;
         this.currentUser = currentUser;
         this.transaction = transaction;
+        this.locks = locks;
     }
 
     @EventListener
@@ -61,6 +65,7 @@ class FoundingBackfill {
     }
 
     private void begin(UUID initiative) {
+        locks.lock(initiative);
         open.execute(initiative);
         if (initiatives.status(initiative) == InitiativeStatus.ON_HOLD) {
             tasks.hold(initiative, true);

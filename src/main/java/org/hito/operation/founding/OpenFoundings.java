@@ -15,6 +15,7 @@ import org.hito.initiative.InitiativeFormalised;
 import org.hito.initiative.InitiativeImportCorrected;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
+import org.hito.platform.lock.InitiativeLocks;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.task.TaskOperations;
 import org.springframework.context.event.EventListener;
@@ -37,6 +38,7 @@ class OpenFoundings {
     private final Processes processes;
     private final AuditLog auditLog;
     private final Clock clock;
+    private final InitiativeLocks locks;
 
     OpenFoundings(
             Foundings foundings,
@@ -45,7 +47,8 @@ class OpenFoundings {
             TaskOperations tasks,
             Processes processes,
             AuditLog auditLog,
-            Clock clock) {
+            Clock clock,
+            InitiativeLocks locks) {
         this.foundings = foundings;
         this.progress = progress;
         this.initiatives = initiatives;
@@ -53,6 +56,7 @@ class OpenFoundings {
         this.processes = processes;
         this.auditLog = auditLog;
         this.clock = clock;
+        this.locks = locks;
     }
 
     @EventListener
@@ -74,6 +78,7 @@ class OpenFoundings {
 
     /** Reopens a founding, to complete it or to appoint a new director. */
     void reopen(Founding founding) {
+        locks.lock(founding.initiative());
         String key = founding.id().toString();
         if (foundings.reopen(founding.id(), clock.instant())
                 && !tasks.isOpen(key, FoundingModel.TASKS)

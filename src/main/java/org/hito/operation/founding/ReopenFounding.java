@@ -5,6 +5,7 @@ import java.util.UUID;
 import org.hito.command.ApiView;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
+import org.hito.command.LocksInitiative;
 import org.hito.command.Redirect;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
@@ -26,6 +27,7 @@ import org.hito.workflow.task.TaskOperations;
         page = "/initiatives/{id}/founding/{thing}",
         operation = "founding_takeUp",
         may = "take-up")
+@LocksInitiative
 class ReopenFounding
         implements ButtonCommand<ReopenFounding.Subject, ReopenFounding.Subject>,
                 SubjectLoader<ReopenFounding.Subject>,

@@ -2,6 +2,7 @@ package org.hito.operation.goal;
 
 import java.util.List;
 import java.util.UUID;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.initiative.TeamAccess;
@@ -15,6 +16,7 @@ import org.springframework.stereotype.Component;
 
 /** Finds a plan action, a project or an indicator by its id, and applies its read rule. */
 @Component
+@LocksInitiative("SELECT initiative FROM " + GoalSubjects.ALL + " it WHERE id = :id")
 public class GoalSubjects implements SubjectLoader<GoalSubject> {
 
     static final String ALL =
@@ -76,15 +78,6 @@ public class GoalSubjects implements SubjectLoader<GoalSubject> {
     @Override
     public GoalSubject find(Target target) {
         return get(target.text("id"));
-    }
-
-    @Override
-    public GoalSubject lock(Target target) {
-        jdbc.sql("SELECT pg_advisory_xact_lock(hashtext(?))")
-                .param("operation.goal-links " + target.id(NOT_FOUND))
-                .query()
-                .singleRow();
-        return find(target);
     }
 
     @Override

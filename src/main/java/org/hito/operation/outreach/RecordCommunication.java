@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.command.CommandRoute;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.initiative.Initiative;
@@ -35,6 +36,7 @@ import tools.jackson.databind.node.ObjectNode;
         notice = "outreach.recorded",
         back = "/initiatives/{id}/communications")
 @CommandForm(title = "outreach.record", lead = "outreach.record.lead")
+@LocksInitiative
 public class RecordCommunication extends AddRecord<Initiative, Communication> implements SubjectLoader<Initiative> {
 
     private final Communications communications;

@@ -2,6 +2,7 @@ package org.hito.operation.representation;
 
 import java.util.List;
 import java.util.UUID;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.initiative.InitiativeAccess;
@@ -19,6 +20,7 @@ import org.springframework.stereotype.Component;
  */
 @Component
 @Order(3)
+@LocksInitiative("SELECT initiative FROM operation_representation WHERE id = :id")
 public class ReadRepresentations implements OpenItemsAtClosure, SubjectLoader<Representation> {
 
     private final InitiativeAccess access;

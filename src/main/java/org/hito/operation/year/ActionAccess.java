@@ -2,6 +2,7 @@ package org.hito.operation.year;
 
 import java.util.List;
 import java.util.UUID;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.identity.People;
@@ -19,6 +20,7 @@ import org.springframework.stereotype.Component;
 
 /** Loads an action of an initiative's annual plan for a command, and decides who may report its progress. */
 @Component
+@LocksInitiative
 public class ActionAccess implements SubjectLoader<PlannedAction> {
 
     private final VisibleYears years;

@@ -93,7 +93,7 @@ public class ImportedPlans {
         OperatingYear open = operatingYearRepository.open(initiative).stream()
                 .min(Comparator.comparing((OperatingYear it) -> it.number() != plan.year())
                         .thenComparingInt(OperatingYear::number))
-                .map(it -> operatingYearRepository.change(it.id(), same -> same))
+                .map(it -> operatingYearRepository.lock(it.id()))
                 .orElseThrow();
         boolean running = isBlank(open)
                 && plan.year() >= Math.min(open.number(), calendar.today().getYear());

@@ -12,6 +12,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotFound;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
+import org.hito.platform.lock.InitiativeLocks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -27,10 +28,12 @@ public class OperatingYearRepository {
 
     private final JdbcClient jdbc;
     private final CommunityCalendar calendar;
+    private final InitiativeLocks locks;
 
-    OperatingYearRepository(JdbcClient jdbc, CommunityCalendar calendar) {
+    OperatingYearRepository(JdbcClient jdbc, CommunityCalendar calendar, InitiativeLocks locks) {
         this.jdbc = jdbc;
         this.calendar = calendar;
+        this.locks = locks;
     }
 
     public OperatingYear get(UUID id) {
@@ -129,7 +132,8 @@ public class OperatingYearRepository {
     /** Keeps out other changes of the year and its plan until the transaction ends. */
     @Transactional(propagation = Propagation.MANDATORY)
     OperatingYear lock(UUID id) {
-        return jdbc.sql(SELECT + "WHERE id = ? FOR UPDATE").param(id).query(ROW).single();
+        locks.lockOwner("SELECT initiative FROM operation_year WHERE id = :id", id);
+        return get(id);
     }
 
     /** Locks the year, changes it and stores it. */

@@ -76,7 +76,7 @@ class PlanImportReversal implements ImportReversal {
     public Map<UUID, KeptReason> reverse(List<ImportItem> items, String grounds) {
         Map<UUID, KeptReason> kept = new HashMap<>();
         for (ImportItem item : items) {
-            OperatingYear operatingYear = operatingYearRepository.change(item.record(), same -> same);
+            OperatingYear operatingYear = operatingYearRepository.lock(item.record());
             List<YearAction> plan = actions.of(operatingYear.id());
             String replaced = item.replaced();
             if (operatingYear.reported() > 0

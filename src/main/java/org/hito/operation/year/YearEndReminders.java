@@ -22,24 +22,19 @@ import org.hito.operation.OperationAuditEvents;
 import org.hito.operation.plan.ActionsContinued;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
-import org.hito.platform.ActingUser;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentUser;
+import org.hito.platform.scheduling.JobItem;
+import org.hito.platform.scheduling.JobItems;
 import org.hito.workflow.task.InAppNotifications;
 import org.hito.workflow.teamwork.DirectorTodos;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
-import org.springframework.transaction.support.TransactionTemplate;
 
 /** Reminds the director in November to plan ahead, and asks what the old year leaves for a plan that was made before it ended. */
 @Component
 class YearEndReminders {
-
-    private static final Logger LOG = LoggerFactory.getLogger(YearEndReminders.class);
 
     private final OperatingYearRepository years;
     private final YearActions actions;
@@ -52,8 +47,7 @@ class YearEndReminders {
     private final History history;
     private final AuditLog auditLog;
     private final CommunityCalendar calendar;
-    private final CurrentUser currentUser;
-    private final TransactionTemplate transaction;
+    private final JobItems items;
 
     YearEndReminders(
             OperatingYearRepository years,
@@ -67,8 +61,7 @@ class YearEndReminders {
             History history,
             AuditLog auditLog,
             CommunityCalendar calendar,
-            CurrentUser currentUser,
-            TransactionTemplate transaction) {
+            JobItems items) {
         this.years = years;
         this.actions = actions;
         this.read = read;
@@ -80,28 +73,24 @@ class YearEndReminders {
         this.history = history;
         this.auditLog = auditLog;
         this.calendar = calendar;
-        this.currentUser = currentUser;
-        this.transaction = transaction;
+        this.items = items;
     }
 
     @Scheduled(initialDelayString = "10m", fixedDelayString = "1h")
     public void remind() {
         LocalDate today = calendar.today();
-        for (OperatingYear year : years.openIn(today.getYear())) {
-            try {
-                currentUser.as(ActingUser.PROCESS, () -> transaction.execute(status -> remind(year, today)));
-            } catch (RuntimeException failure) {
-                LOG.error("The reminders of the year {} failed", year.id(), failure);
-            }
-        }
+        items.forEach(
+                "year-end",
+                years.openIn(today.getYear()),
+                it -> new JobItem(it.id(), it.initiative()),
+                it -> remind(years.get(it.id()), today));
     }
 
-    private OperatingYear remind(OperatingYear year, LocalDate today) {
-        if (initiatives.status(year.initiative()).atWork()) {
+    private void remind(OperatingYear year, LocalDate today) {
+        if (year.open() && initiatives.status(year.initiative()).atWork()) {
             remindToPlan(year, today);
             askAboutUnfinished(year);
         }
-        return year;
     }
 
     private void remindToPlan(OperatingYear year, LocalDate today) {
@@ -109,7 +98,7 @@ class YearEndReminders {
                 || !planNextYear.isPossible(year.initiative()).isGranted()) {
             return;
         }
-        years.lock(year.id());
+
         String next = String.valueOf(year.number() + 1);
         if (history.of(
                         ChangeLog.ofInitiative(year.initiative(), OperationAuditEvents.PLANNING_REMINDED)

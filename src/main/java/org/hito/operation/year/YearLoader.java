@@ -1,5 +1,6 @@
 package org.hito.operation.year;
 
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.springframework.context.MessageSource;
@@ -8,6 +9,7 @@ import org.springframework.stereotype.Component;
 
 /** Loads an operating year for a command, by its initiative and number. */
 @Component
+@LocksInitiative
 class YearLoader implements SubjectLoader<OperatingYear> {
 
     private final VisibleYears years;
@@ -23,11 +25,6 @@ class YearLoader implements SubjectLoader<OperatingYear> {
     @Override
     public OperatingYear find(Target target) {
         return years.of(target.id("problem.initiative-not-found"), target.number("year", "problem.year-not-found"));
-    }
-
-    @Override
-    public OperatingYear lock(Target target) {
-        return repository.lock(find(target).id());
     }
 
     @Override

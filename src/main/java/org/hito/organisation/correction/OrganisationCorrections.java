@@ -16,6 +16,7 @@ import org.hito.organisation.enrolment.DropEnrolment;
 import org.hito.organisation.merge.ParticipantRemoval;
 import org.hito.organisation.register.ChangeOrganisation;
 import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.OrganisationLocks;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
@@ -52,6 +53,7 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
     private final TaskForms forms;
     private final AuditLog auditLog;
     private final ObjectProvider<AnnulledOrganisationReferences> annulledUses;
+    private final OrganisationLocks organisationLocks;
 
     OrganisationCorrections(
             Organisations organisations,
@@ -63,7 +65,8 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
             Annulments annulments,
             TaskForms forms,
             AuditLog auditLog,
-            ObjectProvider<AnnulledOrganisationReferences> annulledUses) {
+            ObjectProvider<AnnulledOrganisationReferences> annulledUses,
+            OrganisationLocks organisationLocks) {
         this.organisations = organisations;
         this.rows = rows;
         this.dependents = dependents;
@@ -74,6 +77,7 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
         this.forms = forms;
         this.auditLog = auditLog;
         this.annulledUses = annulledUses;
+        this.organisationLocks = organisationLocks;
     }
 
     @Override
@@ -95,6 +99,7 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
     public Entry lock(UUID id) {
         organisations.lock();
         rows.lock(id);
+        organisationLocks.lockInitiatives(id);
         return find(id);
     }
 

@@ -12,6 +12,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationCorrected;
+import org.hito.organisation.register.OrganisationLocks;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.ParticipantsNamed;
 import org.hito.platform.CurrentUser;
@@ -40,6 +41,7 @@ class Admission {
     private final EligibilityRules eligibility;
     private final CurrentUser currentUser;
     private final Clock clock;
+    private final OrganisationLocks organisationLocks;
 
     Admission(
             EnrolmentTable enrolments,
@@ -49,7 +51,8 @@ class Admission {
             Initiatives initiatives,
             EligibilityRules eligibility,
             CurrentUser currentUser,
-            Clock clock) {
+            Clock clock,
+            OrganisationLocks organisationLocks) {
         this.enrolments = enrolments;
         this.table = table;
         this.auditLog = auditLog;
@@ -58,6 +61,7 @@ class Admission {
         this.eligibility = eligibility;
         this.currentUser = currentUser;
         this.clock = clock;
+        this.organisationLocks = organisationLocks;
     }
 
     @EventListener
@@ -73,6 +77,7 @@ class Admission {
     @Order(ListenerOrder.ADMIT_FIRMS)
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(OrganisationCorrected event) {
+        organisationLocks.lockInitiatives(event.organisation());
         for (Enrolment it : table.waiting(event.organisation())) {
             Map<UUID, @Nullable ChainLink> link = new HashMap<>();
             link.put(it.organisation(), it.chainLink());

@@ -8,11 +8,11 @@ import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.InitiativeLocks;
 import org.hito.initiative.TeamRole;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.Permission;
+import org.hito.platform.lock.InitiativeLocks;
 import org.hito.workflow.task.InAppNotifications;
 import org.jspecify.annotations.Nullable;
 

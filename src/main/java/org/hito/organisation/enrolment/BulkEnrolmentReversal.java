@@ -19,6 +19,7 @@ import org.hito.organisation.OrganisationAuditEvents;
 import org.hito.organisation.register.ChainLink;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Rows;
+import org.hito.platform.lock.InitiativeLocks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -35,6 +36,7 @@ class BulkEnrolmentReversal implements ImportReversal {
     private final TeamAccess team;
     private final CurrentUser currentUser;
     private final AuditLog auditLog;
+    private final InitiativeLocks locks;
 
     BulkEnrolmentReversal(
             JdbcClient jdbc,
@@ -44,7 +46,8 @@ class BulkEnrolmentReversal implements ImportReversal {
             ParticipantUses uses,
             TeamAccess team,
             CurrentUser currentUser,
-            AuditLog auditLog) {
+            AuditLog auditLog,
+            InitiativeLocks locks) {
         this.jdbc = jdbc;
         this.enrolments = enrolments;
         this.drop = drop;
@@ -53,6 +56,7 @@ class BulkEnrolmentReversal implements ImportReversal {
         this.team = team;
         this.currentUser = currentUser;
         this.auditLog = auditLog;
+        this.locks = locks;
     }
 
     @Override
@@ -137,11 +141,15 @@ class BulkEnrolmentReversal implements ImportReversal {
     }
 
     private List<ImportedParticipant> actors(Set<UUID> ids) {
+        locks.lockAll(() -> jdbc.sql("SELECT DISTINCT initiative FROM actor WHERE id = ANY (?)")
+                .param(ids.toArray(UUID[]::new))
+                .query((row, n) -> row.getObject(1, UUID.class))
+                .list());
         return jdbc.sql(
                         """
                         SELECT id, initiative, organisation, name, chain_link,
                           greatest(row_since, 'epoch') AS since
-                        FROM actor WHERE id = ANY (?) ORDER BY id FOR UPDATE
+                        FROM actor WHERE id = ANY (?) ORDER BY id
                         """)
                 .param(ids.toArray(UUID[]::new))
                 .query(Rows.of(ImportedParticipant.class))

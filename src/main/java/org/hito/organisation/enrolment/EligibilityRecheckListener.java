@@ -3,6 +3,7 @@ package org.hito.organisation.enrolment;
 import java.util.List;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationCorrected;
+import org.hito.organisation.register.OrganisationLocks;
 import org.hito.organisation.register.Organisations;
 import org.hito.workflow.engine.Decisions;
 import org.springframework.context.event.EventListener;
@@ -21,21 +22,25 @@ class EligibilityRecheckListener {
     private final EnrolmentAuditWriter auditLog;
     private final Organisations organisations;
     private final EligibilityRules eligibility;
+    private final OrganisationLocks organisationLocks;
 
     EligibilityRecheckListener(
             AdmissionTable table,
             EnrolmentAuditWriter auditLog,
             Organisations organisations,
-            EligibilityRules eligibility) {
+            EligibilityRules eligibility,
+            OrganisationLocks organisationLocks) {
         this.table = table;
         this.auditLog = auditLog;
         this.organisations = organisations;
         this.eligibility = eligibility;
+        this.organisationLocks = organisationLocks;
     }
 
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(OrganisationCorrected event) {
+        organisationLocks.lockInitiatives(event.organisation());
         List<Enrolment> ended = table.rejectedProposals(event.organisation());
         List<Enrolment> participating = table.participating(event.organisation());
         if (ended.isEmpty() && participating.isEmpty()) {

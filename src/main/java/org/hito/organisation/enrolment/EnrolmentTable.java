@@ -12,6 +12,7 @@ import org.hito.organisation.register.ChainLink;
 import org.hito.platform.NotFound;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
+import org.hito.platform.lock.InitiativeLocks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -19,6 +20,8 @@ import org.springframework.stereotype.Component;
 /** SQL access to enrolments. */
 @Component
 class EnrolmentTable {
+
+    static final String INITIATIVE = "SELECT initiative FROM enrolment WHERE id = :id";
 
     static final Rows<Enrolment> ROW = Rows.of(Enrolment.class);
 
@@ -40,9 +43,11 @@ class EnrolmentTable {
     }
 
     private final JdbcClient jdbc;
+    private final InitiativeLocks locks;
 
-    EnrolmentTable(JdbcClient jdbc) {
+    EnrolmentTable(JdbcClient jdbc, InitiativeLocks locks) {
         this.jdbc = jdbc;
+        this.locks = locks;
     }
 
     /** Locks the firm while its initiatives are counted or one is added. */
@@ -54,10 +59,7 @@ class EnrolmentTable {
     }
 
     Enrolment lock(UUID id) {
-        jdbc.sql("SELECT id FROM enrolment WHERE id = ? FOR UPDATE")
-                .param(id)
-                .query(UUID.class)
-                .optional();
+        locks.lockOwner(INITIATIVE, id);
         return get(id);
     }
 

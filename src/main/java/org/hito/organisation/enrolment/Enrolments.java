@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.identity.People;
@@ -21,6 +22,7 @@ import org.springframework.stereotype.Component;
 
 /** Reads enrolments, for anyone who sees their initiative. Its director and professional propose firms. */
 @Component
+@LocksInitiative(EnrolmentTable.INITIATIVE)
 public class Enrolments implements SubjectLoader<Enrolment> {
 
     private final EnrolmentTable table;

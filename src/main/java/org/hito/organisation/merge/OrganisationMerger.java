@@ -10,6 +10,7 @@ import org.hito.audit.AuditStream;
 import org.hito.organisation.OrganisationAuditEvents;
 import org.hito.organisation.enrolment.MergeEnrolments;
 import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.OrganisationLocks;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.BadInput;
 import org.hito.platform.StateConflict;
@@ -26,12 +27,19 @@ public class OrganisationMerger {
     private final MergeTable table;
     private final MergeEnrolments enrolments;
     private final AuditLog auditLog;
+    private final OrganisationLocks organisationLocks;
 
-    OrganisationMerger(Organisations organisations, MergeTable table, MergeEnrolments enrolments, AuditLog auditLog) {
+    OrganisationMerger(
+            Organisations organisations,
+            MergeTable table,
+            MergeEnrolments enrolments,
+            AuditLog auditLog,
+            OrganisationLocks organisationLocks) {
         this.organisations = organisations;
         this.table = table;
         this.enrolments = enrolments;
         this.auditLog = auditLog;
+        this.organisationLocks = organisationLocks;
     }
 
     /**
@@ -45,6 +53,7 @@ public class OrganisationMerger {
             throw new BadInput("problem.merge-itself");
         }
         table.lock(survivorId, mergedId);
+        organisationLocks.lockInitiatives(survivorId, mergedId);
         Organisation survivor = living(survivorId);
         Organisation merged = living(mergedId);
         Organisation after = MergeField.merged(survivor, merged, taken);

@@ -1,6 +1,7 @@
 package org.hito.organisation.register;
 
 import java.util.UUID;
+import org.hito.platform.lock.InitiativeLocks;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -9,9 +10,11 @@ import org.springframework.stereotype.Component;
 public class OrganisationLocks {
 
     private final JdbcClient jdbc;
+    private final InitiativeLocks locks;
 
-    OrganisationLocks(JdbcClient jdbc) {
+    OrganisationLocks(JdbcClient jdbc, InitiativeLocks locks) {
         this.jdbc = jdbc;
+        this.locks = locks;
     }
 
     /** Returns false if the organisation does not exist or was merged into another. */
@@ -21,5 +24,17 @@ public class OrganisationLocks {
                 .query(UUID.class)
                 .optional()
                 .isPresent();
+    }
+
+    /** Locks every initiative in which one of the organisations takes part, has taken part or was proposed. */
+    public void lockInitiatives(UUID... organisations) {
+        locks.lockAll(() -> jdbc.sql(
+                        """
+                        SELECT initiative FROM actor WHERE organisation = ANY (:ids)
+                        UNION SELECT initiative FROM enrolment WHERE organisation = ANY (:ids)
+                        """)
+                .param("ids", organisations)
+                .query((row, n) -> row.getObject(1, UUID.class))
+                .list());
     }
 }

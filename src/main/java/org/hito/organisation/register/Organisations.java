@@ -68,6 +68,7 @@ public class Organisations implements SubjectLoader<Organisation> {
     private final AuditLog auditLog;
     private final Clock clock;
     private final AsOfReader asOfReader;
+    private final OrganisationLocks organisationLocks;
 
     Organisations(
             OrganisationTable table,
@@ -79,7 +80,8 @@ public class Organisations implements SubjectLoader<Organisation> {
             People people,
             AuditLog auditLog,
             Clock clock,
-            AsOfReader asOfReader) {
+            AsOfReader asOfReader,
+            OrganisationLocks organisationLocks) {
         this.table = table;
         this.list = list;
         this.formerNames = formerNames;
@@ -90,6 +92,7 @@ public class Organisations implements SubjectLoader<Organisation> {
         this.auditLog = auditLog;
         this.clock = clock;
         this.asOfReader = asOfReader;
+        this.organisationLocks = organisationLocks;
     }
 
     /** Whether the current user may change the register. */
@@ -308,6 +311,7 @@ public class Organisations implements SubjectLoader<Organisation> {
     private void store(Organisation before, Organisation after) {
         table.change(after);
         if (!before.name().equals(after.name())) {
+            organisationLocks.lockInitiatives(after.id());
             formerNames.renamed(before, after).forEach(it -> renamed(it, before.name(), after));
         }
     }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.platform.Rows;
+import org.hito.platform.lock.InitiativeLocks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -18,17 +19,16 @@ class ParticipantTable {
     private static final Rows<Commitment> COMMITMENT = Rows.of(Commitment.class);
 
     private final JdbcClient jdbc;
+    private final InitiativeLocks locks;
 
-    ParticipantTable(JdbcClient jdbc) {
+    ParticipantTable(JdbcClient jdbc, InitiativeLocks locks) {
         this.jdbc = jdbc;
+        this.locks = locks;
     }
 
     /** Serialises changes to one initiative's register. */
     void lock(UUID initiative) {
-        jdbc.sql("SELECT pg_advisory_xact_lock(hashtextextended('actor:' || ?, 0))::text")
-                .param(initiative.toString())
-                .query(String.class)
-                .optional();
+        locks.lock(initiative);
     }
 
     List<ClusterParticipant> actors(UUID initiative) {

@@ -10,6 +10,10 @@ import javax.sql.DataSource;
 import org.hito.platform.scheduling.Scheduling;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
@@ -41,6 +45,12 @@ public class DatabaseMonitor {
     /** Whether an outage is known. Does not contact the database. */
     public boolean isDown() {
         return source.isDown();
+    }
+
+    @EventListener(ApplicationReadyEvent.class)
+    @Order(Ordered.LOWEST_PRECEDENCE)
+    void started() {
+        source.markStarted();
     }
 
     long outages() {

@@ -19,6 +19,7 @@ final class FailFastDataSource extends DelegatingDataSource {
 
     private final HikariDataSource pool;
     private volatile boolean down;
+    private volatile boolean starting = true;
 
     FailFastDataSource(HikariDataSource pool) {
         super(pool);
@@ -34,7 +35,13 @@ final class FailFastDataSource extends DelegatingDataSource {
         if (down) {
             throw new SQLTransientConnectionException(DOWN, CONNECTION_FAILURE);
         }
-        return pool.getConnection();
+        Connection connection = pool.getConnection();
+        return starting || LongStatements.areAllowed() ? LongStatements.extend(connection) : connection;
+    }
+
+    /** Migrations and data upgrades have ended. */
+    void markStarted() {
+        starting = false;
     }
 
     HikariDataSource pool() {

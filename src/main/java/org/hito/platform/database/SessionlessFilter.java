@@ -2,6 +2,7 @@ package org.hito.platform.database;
 
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.FilterChain;
+import jakarta.servlet.RequestDispatcher;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
@@ -18,7 +19,7 @@ import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
  * Hides the session cookie from responses that must work without the database, where sessions are stored. These are the health
- * checks, and the static files and error page during an outage. Spring MVC would otherwise load the session for each of them.
+ * checks, the page of a server error, and the static files and other error pages during an outage. Spring MVC would otherwise load the session for each of them.
  */
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE + 20) // before Spring Session's filter
@@ -41,7 +42,12 @@ class SessionlessFilter extends OncePerRequestFilter {
     protected boolean shouldNotFilter(HttpServletRequest request) {
         String path = RequestPaths.of(request);
         boolean errorPage = request.getDispatcherType() == DispatcherType.ERROR;
-        return !path.startsWith("/actuator/") && !(database.isDown() && (errorPage || path.startsWith("/assets/")));
+        boolean serverError = errorPage
+                && request.getAttribute(RequestDispatcher.ERROR_STATUS_CODE) instanceof Integer status
+                && status >= 500;
+        return !path.startsWith("/actuator/")
+                && !serverError
+                && !(database.isDown() && (errorPage || path.startsWith("/assets/")));
     }
 
     @Override

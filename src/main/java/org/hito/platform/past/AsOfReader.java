@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.hito.platform.AsOfTime;
 import org.hito.platform.NotFound;
+import org.hito.platform.lock.HeavyReads;
 import org.hito.platform.web.DateFormatter;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -30,12 +31,14 @@ public class AsOfReader {
     private final ObjectProvider<AnnulledRecords> annulled;
     private final TransactionTemplate reading;
     private final TransactionTemplate aside;
+    private final HeavyReads queue;
 
     AsOfReader(
             JdbcClient jdbc,
             DateFormatter dateFormatter,
             PlatformTransactionManager transactions,
-            ObjectProvider<AnnulledRecords> annulled) {
+            ObjectProvider<AnnulledRecords> annulled,
+            HeavyReads queue) {
         this.annulled = annulled;
         this.jdbc = jdbc;
         this.dateFormatter = dateFormatter;
@@ -45,9 +48,15 @@ public class AsOfReader {
         aside = new TransactionTemplate(transactions);
         aside.setReadOnly(true);
         aside.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+        this.queue = queue;
     }
 
+    /** It waits for its turn among the heavy reads, because {@link #now} needs a second connection. */
     public void read(Instant at, Runnable work) {
+        queue.run(() -> readAdmitted(at, work));
+    }
+
+    private void readAdmitted(Instant at, Runnable work) {
         reading.executeWithoutResult(status -> {
             jdbc.sql(
                             """

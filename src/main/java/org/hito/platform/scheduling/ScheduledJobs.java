@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import org.hito.platform.database.LongStatements;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,7 +68,11 @@ final class ScheduledJobs extends ScheduledAnnotationBeanPostProcessor {
                 return;
             }
             try {
-                work.run();
+                if (Scheduling.FREQUENT.equals(scheduler)) {
+                    work.run();
+                } else {
+                    LongStatements.during(work);
+                }
             } catch (RuntimeException e) {
                 if (Thread.interrupted()) {
                     LOG.info("Scheduled job {} was interrupted and runs again after the next start", name);

@@ -37,6 +37,9 @@ public class PageLayout {
     /** The request attribute with the requested as-of time, on a page that can only show current data. */
     public static final String NOT_SHOWN = PageLayout.class.getName() + ".not-shown";
 
+    /** The request attribute of a server error's page, which must not depend on the database. */
+    static final String FAILED = PageLayout.class.getName() + ".failed";
+
     private final HttpServletRequest request;
     private final SingletonSupplier<Optional<LayoutUserProvider>> people;
     private final SingletonSupplier<Optional<OpenTaskCounter>> taskCounter;
@@ -88,8 +91,14 @@ public class PageLayout {
         return community.colour().map(it -> it.hex().substring(1)).orElse(null);
     }
 
+    public boolean isFailed() {
+        return request.getAttribute(FAILED) != null;
+    }
+
     public LayoutUserProvider.@Nullable Person getPerson() {
-        return people.obtain().flatMap(LayoutUserProvider::current).orElse(null);
+        return isFailed()
+                ? null
+                : people.obtain().flatMap(LayoutUserProvider::current).orElse(null);
     }
 
     public int getInboxCount() {

@@ -1,6 +1,7 @@
 package org.hito.platform.web;
 
 import java.util.Map;
+import org.hito.platform.Busy;
 import org.hito.platform.NotSignedIn;
 import org.hito.platform.ProblemException;
 import org.hito.platform.TooManyRequests;
@@ -29,6 +30,8 @@ record Problem(
         HttpHeaders headers = new HttpHeaders();
         if (exception instanceof TooManyRequests tooManyRequests) {
             headers.set(HttpHeaders.RETRY_AFTER, String.valueOf(tooManyRequests.retryAfter()));
+        } else if (exception instanceof Busy) {
+            headers.set(HttpHeaders.RETRY_AFTER, String.valueOf(Busy.RETRY_AFTER_SECONDS));
         } else if (exception instanceof NotSignedIn notSignedIn) {
             headers.set(HttpHeaders.WWW_AUTHENTICATE, notSignedIn.challenge());
         }

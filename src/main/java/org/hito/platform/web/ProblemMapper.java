@@ -2,6 +2,8 @@ package org.hito.platform.web;
 
 import java.sql.SQLException;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.apache.tomcat.util.http.InvalidParameterException;
 import org.hito.platform.ProblemException;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,8 @@ final class ProblemMapper {
     /** SQL states of class 22 indicate a value that the database cannot store, such as a NUL character in a text. */
     private static final String DATA_EXCEPTION = "22";
 
+    private static final String DEADLOCK = "40P01";
+
     private static final HttpHeaders RETRY_SOON = new HttpHeaders();
 
     static {
@@ -42,6 +46,9 @@ final class ProblemMapper {
     private ProblemMapper() {}
 
     static Problem of(Throwable failure) {
+        if (isDeadlock(failure)) {
+            return ofStatus(503);
+        }
         for (Throwable it = failure; it != null; it = it.getCause()) {
             Problem problem = known(it);
             if (problem != null) {
@@ -49,6 +56,12 @@ final class ProblemMapper {
             }
         }
         return Problem.of("unexpected", 500);
+    }
+
+    /** A deadlock is a defect, and not a conflict that the user has caused. As a server error, it is logged. */
+    private static boolean isDeadlock(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(it -> it instanceof SQLException sql && DEADLOCK.equals(sql.getSQLState()));
     }
 
     /** Maps a plain HTTP status to a problem, for errors that the container raises. */

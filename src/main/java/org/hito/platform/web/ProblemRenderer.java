@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import org.hito.platform.Busy;
 import org.hito.platform.CurrentUser;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -113,6 +114,9 @@ public class ProblemRenderer {
             response.getOutputStream().write(json.writeValueAsBytes(body));
             return null;
         }
+        if (problem.status().is5xxServerError()) {
+            request.setAttribute(PageLayout.FAILED, true);
+        }
         ModelAndView page = new ModelAndView("error", body);
         UnsentFormPage unsent =
                 request.getAttribute(KEPT) instanceof StoredProblem stored ? stored.unsent : unsent(problem, request);
@@ -149,7 +153,9 @@ public class ProblemRenderer {
             // Camunda's clients show this member.
             body.put("message", body.get("detail"));
         }
-        if (problem.status().is5xxServerError()) {
+        if (failure instanceof Busy) {
+            LOG.warn("{} {} waited too long for its turn", request.getMethod(), RequestPaths.of(request));
+        } else if (problem.status().is5xxServerError()) {
             String reference = UUID.randomUUID().toString().substring(0, 8);
             LOG.error("Failure {} at {} {}", reference, request.getMethod(), RequestPaths.of(request), failure);
             body.put("reference", reference);

@@ -58,7 +58,7 @@ public class GateDecisions {
                 .isPresent();
     }
 
-    /** Stores a decision. The caller must have locked the project's row. */
+    /** Stores a decision. The caller has the initiative's lock. */
     public void store(UUID project, GateDecision decision, GateBasis basis) {
         List<String> warnings = basis.storedWarnings();
         jdbc.sql(

@@ -1,9 +1,10 @@
 package org.hito.project.gate;
 
 import org.hito.command.ApiView;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
-import org.hito.initiative.InitiativeLocks;
+import org.hito.platform.lock.InitiativeLocks;
 import org.hito.project.document.ProjectView;
 import org.hito.project.document.ReadProject;
 import org.hito.project.register.Project;
@@ -13,6 +14,7 @@ import org.springframework.stereotype.Component;
 
 /** Loads the project that a command acts on, and builds the command's response. */
 @Component
+@LocksInitiative(Projects.INITIATIVE)
 class ProjectLoader implements SubjectLoader<Project>, ApiView<Project, ProjectView> {
 
     private final Projects projects;
@@ -30,14 +32,6 @@ class ProjectLoader implements SubjectLoader<Project>, ApiView<Project, ProjectV
     @Override
     public Project find(Target target) {
         return access.visible(target.id("problem.project-not-found"));
-    }
-
-    /** Locks the initiative, so that it cannot close while one of its projects is being cancelled or reopened. */
-    @Override
-    public Project lock(Target target) {
-        Project project = find(target);
-        locks.lock(project.initiative());
-        return projects.get(project.id());
     }
 
     @Override

@@ -1,10 +1,14 @@
 package org.hito.project.gate;
 
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.audit.AuditLog;
 import org.hito.identity.community.SettingChanged;
 import org.hito.initiative.DirectorChanged;
+import org.hito.platform.lock.InitiativeLocks;
+import org.hito.platform.scheduling.JobItem;
+import org.hito.platform.scheduling.JobItems;
 import org.hito.project.ProjectAuditEvents;
 import org.hito.project.register.GateDeciders;
 import org.hito.project.register.GateDeciders.Decider;
@@ -30,12 +34,22 @@ public class ReassignGates {
     private final Projects projects;
     private final GateDeciders deciders;
     private final AuditLog auditLog;
+    private final JobItems items;
+    private final InitiativeLocks locks;
 
-    ReassignGates(TaskOperations tasks, Projects projects, GateDeciders deciders, AuditLog auditLog) {
+    ReassignGates(
+            TaskOperations tasks,
+            Projects projects,
+            GateDeciders deciders,
+            AuditLog auditLog,
+            JobItems items,
+            InitiativeLocks locks) {
         this.tasks = tasks;
         this.projects = projects;
         this.deciders = deciders;
         this.auditLog = auditLog;
+        this.items = items;
+        this.locks = locks;
     }
 
     /** The new or the previous director may be the author of a waiting project. */
@@ -49,12 +63,27 @@ public class ReassignGates {
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(SettingChanged event) {
-        execute();
+        locks.lockAll(() -> waiting()
+                .filter(this::isMisdirected)
+                .map(TaskRow::initiative)
+                .filter(Objects::nonNull)
+                .toList());
+        waiting().filter(this::isMisdirected).forEach(this::reassign);
     }
 
-    @Transactional
     public void execute() {
-        waiting().forEach(this::reassign);
+        items.forEach(
+                "gates",
+                waiting().toList(),
+                it -> new JobItem(it.businessKey(), it.initiative()),
+                this::isMisdirected,
+                task -> waiting().filter(it -> it.id().equals(task.id())).forEach(this::reassign));
+    }
+
+    private boolean isMisdirected(TaskRow task) {
+        return !tasks.hasAudience(
+                task,
+                deciders.of(projects.get(UUID.fromString(task.businessKey()))).keys());
     }
 
     private Stream<TaskRow> waiting() {

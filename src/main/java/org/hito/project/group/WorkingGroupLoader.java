@@ -1,6 +1,7 @@
 package org.hito.project.group;
 
 import java.util.UUID;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.project.register.ProjectAccess;
@@ -10,6 +11,7 @@ import org.springframework.stereotype.Component;
 
 /** Loads the working group that a command acts on. */
 @Component
+@LocksInitiative(WorkingGroups.INITIATIVE)
 class WorkingGroupLoader implements SubjectLoader<WorkingGroup> {
 
     private final ProjectAccess access;
@@ -23,11 +25,6 @@ class WorkingGroupLoader implements SubjectLoader<WorkingGroup> {
     @Override
     public WorkingGroup find(Target target) {
         return access.group(target.id("problem.group-not-found"));
-    }
-
-    @Override
-    public WorkingGroup lock(Target target) {
-        return groups.locked(find(target).id());
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.finance.contribution.RejectedMovementLogger;
@@ -41,6 +42,7 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.CREATED,
         notice = "project.spent")
 @CommandForm(title = "project.spend", lead = "project.spend.lead", branching = true)
+@LocksInitiative(Projects.INITIATIVE)
 public class RecordSpending implements FormCommand<Project, Spending>, SubjectLoader<Project> {
 
     private final ProjectAccess access;

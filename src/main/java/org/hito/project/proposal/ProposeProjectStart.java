@@ -6,6 +6,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.command.ApiView;
 import org.hito.command.CommandRoute;
+import org.hito.command.LocksInitiative;
 import org.hito.command.Redirect;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
@@ -45,6 +46,7 @@ import tools.jackson.databind.json.JsonMapper;
         status = HttpStatus.CREATED,
         back = "/initiatives/{id}/projects")
 @CommandForm(title = "project.propose", lead = "project.propose.lead")
+@LocksInitiative
 public class ProposeProjectStart
         implements FormCommand<Initiative, Project>, SubjectLoader<Initiative>, ApiView<Project, ProjectView> {
 

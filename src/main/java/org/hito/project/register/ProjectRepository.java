@@ -2,16 +2,12 @@ package org.hito.project.register;
 
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import org.springframework.data.jdbc.repository.query.Modifying;
 import org.springframework.data.jdbc.repository.query.Query;
 import org.springframework.data.repository.ListCrudRepository;
 
 public interface ProjectRepository extends ListCrudRepository<Project, UUID> {
-
-    @Query("SELECT id FROM project WHERE id = :id FOR UPDATE")
-    Optional<UUID> lock(UUID id);
 
     @Modifying
     @Query("UPDATE project SET gate = :gate, version = version + 1 WHERE id = :id AND gate <> :gate")

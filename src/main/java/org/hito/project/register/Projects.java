@@ -13,6 +13,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.platform.NotFound;
 import org.hito.platform.ReferenceNumbers;
 import org.hito.platform.RequestCache;
+import org.hito.platform.lock.InitiativeLocks;
 import org.hito.workflow.task.ProjectNames;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -23,20 +24,25 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 public class Projects implements ProjectNames {
 
+    public static final String INITIATIVE = "SELECT initiative FROM project WHERE id = :id";
+
     private final ProjectRepository repository;
     private final ProjectAggregateReader projectAggregateReader;
     private final Initiatives initiatives;
     private final Clock clock;
+    private final InitiativeLocks locks;
 
     Projects(
             ProjectRepository repository,
             ProjectAggregateReader projectAggregateReader,
             Initiatives initiatives,
-            Clock clock) {
+            Clock clock,
+            InitiativeLocks locks) {
         this.repository = repository;
         this.projectAggregateReader = projectAggregateReader;
         this.initiatives = initiatives;
         this.clock = clock;
+        this.locks = locks;
     }
 
     public Project get(UUID id) {
@@ -91,12 +97,12 @@ public class Projects implements ProjectNames {
         return all(repository.carriedBy(initiative, groups));
     }
 
-    /** Returns the ids of an initiative's running projects, in lock order. */
+    /** Returns the ids of an initiative's running projects. */
     public List<UUID> running(UUID initiative) {
         return RequestCache.read(new RunningIn(initiative), () -> repository.running(initiative));
     }
 
-    /** Returns the ids of a working group's running projects, in lock order. */
+    /** Returns the ids of a working group's running projects. */
     public List<UUID> running(WorkingGroup group) {
         return repository.runningOf(group.id());
     }
@@ -119,7 +125,7 @@ public class Projects implements ProjectNames {
         return ReferenceNumbers.next("PR", clock.instant(), repository::nextReference);
     }
 
-    /** Locks, changes and stores the project. Throws unless its initiative is active. */
+    /** Changes and stores the project under its initiative's lock. Throws unless its initiative is active. */
     @Transactional(propagation = Propagation.MANDATORY)
     public <T> T change(UUID id, Function<Project, T> change) {
         Project project = locked(id);
@@ -141,11 +147,10 @@ public class Projects implements ProjectNames {
         return project;
     }
 
-    /** Locks and returns the project. Throws unless its initiative is active. */
+    /** Locks the project's initiative, and returns the project. Throws unless its initiative is active. */
     @Transactional(propagation = Propagation.MANDATORY)
-    @SuppressWarnings("ReturnValueIgnored") // The query only checks and locks the row; its data are read next.
     public Project locked(UUID id) {
-        repository.lock(id).orElseThrow(() -> new NotFound("problem.project-not-found"));
+        locks.lockOwner(INITIATIVE, id);
         Project project = get(id);
         initiatives.requireActive(project.initiative());
         return project;
@@ -153,9 +158,8 @@ public class Projects implements ProjectNames {
 
     /** Changes the project even if its initiative is on hold or closing. */
     @Transactional(propagation = Propagation.MANDATORY)
-    @SuppressWarnings("ReturnValueIgnored") // The query only checks and locks the row; its data are read next.
     public <T> T changeEvenIfInactive(UUID id, Function<Project, T> change) {
-        repository.lock(id).orElseThrow(() -> new NotFound("problem.project-not-found"));
+        locks.lockOwner(INITIATIVE, id);
         Project project = get(id);
         T result = change.apply(project);
         repository.save(project);

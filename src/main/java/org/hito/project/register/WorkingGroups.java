@@ -10,6 +10,7 @@ import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
+import org.hito.platform.lock.InitiativeLocks;
 import org.hito.platform.past.AsOfReader;
 import org.hito.workflow.task.GroupsOfPerson;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,8 @@ import org.springframework.stereotype.Component;
 /** Loads and stores the working groups of initiatives. */
 @Component
 public class WorkingGroups implements GroupsOfPerson {
+
+    public static final String INITIATIVE = "SELECT initiative FROM project_group WHERE id = :id";
 
     private static final Rows<WorkingGroup> ROW = Rows.of(WorkingGroup.class);
 
@@ -38,10 +41,12 @@ public class WorkingGroups implements GroupsOfPerson {
 
     private final JdbcClient jdbc;
     private final AsOfReader asOfReader;
+    private final InitiativeLocks locks;
 
-    WorkingGroups(JdbcClient jdbc, AsOfReader asOfReader) {
+    WorkingGroups(JdbcClient jdbc, AsOfReader asOfReader, InitiativeLocks locks) {
         this.asOfReader = asOfReader;
         this.jdbc = jdbc;
+        this.locks = locks;
     }
 
     /** By theme. */
@@ -120,10 +125,7 @@ public class WorkingGroups implements GroupsOfPerson {
 
     /** The group with its row locked. */
     public WorkingGroup locked(UUID id) {
-        jdbc.sql("SELECT id FROM project_group WHERE id = ? FOR UPDATE")
-                .param(id)
-                .query(UUID.class)
-                .optional();
+        locks.lockOwner(INITIATIVE, id);
         return find(id).orElseThrow(() -> new NotFound("problem.group-not-found"));
     }
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
+import org.hito.command.LocksInitiative;
 import org.hito.command.Redirect;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
@@ -43,6 +44,7 @@ import tools.jackson.databind.node.ObjectNode;
         operation = "version_prepare",
         status = HttpStatus.CREATED)
 @CommandForm(title = "publication.prepare", lead = "publication.prepare.lead")
+@LocksInitiative
 public class PreparePublicPage
         implements FormCommand<Initiative, PageVersion>, SubjectLoader<Initiative>, Edit<Initiative> {
 
@@ -83,13 +85,6 @@ public class PreparePublicPage
     @Override
     public Initiative find(Target target) {
         return access.visible(target.id("problem.initiative-not-found"));
-    }
-
-    @Override
-    public Initiative lock(Target target) {
-        Initiative initiative = find(target);
-        table.lock(initiative.id());
-        return initiative;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package org.hito.publication.version;
 
 import java.util.UUID;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.springframework.context.MessageSource;
@@ -9,6 +10,7 @@ import org.springframework.stereotype.Component;
 
 /** Loads the version of a public page that a command acts on. */
 @Component
+@LocksInitiative
 class VersionLoader implements SubjectLoader<PageVersion> {
 
     private final PageVersions pageVersions;
@@ -24,13 +26,6 @@ class VersionLoader implements SubjectLoader<PageVersion> {
     @Override
     public PageVersion find(Target target) {
         return pageVersions.of(initiative(target), target.number("number", VersionTable.NOT_FOUND));
-    }
-
-    /** One lock covers all versions of the initiative. */
-    @Override
-    public PageVersion lock(Target target) {
-        table.lock(pageVersions.readable(initiative(target)).id());
-        return find(target);
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.initiative.Initiative;
@@ -28,6 +29,7 @@ import org.springframework.stereotype.Component;
 
 /** Loads an initiative's business base (all firms of its cluster, counted from the mercantile register) for the current user. */
 @Component
+@LocksInitiative("SELECT initiative FROM results_extract WHERE id = :id")
 public class BusinessBases implements SubjectLoader<RegisterExtract> {
 
     public static final String PAGE = "/initiatives/{id}/business-base";

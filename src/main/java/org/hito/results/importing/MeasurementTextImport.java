@@ -3,6 +3,7 @@ package org.hito.results.importing;
 import java.util.List;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.initiative.Initiative;
@@ -25,6 +26,7 @@ public record MeasurementTextImport(Initiative initiative, Answers answers, Stri
     public static final String SHA256 = "sha256";
 
     @Component
+    @LocksInitiative
     static class Loader implements SubjectLoader<MeasurementTextImport> {
         private static final List<String> PARAMETERS = List.of(
                 RecordMeasurementLines.class.getAnnotation(CommandRoute.class).query());

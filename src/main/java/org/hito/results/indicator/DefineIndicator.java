@@ -8,6 +8,7 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.command.CommandRoute;
+import org.hito.command.LocksInitiative;
 import org.hito.command.Redirect;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
@@ -43,6 +44,7 @@ import tools.jackson.databind.node.ObjectNode;
         notice = "results.defined",
         back = "/initiatives/{id}/results")
 @CommandForm(title = "results.define", lead = "results.define.lead", branching = true)
+@LocksInitiative
 public class DefineIndicator implements FormCommand<Initiative, Indicator>, SubjectLoader<Initiative> {
     private static final Pattern UNIT = Pattern.compile("\\(([^()]{1,60})\\)$");
 

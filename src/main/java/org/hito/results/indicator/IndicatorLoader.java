@@ -1,12 +1,14 @@
 package org.hito.results.indicator;
 
 import java.util.UUID;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.springframework.stereotype.Component;
 
 /** Loads the indicator that a command acts on. */
 @Component
+@LocksInitiative(IndicatorTable.INITIATIVE)
 class IndicatorLoader implements SubjectLoader<Indicator> {
 
     private final Indicators indicators;
@@ -18,11 +20,6 @@ class IndicatorLoader implements SubjectLoader<Indicator> {
     @Override
     public Indicator find(Target target) {
         return indicators.visible(target.id(Indicators.NOT_FOUND));
-    }
-
-    @Override
-    public Indicator lock(Target target) {
-        return indicators.locked(find(target).id());
     }
 
     @Override

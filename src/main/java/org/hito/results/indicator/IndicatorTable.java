@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.platform.RequestCache;
 import org.hito.platform.StoredEnum;
+import org.hito.platform.lock.InitiativeLocks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -20,6 +21,8 @@ import org.springframework.stereotype.Component;
 /** SQL access to indicators with their series and targets. */
 @Component
 class IndicatorTable {
+
+    static final String INITIATIVE = "SELECT initiative FROM results_indicator WHERE id = :id";
 
     private static final String SELECT =
             """
@@ -30,10 +33,12 @@ class IndicatorTable {
 
     private final JdbcClient jdbc;
     private final MeasurementSchedule schedule;
+    private final InitiativeLocks locks;
 
-    IndicatorTable(JdbcClient jdbc, MeasurementSchedule schedule) {
+    IndicatorTable(JdbcClient jdbc, MeasurementSchedule schedule, InitiativeLocks locks) {
         this.jdbc = jdbc;
         this.schedule = schedule;
+        this.locks = locks;
     }
 
     /** Returns the initiative indicators before the cluster indicators, each ordered by name. */
@@ -71,10 +76,7 @@ class IndicatorTable {
 
     /** Locks and loads the indicator, which blocks concurrent changes and measurements. */
     Optional<Indicator> locked(UUID id) {
-        jdbc.sql("SELECT id FROM results_indicator WHERE id = ? FOR UPDATE")
-                .param(id)
-                .query(UUID.class)
-                .optional();
+        locks.lockOwner(INITIATIVE, id);
         return find(id);
     }
 

@@ -8,6 +8,8 @@ import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.InitiativeWithdrawn;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.scheduling.JobItem;
+import org.hito.platform.scheduling.JobItems;
 import org.hito.platform.scheduling.OnTheHour;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
@@ -37,6 +39,7 @@ public class LateMeasurements {
     private final LateMeasurementTable table;
     private final MeasurementSchedule schedule;
     private final Initiatives initiatives;
+    private final JobItems items;
 
     LateMeasurements(
             Indicators indicators,
@@ -45,7 +48,8 @@ public class LateMeasurements {
             CommunityCalendar calendar,
             LateMeasurementTable table,
             MeasurementSchedule schedule,
-            Initiatives initiatives) {
+            Initiatives initiatives,
+            JobItems items) {
         this.indicators = indicators;
         this.measurements = measurements;
         this.processes = processes;
@@ -53,17 +57,24 @@ public class LateMeasurements {
         this.table = table;
         this.schedule = schedule;
         this.initiatives = initiatives;
+        this.items = items;
     }
 
     /** Opens a task for each overdue measurement that has none. Running it on a second instance creates no duplicates. */
-    @Transactional
     @OnTheHour
     public void openOverdueTasks() {
         schedule.refreshAll();
         Map<UUID, Measurement> newest = measurements.newest();
-        for (Indicator it : indicators.operating()) {
-            openTaskIfLate(it, due(it, newest.get(it.id())));
-        }
+        items.forEach(
+                "measurements",
+                indicators.operating(),
+                it -> new JobItem(it.id(), it.initiative()),
+                it -> lacksTask(it, due(it, newest.get(it.id()))),
+                it -> review(it.id()));
+    }
+
+    private boolean lacksTask(Indicator it, LocalDate due) {
+        return calendar.past(due) && !table.asksFor(it.id(), due);
     }
 
     /** Updates the due date and the task after an indicator or measurement was corrected. */

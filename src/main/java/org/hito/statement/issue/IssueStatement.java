@@ -16,6 +16,7 @@ import org.hito.finance.statement.StatementScope;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
+import org.hito.platform.lock.InitiativeLocks;
 import org.hito.statement.export.StatementFiles;
 import org.hito.statement.funder.FunderStatement;
 import org.hito.statement.funder.FunderStatement.Funder;
@@ -38,6 +39,7 @@ class IssueStatement implements InputCommand<Funder, StatementScope, IssuedState
     private final StatementPermissions permissions;
     private final StatementNotifications notifications;
     private final CommunityCalendar calendar;
+    private final InitiativeLocks locks;
 
     IssueStatement(
             FunderStatements statements,
@@ -45,13 +47,15 @@ class IssueStatement implements InputCommand<Funder, StatementScope, IssuedState
             IssuedStatements issued,
             StatementPermissions permissions,
             StatementNotifications notifications,
-            CommunityCalendar calendar) {
+            CommunityCalendar calendar,
+            InitiativeLocks locks) {
         this.statements = statements;
         this.files = files;
         this.issued = issued;
         this.permissions = permissions;
         this.notifications = notifications;
         this.calendar = calendar;
+        this.locks = locks;
     }
 
     @Override
@@ -76,6 +80,7 @@ class IssueStatement implements InputCommand<Funder, StatementScope, IssuedState
         StatementScope scope = input.endingBy(calendar.today());
         issued.lock();
         int number = issued.nextNumber();
+        locks.lockAll(() -> statements.of(funder, scope, number).coveredInitiatives());
         FunderStatement statement = statements.of(funder, scope, number);
         List<UUID> initiatives = statement.coveredInitiatives();
         if (initiatives.isEmpty()) {

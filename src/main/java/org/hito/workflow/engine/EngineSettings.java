@@ -87,7 +87,7 @@ class EngineSettings extends AbstractCamundaConfiguration {
         engine.setJavaSerializationFormatEnabled(false);
         engine.setEnableFetchScriptEngineFromProcessApplication(false);
         engine.setScriptEngineResolver(new NoScripts());
-        List<CommandInterceptor> interceptors = new ArrayList<>(List.of(new QueryGuard()));
+        List<CommandInterceptor> interceptors = new ArrayList<>(List.of(new QueryGuard(), new JobLocks(beans)));
         if (engine.getCustomPreCommandInterceptorsTxRequired() != null) {
             interceptors.addAll(engine.getCustomPreCommandInterceptorsTxRequired());
         }

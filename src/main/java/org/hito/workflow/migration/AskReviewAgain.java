@@ -96,7 +96,7 @@ public class AskReviewAgain
     @Override
     public Review lock(Target target) {
         Review review = find(target);
-        return new Review(review.entry(), initiatives.change(review.initiative().id(), it -> it));
+        return new Review(review.entry(), initiatives.locked(review.initiative().id()));
     }
 
     private Optional<Review> visible(String task) {

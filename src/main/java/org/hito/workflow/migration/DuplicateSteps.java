@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
@@ -12,12 +13,15 @@ import org.camunda.bpm.model.bpmn.instance.SubProcess;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Rows;
 import org.hito.platform.StateConflict;
+import org.hito.platform.scheduling.JobItem;
+import org.hito.platform.scheduling.JobItems;
 import org.hito.platform.scheduling.OnTheHour;
 import org.hito.workflow.engine.ModelFailure;
 import org.hito.workflow.engine.ModelIncidents;
 import org.hito.workflow.engine.ProcessTree;
 import org.hito.workflow.migration.InstanceState.Token;
 import org.hito.workflow.task.TaskRow;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -37,6 +41,7 @@ public class DuplicateSteps {
     private final ModelIncidents incidents;
     private final CurrentUser currentUser;
     private final JdbcClient jdbc;
+    private final JobItems items;
 
     DuplicateSteps(
             InstanceState state,
@@ -45,7 +50,8 @@ public class DuplicateSteps {
             RuntimeService runtime,
             ModelIncidents incidents,
             CurrentUser currentUser,
-            JdbcClient jdbc) {
+            JdbcClient jdbc,
+            JobItems items) {
         this.state = state;
         this.catchUp = catchUp;
         this.tree = tree;
@@ -53,9 +59,11 @@ public class DuplicateSteps {
         this.incidents = incidents;
         this.currentUser = currentUser;
         this.jdbc = jdbc;
+        this.items = items;
     }
 
-    private record OpenTask(String id, String instance, String definition, String execution) {}
+    private record OpenTask(
+            String id, String instance, String definition, String execution, @Nullable UUID initiative) {}
 
     /** Reports each as an incident. The tasks that nobody has claimed or drafted come first, so that those are the duplicates. */
     @OnTheHour
@@ -63,7 +71,7 @@ public class DuplicateSteps {
         Map<String, List<OpenTask>> byInstance = jdbc
                 .sql(
                         """
-                        SELECT t.id_ AS id, t.proc_inst_id_ AS instance, t.proc_def_id_ AS definition, t.execution_id_ AS execution
+                        SELECT t.id_ AS id, t.proc_inst_id_ AS instance, t.proc_def_id_ AS definition, t.execution_id_ AS execution, i.initiative
                         FROM act_ru_task t JOIN inbox_task i ON i.id = t.id_ JOIN act_re_procdef d ON d.id_ = t.proc_def_id_
                         WHERE d.version_ > 1 AND EXISTS (SELECT 1 FROM act_hi_actinst a WHERE a.proc_inst_id_ = t.proc_inst_id_
                                                          AND a.act_type_ = 'subProcess' AND a.end_time_ IS NOT NULL)
@@ -73,7 +81,11 @@ public class DuplicateSteps {
                 .list()
                 .stream()
                 .collect(Collectors.groupingBy(OpenTask::instance));
-        byInstance.forEach(this::report);
+        items.forEach(
+                "duplicate-steps",
+                byInstance.entrySet(),
+                it -> new JobItem(it.getKey(), it.getValue().get(0).initiative()),
+                it -> report(it.getKey(), it.getValue()));
     }
 
     private void report(String instance, List<OpenTask> tasks) {

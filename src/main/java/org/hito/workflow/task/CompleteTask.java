@@ -13,7 +13,6 @@ import org.hito.platform.CurrentUser;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.engine.Processes;
-import org.hito.workflow.engine.TaskAssignments;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
@@ -35,7 +34,6 @@ public class CompleteTask {
     private final CurrentUser currentUser;
     private final Clock clock;
     private final ApplicationEventPublisher events;
-    private final TaskAssignments assignments;
 
     CompleteTask(
             MyTasks myTasks,
@@ -45,8 +43,7 @@ public class CompleteTask {
             AuditLog auditLog,
             CurrentUser currentUser,
             Clock clock,
-            ApplicationEventPublisher events,
-            TaskAssignments assignments) {
+            ApplicationEventPublisher events) {
         this.myTasks = myTasks;
         this.table = table;
         this.forms = forms;
@@ -55,13 +52,13 @@ public class CompleteTask {
         this.currentUser = currentUser;
         this.clock = clock;
         this.events = events;
-        this.assignments = assignments;
     }
 
     @Transactional
     public void execute(String taskId, @Nullable ObjectNode data) {
         UUID person = currentUser.person();
-        LoadedTask task = inTurn(myTasks.load(taskId));
+        table.lockInitiative(taskId);
+        LoadedTask task = myTasks.load(taskId);
         TaskRow row = task.row();
         mustBeOpenFor(person, row);
         TaskForms.PreparedForm preparedForm = forms.prepareForApi(task);
@@ -81,16 +78,6 @@ public class CompleteTask {
         events.publishEvent(new TaskSubmitted(row));
         processes.completeTask(taskId, facts);
         events.publishEvent(new TaskCompleted(row));
-    }
-
-    /** Where completing one task can take another from its holder, the tasks of a record are completed one at a time. */
-    private LoadedTask inTurn(LoadedTask task) {
-        TaskRow row = task.row();
-        if (!assignments.excludesPeople(row.processDefinition(), row.process())) {
-            return task;
-        }
-        table.lockRecord(row.businessKey());
-        return myTasks.load(row.id());
     }
 
     static AuditEntry entry(

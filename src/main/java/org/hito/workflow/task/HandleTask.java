@@ -61,6 +61,7 @@ public class HandleTask {
     }
 
     private TaskRow open(String id) {
+        table.lockInitiative(id);
         TaskRow row = myTasks.load(id).row();
         mustBeOpen(row);
         return row;

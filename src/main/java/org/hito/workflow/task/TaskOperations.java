@@ -114,10 +114,15 @@ public class TaskOperations {
         return table.page(alone, MyTasks.Scope.BOTH, null, null, null, limit);
     }
 
+    @Transactional(propagation = Propagation.SUPPORTS)
+    public boolean hasAudience(TaskRow task, Collection<String> keys) {
+        return Set.copyOf(table.audiences(List.of(task.id())).getOrDefault(task.id(), List.of()))
+                .equals(Set.copyOf(keys));
+    }
+
     /** Gives an open task to another audience, dropping its claim and its draft. Returns false if the audience is unchanged. */
     public boolean changeAudience(TaskRow task, Collection<String> keys) {
-        List<String> before = table.audiences(List.of(task.id())).getOrDefault(task.id(), List.of());
-        if (Set.copyOf(before).equals(Set.copyOf(keys))) {
+        if (hasAudience(task, keys)) {
             return false;
         }
         table.changeAudience(task.id(), keys);

@@ -9,6 +9,8 @@ import org.hito.identity.PersonAdded;
 import org.hito.initiative.DirectorChanged;
 import org.hito.initiative.TeamChanged;
 import org.hito.platform.CurrentUser;
+import org.hito.platform.scheduling.JobItem;
+import org.hito.platform.scheduling.JobItems;
 import org.hito.platform.scheduling.OnTheHour;
 import org.hito.workflow.assignment.TaskGroups;
 import org.hito.workflow.engine.TaskAssignments;
@@ -23,12 +25,19 @@ class TaskRerouting {
     private final TaskAssignments assignments;
     private final TaskProjection projection;
     private final CurrentUser currentUser;
+    private final JobItems items;
 
-    TaskRerouting(TaskTable table, TaskAssignments assignments, TaskProjection projection, CurrentUser currentUser) {
+    TaskRerouting(
+            TaskTable table,
+            TaskAssignments assignments,
+            TaskProjection projection,
+            CurrentUser currentUser,
+            JobItems items) {
         this.table = table;
         this.assignments = assignments;
         this.projection = projection;
         this.currentUser = currentUser;
+        this.items = items;
     }
 
     @EventListener
@@ -88,7 +97,11 @@ class TaskRerouting {
     /** The hourly run covers changes that publish no event, such as a reopened account. */
     @OnTheHour
     void refreshAll() {
-        refresh(task -> true);
+        items.forEach(
+                "task-holders",
+                table.routed(),
+                it -> new JobItem(it.id(), it.initiative()),
+                it -> projection.refresh(it.id()));
     }
 
     private void refresh(Predicate<TaskRow> affected) {

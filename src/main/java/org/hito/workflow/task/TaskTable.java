@@ -20,6 +20,7 @@ import org.hito.initiative.Team;
 import org.hito.platform.AsOfTime;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
+import org.hito.platform.lock.InitiativeLocks;
 import org.hito.workflow.draft.StoredDraft;
 import org.hito.workflow.engine.DeployedForms.DeployedForm;
 import org.jspecify.annotations.Nullable;
@@ -53,9 +54,11 @@ class TaskTable {
                     .formatted(Team.TODAY);
 
     private final JdbcClient jdbc;
+    private final InitiativeLocks locks;
 
-    TaskTable(JdbcClient jdbc) {
+    TaskTable(JdbcClient jdbc, InitiativeLocks locks) {
         this.jdbc = jdbc;
+        this.locks = locks;
     }
 
     /** Inserts the task and its audience in one statement. */
@@ -160,14 +163,8 @@ class TaskTable {
                 .optional();
     }
 
-    /** Until the transaction ends. */
-    void lockRecord(String businessKey) {
-        jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('task.record'), hashtext(?))")
-                .param(businessKey)
-                .query(row -> {});
-    }
-
     Optional<TaskRow> lockOpen(String id) {
+        lockInitiative(id);
         return jdbc.sql("SELECT * FROM inbox_task WHERE id = ? AND state = 'OPEN' FOR UPDATE")
                 .param(id)
                 .query(ROW)
@@ -568,5 +565,10 @@ class TaskTable {
     private static @Nullable Instant instant(ResultSet row, String column) throws SQLException {
         Timestamp at = row.getTimestamp(column);
         return at == null ? null : at.toInstant();
+    }
+
+    /** Locks the task's initiative, if it has one. */
+    void lockInitiative(String task) {
+        locks.lockOwner("SELECT initiative FROM inbox_task WHERE id = :id", task);
     }
 }

@@ -5,6 +5,8 @@ import java.util.function.Supplier;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.AsOfTime;
 import org.hito.platform.ProblemException;
+import org.hito.platform.scheduling.JobItem;
+import org.hito.platform.scheduling.JobItems;
 import org.hito.platform.scheduling.OnTheHour;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.engine.ModelFailure;
@@ -24,11 +26,13 @@ class UnavailableTasks {
     private final TaskTable table;
     private final DeployedForms forms;
     private final ModelIncidents incidents;
+    private final JobItems items;
 
-    UnavailableTasks(TaskTable table, DeployedForms forms, ModelIncidents incidents) {
+    UnavailableTasks(TaskTable table, DeployedForms forms, ModelIncidents incidents, JobItems items) {
         this.table = table;
         this.forms = forms;
         this.incidents = incidents;
+        this.items = items;
     }
 
     boolean lacksForm(TaskRow task) {
@@ -45,10 +49,11 @@ class UnavailableTasks {
     /** Covers the tasks that an earlier version of Hito has opened. */
     @OnTheHour
     void checkAll() {
-        table.oneOpenPerForm().stream()
+        List<TaskRow> tasks = table.oneOpenPerForm().stream()
                 .filter(this::lacksForm)
                 .flatMap(it -> table.openAt(it.process(), List.of(it.element())).stream())
-                .forEach(this::check);
+                .toList();
+        items.forEach("task-forms", tasks, it -> new JobItem(it.id(), it.initiative()), this::check);
     }
 
     /** Prepares a task's form. Business errors and database failures pass through unchanged. */

@@ -15,6 +15,7 @@ import org.hito.platform.NotFound;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.list.SqlSource;
+import org.hito.platform.lock.InitiativeLocks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.servlet.autoconfigure.MultipartProperties;
 import org.springframework.stereotype.Component;
@@ -34,6 +35,7 @@ public class TeamComments implements SubjectLoader<CommentSubject> {
     private final CurrentUser currentUser;
     private final Documents documents;
     private final MultipartProperties uploads;
+    private final InitiativeLocks locks;
 
     TeamComments(
             List<Commentable> commentables,
@@ -43,7 +45,8 @@ public class TeamComments implements SubjectLoader<CommentSubject> {
             Team team,
             CurrentUser currentUser,
             Documents documents,
-            MultipartProperties uploads) {
+            MultipartProperties uploads,
+            InitiativeLocks locks) {
         this.commentables = commentables;
         this.table = table;
         this.colleagues = colleagues;
@@ -52,6 +55,7 @@ public class TeamComments implements SubjectLoader<CommentSubject> {
         this.currentUser = currentUser;
         this.documents = documents;
         this.uploads = uploads;
+        this.locks = locks;
     }
 
     public CommentSubject subject(String kind, String id) {
@@ -131,6 +135,12 @@ public class TeamComments implements SubjectLoader<CommentSubject> {
     @Override
     public CommentSubject find(Target target) {
         return subject(target.text("kind"), target.text("id"));
+    }
+
+    @Override
+    public CommentSubject lock(Target target) {
+        locks.lock(find(target).initiative());
+        return find(target);
     }
 
     @Override

@@ -11,6 +11,7 @@ import org.hito.initiative.Team;
 import org.hito.platform.Rows;
 import org.hito.platform.list.SortKey;
 import org.hito.platform.list.SqlSource;
+import org.hito.platform.lock.InitiativeLocks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -18,6 +19,8 @@ import org.springframework.stereotype.Component;
 /** Stores to-dos. Each change returns the row as it is afterwards. */
 @Component
 class TodoTable {
+
+    static final String INITIATIVE = "SELECT initiative FROM inbox_todo WHERE id = :id";
 
     private static final Rows<Todo> ROW = Rows.of(Todo.class);
 
@@ -32,10 +35,12 @@ class TodoTable {
 
     private final JdbcClient jdbc;
     private final InitiativeAccess access;
+    private final InitiativeLocks locks;
 
-    TodoTable(JdbcClient jdbc, InitiativeAccess access) {
+    TodoTable(JdbcClient jdbc, InitiativeAccess access, InitiativeLocks locks) {
         this.jdbc = jdbc;
         this.access = access;
+        this.locks = locks;
     }
 
     Optional<Todo> find(UUID id) {
@@ -43,10 +48,7 @@ class TodoTable {
     }
 
     void lock(UUID id) {
-        jdbc.sql("SELECT id FROM inbox_todo WHERE id = ? FOR UPDATE")
-                .param(id)
-                .query(UUID.class)
-                .optional();
+        locks.lockOwner(INITIATIVE, id);
     }
 
     SqlSource<Todo> of(UUID initiative, boolean done) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Predicate;
+import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.form.FormOption;
@@ -22,6 +23,7 @@ import org.springframework.stereotype.Component;
 
 /** Reads to-dos for the current user, and says who may change them. */
 @Component
+@LocksInitiative(TodoTable.INITIATIVE)
 public class Todos implements SubjectLoader<Todo> {
 
     private static final String NOT_FOUND = "problem.todo-not-found";

@@ -41,7 +41,8 @@ class ReminderPolicyTest {
             ReminderPolicy policy, LocalDate known, @Nullable Integer promised, @Nullable Integer heard) {
         return IntStream.rangeClosed(-10, 20)
                 .filter(it -> policy.due(
-                        new UnpaidCharge(UUID.randomUUID(), known, PAY_BY, day(promised), day(heard), false),
+                        new UnpaidCharge(
+                                UUID.randomUUID(), UUID.randomUUID(), known, PAY_BY, day(promised), day(heard), false),
                         PAY_BY.plusDays(it)))
                 .boxed()
                 .toList();

@@ -5,6 +5,7 @@ import org.hito.dashboard.report.AchievementLoader;
 import org.hito.dashboard.report.ReportAchievements;
 import org.hito.initiative.InitiativeFilterParams;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.lock.HeavyRead;
 import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -26,6 +27,7 @@ class AchievementApi {
     }
 
     @GetMapping("/api/portfolio/achievements")
+    @HeavyRead
     @Operation(
             summary = "Read the sales, joint purchases, firms served and business base of a period",
             description = PERIOD)

@@ -18,6 +18,7 @@ import org.hito.operation.commentary.ReportComments;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CommunityProfile;
+import org.hito.platform.lock.HeavyRead;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -56,6 +57,7 @@ class SummaryPage {
     }
 
     @GetMapping("/reports")
+    @HeavyRead
     String summary(
             InitiativeFilterParams filterParams,
             ReportPeriodParams periodParams,
