@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.hito.journey.ApiClient;
+import org.hito.journey.KnownRaces;
 import org.hito.journey.ReadyTasks;
 import org.hito.journey.ReadyTasks.Ready;
 import org.hito.platform.database.ServedDatabase;
@@ -23,10 +27,11 @@ import org.springframework.util.FileSystemUtils;
 @AtDepth(Depth.THOROUGH)
 class TwoInstancesIT {
     private static final int CONTESTED = 20;
+    private static final int RACED = 8;
 
     @Test
     @Timeout(15 * 60)
-    void onlyOneOfThemCompletesAContestedTask(@TempDir Path folder) throws Exception {
+    void theirWritersTakeTurns(@TempDir Path folder) throws Exception {
         TestClock.followMachine();
         Path data = folder.resolve("first");
         ExecutorService threads = Executors.newFixedThreadPool(2);
@@ -41,6 +46,16 @@ class TwoInstancesIT {
                         .toList();
 
                 assertThat(List.of(results.get(0).get(), results.get(1).get())).containsExactlyInAnyOrder(true, false);
+            }
+            KnownRaces races = new KnownRaces(new ApiClient(first.port), new ApiClient(second.port));
+            for (int i = 0; i < RACED; i++) {
+                races.runAll();
+            }
+            try (Connection database = new ServedDatabase(data).superuser("postgres");
+                    ResultSet row =
+                            database.createStatement().executeQuery("SELECT sum(deadlocks) FROM pg_stat_database")) {
+                row.next();
+                assertThat(row.getLong(1)).as("deadlocks").isZero();
             }
         } finally {
             threads.shutdown();

@@ -42,6 +42,7 @@ final class Attempt {
     private Operation operation;
     private @Nullable String person;
     private JsonNode form = MissingNode.getInstance();
+    private String scope = "";
 
     Attempt(Chamber chamber, Operation operation) {
         this.chamber = chamber;
@@ -73,7 +74,7 @@ final class Attempt {
         String path = path().orElseThrow(NoCandidate::new);
         boolean offered = !operation.offer.isEmpty() && isOffered();
         Object input = operation.input.apply(this);
-        Reply reply = chamber.client.write(person(), operation.route, path, input, names());
+        Reply reply = chamber.client.write(new Call(person(), operation.route, path, input, names()));
         assertThat(offered && List.of(403, 404, 409).contains(reply.status()))
                 .as("Hito offered '%s' and then refused it", operation.offer)
                 .isFalse();
@@ -89,6 +90,55 @@ final class Attempt {
         subjects.put("last", reply.body());
         operation = operation.next;
         return run();
+    }
+
+    /** Prepares the operation's call for a race. Of a chain it prepares any one, after sending those before it. */
+    Call prepare() {
+        String path = path().orElseThrow(NoCandidate::new);
+        Object input = operation.input.apply(this);
+        Call call = new Call(person(), operation.route, path, input, names());
+        if (operation.next == null || chamber.chance(50)) {
+            return call;
+        }
+        Reply reply = chamber.client.write(call);
+        if (!reply.succeeded()) {
+            throw new NoCandidate();
+        }
+        subjects.put("last", reply.body());
+        operation = operation.next;
+        return prepare();
+    }
+
+    /** Chooses no record of another initiative. */
+    Attempt within(JsonNode initiative) {
+        scope = text(initiative, "/id");
+        return on("initiative", initiative);
+    }
+
+    /** Takes the records of another attempt. Returns false if the route names none of them besides the initiative. */
+    boolean shareRecordsOf(Attempt other) {
+        List<String> shared = other.subjects.keySet().stream()
+                .filter(it -> Subject.exists(it) && !it.equals("initiative") && operation.route.contains("{" + it))
+                .toList();
+        shared.forEach(it -> on(it, other.subjects.get(it)));
+        return !shared.isEmpty();
+    }
+
+    /** Whether the operation would choose the initiative that {@link #within} has given it. */
+    boolean suitsInitiative() {
+        return operation.filters.getOrDefault("initiative", it -> true).test(subject("initiative"));
+    }
+
+    Operation operation() {
+        return operation;
+    }
+
+    private boolean isInScope(JsonNode candidate) {
+        return scope.isEmpty()
+                || PARENT_IDS.stream()
+                        .map(it -> candidate.at(it.formatted("initiative")))
+                        .filter(JsonNode::isString)
+                        .allMatch(it -> it.asString().equals(scope));
     }
 
     /** The record that a successful attempt has created. */
@@ -235,7 +285,8 @@ final class Attempt {
     private JsonNode choose(String name) {
         Predicate<JsonNode> filter =
                 operation.filters.getOrDefault(name, it -> !text(it, "/status").equals("CLOSED"));
-        List<JsonNode> candidates = candidates(name);
+        List<JsonNode> candidates =
+                candidates(name).stream().filter(this::isInScope).toList();
         return chamber.pick(
                 chamber.mistake(8)
                         ? candidates

@@ -13,11 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import org.hito.identity.TokenScope;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.AtOnce;
 import org.hito.testing.Statements;
 import org.hito.testing.TestClock;
 import org.jspecify.annotations.Nullable;
@@ -102,40 +104,86 @@ final class Client {
                 .map(String::valueOf);
     }
 
-    /**
-     * @param route the method and the path with its variables, such as {@code POST /rounds/{round}/recall}
-     * @param input a file, what to send as JSON, or null
-     * @param subject for the log
-     */
-    Reply write(String person, String route, String path, @Nullable Object input, String subject) {
+    Reply write(Call call) {
         clock.advance(TICK);
         AtomicReference<Reply> response = new AtomicReference<>();
-        String sent =
-                input instanceof MockMultipartFile file ? file.getOriginalFilename() : JSON.writeValueAsString(input);
-        note(person + ": " + Coverage.summary(route) + " [" + subject + "] "
-                + StringUtils.truncate(sent, LONGEST_LOGGED_INPUT));
+        note(describe(call));
         List<String> committed;
         try {
-            committed = Statements.committedBy(() -> response.set(call(person, request(route, path, input))));
+            committed = Statements.committedBy(() -> response.set(send(call)));
         } catch (Exception e) {
             throw new IllegalStateException(e);
         }
         Reply reply = response.get();
         log.add(log.remove(log.size() - 1) + " -> " + reply.summary());
-        coverage.count(route, reply);
-        if (reply.succeeded()) {
-            forgetReads();
-            if (route.contains("/people/")) {
-                // Closing an account or changing its password revokes its tokens.
-                tokens.clear();
-            }
-        } else if (!Chamber.text(reply.body(), "/type").endsWith("-failed")) {
+        count(call, reply);
+        if (!reply.succeeded() && !Chamber.text(reply.body(), "/type").endsWith("-failed")) {
             // A failed step stores an incident, which the next check reports with its cause.
             assertThat(committed)
                     .as("changes by a refused call")
                     .noneMatch(WRITTEN_ON_REFUSAL.asPredicate().negate());
         }
         return reply;
+    }
+
+    private static String describe(Call call) {
+        String sent = call.input() instanceof MockMultipartFile file
+                ? file.getOriginalFilename()
+                : JSON.writeValueAsString(call.input());
+        return call.person() + ": " + Coverage.summary(call.route()) + " [" + call.subject() + "] "
+                + StringUtils.truncate(sent, LONGEST_LOGGED_INPUT);
+    }
+
+    private Reply send(Call call) {
+        return call(call.person(), request(call.route(), call.path(), call.input()));
+    }
+
+    private void count(Call call, Reply reply) {
+        coverage.count(call.route(), reply);
+        if (reply.succeeded()) {
+            forgetReads();
+            if (call.route().contains("/people/")) {
+                // Closing an account or changing its password revokes its tokens.
+                tokens.clear();
+            }
+        }
+    }
+
+    /** @param position where its audit entries stand among those of all raced calls, or 0 if it has committed none */
+    record Raced(Reply reply, long position) {}
+
+    /** Sends two calls at the same moment, or a few milliseconds apart. */
+    List<Raced> race(Call first, Call second, Duration headStart) {
+        clock.advance(TICK);
+        List<Call> calls = List.of(first, second);
+        calls.forEach(it -> token(it.person()));
+        calls.forEach(it -> note("at once, " + describe(it)));
+        List<Raced> raced = AtOnce.run(() -> sendRaced(first), () -> {
+            LockSupport.parkNanos(headStart.toNanos());
+            return sendRaced(second);
+        });
+        for (int i = 0; i < calls.size(); i++) {
+            int line = log.size() - calls.size() + i;
+            log.set(line, log.get(line) + " -> " + raced.get(i).reply().summary());
+            count(calls.get(i), raced.get(i).reply());
+        }
+        return raced;
+    }
+
+    private Raced sendRaced(Call call) throws Exception {
+        AtomicReference<Reply> response = new AtomicReference<>();
+        long position = Statements.auditPositionOf(() -> response.set(send(call)));
+        return new Raced(response.get(), response.get().succeeded() ? position : 0);
+    }
+
+    /** Tries the calls one after the other, and rolls both back. Returns the reply to the second if the first succeeds. */
+    Optional<Reply> tryInOrder(Call first, Call second) {
+        token(first.person());
+        token(second.person());
+        return transaction.execute(status -> {
+            status.setRollbackOnly();
+            return send(first).succeeded() ? Optional.of(send(second)) : Optional.empty();
+        });
     }
 
     /** The name under which requests are sent with a worker's token. */

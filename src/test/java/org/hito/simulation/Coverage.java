@@ -17,6 +17,7 @@ final class Coverage {
 
     private final Map<String, Integer> successes = new HashMap<>();
     private final Map<String, String> lastRefusals = new HashMap<>();
+    private final Map<Long, Integer> pairs = new TreeMap<>();
 
     /** Such as {@code POST /rounds/{}/recall}. */
     static Set<String> operations() {
@@ -42,9 +43,21 @@ final class Coverage {
         }
     }
 
+    /** @param succeeded how many of the pair's two calls succeeded */
+    void countPair(long succeeded) {
+        pairs.merge(succeeded, 1, Integer::sum);
+    }
+
+    int pairs() {
+        return pairs.values().stream().mapToInt(it -> it).sum();
+    }
+
     String report() {
         StringBuilder report = new StringBuilder(
                 "%d of %d writing operations succeeded%n".formatted(successes.size(), SUMMARIES.size()));
+        if (!pairs.isEmpty()) {
+            report.append("%d raced pairs, by the number of calls that succeeded: %s%n".formatted(pairs(), pairs));
+        }
         operations().stream()
                 .sorted(Comparator.comparing(it -> -successes.getOrDefault(it, 0)))
                 .forEach(it -> report.append("%7d %s%s%n"

@@ -53,6 +53,14 @@ final class EngineInvariants implements AutoCloseable {
                 .isEmpty();
     }
 
+    void checkNoDeadlock() {
+        assertThat(jdbc.sql("SELECT deadlocks FROM pg_stat_database WHERE datname = current_database()")
+                        .query(Long.class)
+                        .single())
+                .as("deadlocks")
+                .isZero();
+    }
+
     @Override
     public void close() {
         root.detachAppender(logged);

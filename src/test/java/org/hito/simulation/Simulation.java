@@ -49,13 +49,16 @@ public final class Simulation {
     private final RecordedVoteInvariants recordedVotes;
     private final EngineInvariants engine;
     private final ApprovalInvariants approvals;
+    private final Races races;
+    private final int pairsPerTurn;
 
     /** Until when each person is on holiday. */
     private final Map<String, LocalDate> away = new HashMap<>();
 
     private final Map<Operation, Integer> tries = new HashMap<>();
 
-    private Simulation(ApplicationContext context, Coverage coverage, long seed, EngineInvariants engine) {
+    private Simulation(
+            ApplicationContext context, Coverage coverage, long seed, int pairsPerTurn, EngineInvariants engine) {
         this.seed = seed;
         this.engine = engine;
         this.chamber = new Chamber(new Client(context, coverage), context.getBean(MovableClock.class), seed);
@@ -68,13 +71,25 @@ public final class Simulation {
         this.revisions = new RevisionInvariant(chamber);
         this.recordedVotes = new RecordedVoteInvariants(chamber, context);
         this.approvals = new ApprovalInvariants(chamber, context);
+        this.races = new Races(chamber, tasks, corrections, coverage);
+        this.pairsPerTurn = pairsPerTurn;
     }
 
-    /** @param replay the command that runs this seed again */
-    static void run(ApplicationContext context, Coverage coverage, Start start, long seed, int days, String replay)
+    /**
+     * @param pairsPerTurn how many pairs of operations race each time before days pass
+     * @param replay the command that runs this seed again
+     */
+    static void run(
+            ApplicationContext context,
+            Coverage coverage,
+            Start start,
+            long seed,
+            int days,
+            int pairsPerTurn,
+            String replay)
             throws IOException {
         try (EngineInvariants engine = new EngineInvariants(context)) {
-            Simulation simulation = new Simulation(context, coverage, seed, engine);
+            Simulation simulation = new Simulation(context, coverage, seed, pairsPerTurn, engine);
             List<String> steps = simulation.chamber.client.log();
             Path log =
                     Files.createDirectories(LOGS).resolve(start.name().toLowerCase(Locale.ROOT) + "-" + seed + ".log");
@@ -109,6 +124,9 @@ public final class Simulation {
             for (int left = chamber.between(2, 8); left > 0; left--) {
                 act(areas);
             }
+            for (int left = pairsPerTurn; left > 0; left--) {
+                race();
+            }
             if (chamber.chance(20)) {
                 checkOneInitiative();
                 approvals.check();
@@ -131,6 +149,7 @@ public final class Simulation {
                 .as("parts of the audit log that do not verify")
                 .isEmpty();
         assertThat(chamber.read("/audit/alarms")).as("alarms").isEmpty();
+        engine.checkNoDeadlock();
     }
 
     private void setUp(Start start, List<String> areas) {
@@ -171,6 +190,15 @@ public final class Simulation {
         } catch (NoCandidate nothingToDo) {
             // The next step chooses something else.
         }
+    }
+
+    private void race() {
+        try {
+            races.runOne();
+        } catch (NoCandidate nothingToDo) {
+            run(InitiativeOperations.REGISTER);
+        }
+        engine.check();
     }
 
     private void visit(Area area) {

@@ -39,6 +39,11 @@ public abstract class SimulationTestBase {
     /** Returns the installation to the state that {@link #start} names. */
     protected abstract void restore(ApplicationContext context) throws Exception;
 
+    /** How many pairs of operations race each time before days pass. */
+    protected int pairsPerTurn() {
+        return 0;
+    }
+
     LongStream seeds() {
         String[] range = System.getProperty("simulation.seeds", usualSeeds()).split("-", 2);
         return LongStream.rangeClosed(Long.parseLong(range[0]), Long.parseLong(range[range.length - 1]));
@@ -57,7 +62,7 @@ public abstract class SimulationTestBase {
             ReversedListeners.toggle(applicationContext);
         }
         try {
-            Simulation.run(applicationContext, coverage, start(), seed, DAYS, replay);
+            Simulation.run(applicationContext, coverage, start(), seed, DAYS, pairsPerTurn(), replay);
         } finally {
             if (reversed) {
                 ReversedListeners.toggle(applicationContext);

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
@@ -43,6 +44,8 @@ public class Statements {
     private static final ThreadLocal<@Nullable List<Statement>> HEARD = new ThreadLocal<>();
 
     private static final ThreadLocal<@Nullable List<String>> COMMITTED = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable Long> POSITION = new ThreadLocal<>();
+    private static final AtomicLong APPENDS = new AtomicLong();
 
     /** @param values the bound parameters, so that equal statements are the same query */
     public record Statement(String sql, String values) {}
@@ -73,6 +76,20 @@ public class Statements {
             COMMITTED.remove();
         }
         return committed;
+    }
+
+    /**
+     * Returns a number that orders the work's last audit entries among those of other threads, or 0 if it has written none.
+     * The number is taken while the heads of their streams are locked.
+     */
+    public static long auditPositionOf(Work work) throws Exception {
+        POSITION.set(0L);
+        try {
+            work.run();
+            return POSITION.get();
+        } finally {
+            POSITION.remove();
+        }
     }
 
     /** Waits until the server has finished the request, which can be after the client has the response. */
@@ -142,6 +159,10 @@ public class Statements {
 
         @Override
         public void afterQuery(ExecutionInfo execution, List<QueryInfo> queries) {
+            if (POSITION.get() != null
+                    && queries.stream().anyMatch(it -> it.getQuery().contains("INSERT INTO audit_entry"))) {
+                POSITION.set(APPENDS.incrementAndGet());
+            }
             List<String> committed = COMMITTED.get();
             if (committed != null && execution.isSuccess() && !Objects.equals(execution.getResult(), 0)) {
                 queries.stream()
