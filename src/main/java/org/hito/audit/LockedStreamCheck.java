@@ -13,9 +13,9 @@ class LockedStreamCheck implements Consumer<AuditEntry> {
     private static final Set<String> UNLOCKED = Set.of(
             SharedAuditEvents.CONTRIBUTION_RECEIPT_REFUSED,
             SharedAuditEvents.CONTRIBUTION_SPENDING_REFUSED,
-            "project.spending-refused",
-            "actor.subscribers-exported",
-            "initiative.migration-rehearsed");
+            SharedAuditEvents.PROJECT_SPENDING_REFUSED,
+            SharedAuditEvents.SUBSCRIBERS_EXPORTED,
+            SharedAuditEvents.INITIATIVE_MIGRATION_REHEARSED);
 
     private final InitiativeLocks locks;
 

@@ -11,6 +11,7 @@ public final class SharedAuditEvents {
     public static final String CONTRIBUTION_RESCHEDULED = "actor.contribution-rescheduled";
     public static final String CONTRIBUTION_SPENDING_REFUSED = "actor.contribution-spending-refused";
     public static final String CONTRIBUTION_SPENT = "actor.contribution-spent";
+    public static final String INITIATIVE_MIGRATION_REHEARSED = "initiative.migration-rehearsed";
     public static final String PAYMENT_ANNULLED = "actor.payment-annulled";
     public static final String ORGANISATION_RENAMED = "actor.renamed";
 
@@ -57,11 +58,13 @@ public final class SharedAuditEvents {
     public static final String PROJECT_EXPENSE_ANNULLED = "project.expense-annulled";
     public static final String PROJECT_MONEY_SPENT = "project.money-spent";
 
+    public static final String PROJECT_SPENDING_REFUSED = "project.spending-refused";
     public static final String PUBLICATION_PUBLISHED = "publication.published";
     public static final String PUBLICATION_SUBMITTED = "publication.submitted";
     public static final String PUBLICATION_WITHDRAWN = "publication.withdrawn";
 
     public static final String RESULTS_MEASUREMENT_CORRECTED = "results.measurement-corrected";
+    public static final String SUBSCRIBERS_EXPORTED = "actor.subscribers-exported";
 
     private SharedAuditEvents() {}
 }

@@ -76,7 +76,7 @@ class AuditSentences {
             Map.entry(SharedAuditEvents.COMMITMENT_PARTLY_KEPT, "was"),
             Map.entry(SharedAuditEvents.COMMITMENT_NOT_KEPT, "was"),
             Map.entry(SharedAuditEvents.PROJECT_MONEY_SPENT, "amount"),
-            Map.entry(ProjectAuditEvents.SPENDING_REFUSED, "amount"),
+            Map.entry(SharedAuditEvents.PROJECT_SPENDING_REFUSED, "amount"),
             Map.entry(ProjectAuditEvents.SCOPE_FLAGGED, "flags"),
             Map.entry(DocumentAuditEvents.UPLOADED, "name"),
             Map.entry(SharedAuditEvents.INITIATIVE_MILESTONE_SUBMITTED, OF_PAPER),

@@ -37,7 +37,6 @@ public final class OrganisationAuditEvents {
     public static final String ORGANISATIONS_IMPORTED = "actor.organisations-imported";
     public static final String ORGANISATIONS_MERGED = "actor.organisations-merged";
     public static final String REGISTER_EXPORTED = "actor.register-exported";
-    public static final String SUBSCRIBERS_EXPORTED = "actor.subscribers-exported";
 
     private OrganisationAuditEvents() {}
 }

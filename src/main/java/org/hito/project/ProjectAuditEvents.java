@@ -32,7 +32,6 @@ public final class ProjectAuditEvents {
     public static final String SCOPE_CLEAR = "project.scope-clear";
     public static final String SCOPE_FLAGGED = "project.scope-flagged";
     public static final String SCREENED = "project.screened";
-    public static final String SPENDING_REFUSED = "project.spending-refused";
     public static final String STAGE_ENTERED = "project.stage-entered";
     public static final String STOP_LESS = "project.stop-less";
     public static final String STOP_OVER = "project.stop-over";

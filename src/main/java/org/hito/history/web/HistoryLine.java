@@ -7,7 +7,6 @@ import org.hito.audit.LogAuditEvents;
 import org.hito.audit.SharedAuditEvents;
 import org.hito.council.CouncilAuditEvents;
 import org.hito.history.InitiativeHistory.DescribedEntry;
-import org.hito.project.ProjectAuditEvents;
 import org.hito.workflow.WorkflowAuditEvents;
 import org.jspecify.annotations.Nullable;
 
@@ -81,7 +80,7 @@ public record HistoryLine(
 
     private static String tone(String event) {
         return switch (event) {
-            case ProjectAuditEvents.SPENDING_REFUSED,
+            case SharedAuditEvents.PROJECT_SPENDING_REFUSED,
                     SharedAuditEvents.CONTRIBUTION_RECEIPT_REFUSED,
                     SharedAuditEvents.CONTRIBUTION_SPENDING_REFUSED,
                     SharedAuditEvents.INITIATIVE_HELD,

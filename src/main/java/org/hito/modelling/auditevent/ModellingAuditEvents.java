@@ -4,7 +4,6 @@ package org.hito.modelling.auditevent;
 public final class ModellingAuditEvents {
 
     public static final String INITIATIVE_MIGRATED = "initiative.migrated";
-    public static final String INITIATIVE_MIGRATION_REHEARSED = "initiative.migration-rehearsed";
 
     public static final String MODEL_MIGRATION_REHEARSED = "model.migration-rehearsed";
     public static final String MODEL_MIGRATION_STARTED = "model.migration-started";

@@ -3,6 +3,7 @@ package org.hito.modelling.migration;
 import java.util.List;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditStream;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
@@ -26,7 +27,7 @@ class MigrationEvents implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.withoutTable("migration")
-                .events(ReadRule.TEAM, ModellingAuditEvents.INITIATIVE_MIGRATION_REHEARSED)
+                .events(ReadRule.TEAM, SharedAuditEvents.INITIATIVE_MIGRATION_REHEARSED)
                 .events(ReadRule.READERS, ModellingAuditEvents.INITIATIVE_MIGRATED)
                 .events(ModellingAuditEvents.MODEL_MIGRATION_REHEARSED, ModellingAuditEvents.MODEL_MIGRATION_STARTED));
     }

@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.modelling.auditevent.ModellingAuditEvents;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
@@ -69,7 +70,7 @@ class Migrations {
         }));
         transaction.executeWithoutResult(status -> auditLog.record(MigrationEvents.entry(
                 AuditStream.initiative(initiative),
-                ModellingAuditEvents.INITIATIVE_MIGRATION_REHEARSED,
+                SharedAuditEvents.INITIATIVE_MIGRATION_REHEARSED,
                 releases.get(release))));
         return report;
     }

@@ -2,6 +2,7 @@ package org.hito.organisation.contact;
 
 import java.util.List;
 import org.hito.annulment.Annulments;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
@@ -24,7 +25,7 @@ class ContactRecords implements RecordDeclaration {
                         OrganisationAuditEvents.CONTACT_ERASED,
                         OrganisationAuditEvents.CONTACT_RECORDED,
                         OrganisationAuditEvents.EARLIER_CONTACTS_ERASED)
-                .events(ReadRule.TEAM, OrganisationAuditEvents.SUBSCRIBERS_EXPORTED)
+                .events(ReadRule.TEAM, SharedAuditEvents.SUBSCRIBERS_EXPORTED)
                 .amendable(
                         CorrectableContacts.TYPE,
                         OrganisationAuditEvents.CONTACT_CORRECTED,

@@ -6,9 +6,9 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.organisation.OrganisationAuditEvents;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.Rows;
@@ -61,7 +61,7 @@ public class NewsSubscribers {
                 .param(initiative)
                 .query(Rows.of(Subscriber.class))
                 .list();
-        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), OrganisationAuditEvents.SUBSCRIBERS_EXPORTED)
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), SharedAuditEvents.SUBSCRIBERS_EXPORTED)
                 .with("subscribers", subscribers.size()));
         return subscribers;
     }

@@ -228,7 +228,7 @@ class ProjectRecords implements RecordDeclaration {
                         .events(
                                 SharedAuditEvents.PROJECT_EXPENSE_ANNULLED,
                                 SharedAuditEvents.PROJECT_MONEY_SPENT,
-                                ProjectAuditEvents.SPENDING_REFUSED)
+                                SharedAuditEvents.PROJECT_SPENDING_REFUSED)
                         .with(expenseEvents())
                         .with(EXPENSE_VERSIONS)
                         .retainedAs(MONEY)

@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.command.CommandRoute;
 import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
@@ -18,7 +19,6 @@ import org.hito.initiative.TeamAccess;
 import org.hito.platform.BadInput;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
-import org.hito.project.ProjectAuditEvents;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.ProjectAuditWriter;
@@ -134,7 +134,7 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
         return rejectionLogger.runAndLogRejection(
                 () -> spend(project.id(), input),
                 input.raw(),
-                () -> ProjectAuditWriter.of(project, ProjectAuditEvents.SPENDING_REFUSED));
+                () -> ProjectAuditWriter.of(project, SharedAuditEvents.PROJECT_SPENDING_REFUSED));
     }
 
     @Override
