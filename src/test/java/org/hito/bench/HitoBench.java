@@ -104,16 +104,21 @@ class HitoBench {
     @Test
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     void demonstration() throws Exception {
-        assumeTrue(
-                Stream.of("release", "overview", "engine", "drafts", "starts").anyMatch(HitoBench::selected));
+        assumeTrue(Stream.of("release", "overview", "clients", "engine", "drafts", "starts")
+                .anyMatch(HitoBench::selected));
         Path data = copyOfDemonstration("current");
         try (Server current = Server.hito(data)) {
-            if (selected("release") || selected("overview")) {
+            if (selected("release") || selected("overview") || selected("clients")) {
                 try (Server released = release(copyOfDemonstration("released"))) {
                     LastRelease comparison = new LastRelease(current, released);
-                    comparison.measureOverviews(RESULTS);
+                    if (selected("release") || selected("overview")) {
+                        comparison.measureOverviews(RESULTS);
+                    }
                     if (selected("release")) {
                         comparison.measure(RESULTS);
+                    }
+                    if (selected("clients")) {
+                        comparison.measureFourClients(RESULTS);
                     }
                 }
             }

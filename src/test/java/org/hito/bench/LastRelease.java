@@ -38,8 +38,13 @@ final class LastRelease {
 
     void measure(Table table) throws Exception {
         comparePages(table, Pages.mainPages(new Person(released, "director")), AIM);
-        table.add(completions("completion, small form", ReadyTasks::next));
-        table.add(completions("completion, large form", ReadyTasks::withLongForm));
+        table.add(completions("completion, small form", 1, ReadyTasks::next));
+        table.add(completions("completion, large form", 1, ReadyTasks::withLongForm));
+    }
+
+    void measureFourClients(Table table) throws Exception {
+        table.add(completions("completion, small form, 4 clients", 4, ReadyTasks::next));
+        table.add(completions("completion, large form, 4 clients", 4, ReadyTasks::withLongForm));
     }
 
     /** Call it before any completions, which register more initiatives. */
@@ -69,20 +74,26 @@ final class LastRelease {
         }
     }
 
-    private Row completions(String name, Function<ReadyTasks, Ready> form) throws Exception {
-        ExecutorService thread = Executors.newSingleThreadExecutor();
+    private Row completions(String name, int clients, Function<ReadyTasks, Ready> form) throws Exception {
+        ExecutorService threads = Executors.newFixedThreadPool(clients);
         try {
-            return compare(name, AIM, PER_FORM, completing(thread, current, form), completing(thread, released, form));
+            return compare(
+                    name,
+                    AIM,
+                    PER_FORM.multipliedBy(clients),
+                    completing(threads, clients, current, form),
+                    completing(threads, clients, released, form));
         } finally {
-            thread.shutdown();
+            threads.shutdown();
         }
     }
 
     /** Measures nanoseconds per completion. */
-    private static Turns.Work completing(ExecutorService thread, Server server, Function<ReadyTasks, Ready> form) {
+    private static Turns.Work completing(
+            ExecutorService threads, int clients, Server server, Function<ReadyTasks, Ready> form) {
         ReadyTasks ready = new ReadyTasks(server.port);
         Caller caller = new Caller(server, ready.bearer());
-        return () -> 1e9 / Completions.inHito(thread, 1, caller, () -> form.apply(ready));
+        return () -> 1e9 / Completions.inHito(threads, clients, caller, () -> form.apply(ready));
     }
 
     /** Each version is measured twice per turn, so that both get the same warm-up; the release's two results give the A/A control. */
