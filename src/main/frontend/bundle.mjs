@@ -26,6 +26,9 @@ const FONTS = {
 
 const SYMBOL_FONT = join(root, "src/main/resources/pdf/WordSymbols.ttf");
 
+/** The oldest supported browsers, as major and minor version. The manual names them too. */
+const OLDEST = { chrome: [111, 0], firefox: [121, 0], safari: [16, 4], ios_saf: [16, 4] };
+
 /** The editors are large and rarely loaded, so their files use a Brotli level that keeps the build fast. */
 const FAST_BROTLI = 5;
 
@@ -183,7 +186,7 @@ async function bundleScript(esbuild, entry) {
     bundle: true,
     minify: true,
     format: "esm",
-    target: "es2022",
+    target: ["es2022", ...["chrome", "firefox", "safari"].map((name) => name + OLDEST[name].join("."))],
     legalComments: "none",
     write: false,
     logLevel: "warning",
@@ -196,7 +199,10 @@ async function bundleStyle(esbuild, entry, assets, words) {
   const bundled = await bundleSheet(esbuild, dirname(entry), styleSource(entry));
   const base = basename(entry) === "app.css" ? await usedOfTabler(esbuild, words) : "";
   const text = base + bundled.replace(/\/assets\/(\w+\.(?:woff2|ttf))/g, (path, font) => assets.names[font]);
-  return (await esbuild.transform(text, { loader: "css", minify: true })).code;
+  // Among other things this replaces light-dark(), which iOS 16 does not know.
+  const { transform } = await import("lightningcss-wasm");
+  const targets = Object.fromEntries(Object.entries(OLDEST).map(([name, [major, minor]]) => [name, (major << 16) | (minor << 8)]));
+  return transform({ filename: basename(entry), code: Buffer.from(text), minify: true, targets }).code;
 }
 
 async function bundleSheet(esbuild, folder, source) {
@@ -222,7 +228,15 @@ async function usedOfTabler(esbuild, words) {
     blocklist: ["steps"],
     variables: true,
   });
-  return purged.css;
+  return withoutRelativeColours(purged.css);
+}
+
+/** Lightning CSS cannot lower a relative colour that starts from a variable. Tabler's only lighten or darken, as a mix does too. */
+function withoutRelativeColours(css) {
+  return css.replace(
+    /oklch\(\s*from (var\([\w-]+\)) calc\(l ([+-]) ([\d.]+)\) c h\s*\)/g,
+    (all, colour, sign, amount) => `color-mix(in oklab, ${colour}, ${sign === "+" ? "white" : "black"} ${Math.round(amount * 150)}%)`,
+  );
 }
 
 /** The forms' own sheet belongs to another module and joins when it is there. */

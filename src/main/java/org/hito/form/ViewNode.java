@@ -309,7 +309,12 @@ public record ViewNode(
         return value.isEmpty() && options.stream().anyMatch(ViewOption::chosen);
     }
 
+    /** The number pads of iOS have no minus key. */
     public String inputMode() {
+        BigDecimal least = least();
+        if (least == null || least.signum() < 0) {
+            return "text";
+        }
         return decimals() > 0 ? "decimal" : "numeric";
     }
 

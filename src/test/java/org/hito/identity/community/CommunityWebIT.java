@@ -97,9 +97,9 @@ class CommunityWebIT {
                                 containsString("Cámara de Armenia"),
                                 containsString("Quindío"),
                                 containsString("/public/look/f2b705.css"))));
-        mvc.perform(get("/public/look/f2b705.css"))
+        mvc.perform(get("/public/look/f2b705.css?v=2"))
                 .andExpect(status().isOk())
-                .andExpect(content().string(containsString("--brand:light-dark(#")));
+                .andExpect(content().string(containsString("--brand:var(--lightningcss-light,#")));
         mvc.perform(get(PAGE).with(as.visitor(admin)))
                 .andExpect(content().string(containsString("Nombre: de «Comunidad Cluster» a «Cámara de Armenia»")));
     }

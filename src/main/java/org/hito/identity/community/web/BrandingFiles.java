@@ -28,14 +28,14 @@ class BrandingFiles {
         this.logos = logos;
     }
 
-    /** The variables of {@code base.css} and {@code public.css} that depend on the brand colour. */
+    /** The variables of {@code base.css} and {@code public.css} that depend on the brand colour. If they change, raise {@code ?v=} in the links. */
     @Timeless
     @GetMapping("/{colour}.css")
     ResponseEntity<byte[]> colour(@PathVariable String colour) {
         Colour chosen = Colour.read("#" + colour).orElseThrow(() -> new NotFound("problem.not-found"));
         Colour light = chosen.onLight();
         Colour dark = chosen.onDark();
-        String style = ":root{"
+        String style = ":root,.editor-canvas{"
                 + both("brand", light, dark)
                 + both("brand-strong", light.stronger(false), dark.stronger(true))
                 + both("brand-soft", light.softOnLight(), dark.softOnDark())
@@ -45,8 +45,9 @@ class BrandingFiles {
         return file(new MediaType("text", "css", StandardCharsets.UTF_8), style.getBytes(StandardCharsets.UTF_8));
     }
 
+    /** What the build makes of {@code light-dark()}, which older phones do not know. The page's main sheet sets the two switches. */
     private static String both(String name, Colour light, Colour dark) {
-        return "--" + name + ":light-dark(" + light.hex() + "," + dark.hex() + ");";
+        return "--%s:var(--lightningcss-light,%s)var(--lightningcss-dark,%s);".formatted(name, light.hex(), dark.hex());
     }
 
     @Timeless
