@@ -28,6 +28,15 @@ final class SmtpErrorClassifier {
             "\\b(sending|sender|submission|relay|daily|hourly|rate)[ -]?(quota|limit)",
             "too many (messages|e?mails)");
 
+    private static final Pattern RATE = any(
+            "\\brate[ -]?limit",
+            "too many (messages|e?mails) (for|to) (this|the|that) (recipient|user|mailbox|address)");
+
+    private static final Pattern ABOUT_SENDER = any(
+            status("5.4.5|5.1.90|5.7.23[236]"),
+            "SubmissionQuota",
+            "\\b(sending|sender|submission|outbound|outgoing|your account)\\b");
+
     private static final Pattern QUOTA = any("quota");
     private static final Pattern FULL_MAILBOX = any("^.52", status("[45].2.2"), "mailbox", "inbox", "over ?quota");
 
@@ -65,6 +74,9 @@ final class SmtpErrorClassifier {
         if (ONE_MESSAGE.matcher(text).find()) {
             return code < 500 ? FailureReason.DEFERRED : FailureReason.MESSAGE_REJECTED;
         }
+        if (command == Command.RCPT_TO && isRecipientsRate(text)) {
+            return FailureReason.DEFERRED;
+        }
         if (SENDING_LIMIT.matcher(text).find() || isSendersQuota(command, text)) {
             return FailureReason.QUOTA;
         }
@@ -82,6 +94,13 @@ final class SmtpErrorClassifier {
             return FailureReason.SENDER_REJECTED;
         }
         return command == Command.RCPT_TO ? FailureReason.RECIPIENT_REJECTED : FailureReason.MESSAGE_REJECTED;
+    }
+
+    /** A mailbox that receives too fast. The reply is about the sender only if it says so. */
+    private static boolean isRecipientsRate(String text) {
+        return RATE.matcher(text).find()
+                && !ABOUT_SENDER.matcher(text).find()
+                && !SENDER.matcher(text).find();
     }
 
     private static boolean isSendersQuota(Command command, String text) {

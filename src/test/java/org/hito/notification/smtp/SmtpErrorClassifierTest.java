@@ -39,6 +39,13 @@ class SmtpErrorClassifierTest {
                     MAIL_FROM | SERVER_BUSY        | 451 4.3.0 try again
                     RCPT_TO   | SERVER_BUSY        | 421 4.3.2 shutting down
                     RCPT_TO   | DEFERRED           | 450 4.2.0 greylisted
+                    RCPT_TO   | DEFERRED           | 550 5.7.1 Recipient rate limit exceeded
+                    RCPT_TO   | DEFERRED           | 554 Rate limit reached, try again later
+                    RCPT_TO   | DEFERRED           | 550 5.2.1 too many messages for this recipient
+                    RCPT_TO   | QUOTA              | 550 5.7.1 Sender rate limit exceeded
+                    RCPT_TO   | QUOTA              | 550 5.1.90 rate limit for message recipients reached
+                    MAIL_FROM | QUOTA              | 550 Rate limit exceeded
+                    DATA      | QUOTA              | 550 Rate limit exceeded
                     RCPT_TO   | DEFERRED           | 450 4.2.1 too many messages for this recipient
                     RCPT_TO   | RELAY_DENIED       | 454 4.7.1 Relay access denied
                     MAIL_FROM | SENDER_REJECTED    | 550 5.7.0 Mail relay denied
