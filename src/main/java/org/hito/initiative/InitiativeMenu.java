@@ -60,14 +60,18 @@ public final class InitiativeMenu {
                         && it.condition().test(reader))
                 .toList();
         Set<String> used = withRecords.apply(visible.stream()
-                .filter(it -> current && it.rare())
-                .map(this::url)
+                .filter(it -> current && it.needsRecords(reader.initiative()))
+                .flatMap(this::lists)
+                .distinct()
                 .toList());
         List<Link> pages = new ArrayList<>();
         List<Link> more = new ArrayList<>();
         for (SectionPage page : visible) {
             Link link = new Link(url(page), page.label(), page.equals(open));
-            (!page.rare() || link.current || used.contains(link.url) ? pages : more).add(link);
+            boolean listed = !page.needsRecords(reader.initiative())
+                    || link.current
+                    || lists(page).anyMatch(used::contains);
+            (listed ? pages : more).add(link);
         }
         return pages.stream()
                 .findFirst()
@@ -77,6 +81,14 @@ public final class InitiativeMenu {
                                 .filter(it -> !it.label.equals("InitiativeSection." + section))
                                 .toList(),
                         more));
+    }
+
+    /** The pages whose records make this one worth listing. */
+    private Stream<String> lists(SectionPage page) {
+        return Stream.concat(
+                Stream.of(url(page)),
+                page.sources().stream()
+                        .map(it -> "/initiatives/" + reader.initiative().id() + it));
     }
 
     private Stream<String> paths(SectionPage page) {

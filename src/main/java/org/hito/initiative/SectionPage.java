@@ -11,6 +11,7 @@ import java.util.function.Predicate;
  * @param order position within the section; smaller comes first
  * @param label message key
  * @param included the suffixes of other pages on which this link is highlighted
+ * @param sources see {@link #filledFrom}
  */
 public record SectionPage(
         InitiativeSection section,
@@ -19,13 +20,15 @@ public record SectionPage(
         Function<Initiative, String> url,
         Predicate<Reader> condition,
         List<String> included,
-        Listing listing) {
+        Listing listing,
+        List<String> sources) {
 
     /** When the menu lists a page. */
     public enum Listing {
         ALWAYS,
         IN_ITS_SECTION,
-        WITH_RECORDS
+        WITH_RECORDS,
+        WITH_RECORDS_OR_OPERATING
     }
 
     /** The current user's relation to an initiative. */
@@ -51,28 +54,40 @@ public record SectionPage(
     }
 
     public static SectionPage of(InitiativeSection section, int order, String label, Function<Initiative, String> url) {
-        return new SectionPage(section, order, label, url, reader -> true, List.of(), Listing.ALWAYS);
+        return new SectionPage(section, order, label, url, reader -> true, List.of(), Listing.ALWAYS, List.of());
     }
 
     public SectionPage when(Predicate<Reader> required) {
-        return new SectionPage(section, order, label, url, condition.and(required), included, listing);
+        return new SectionPage(section, order, label, url, condition.and(required), included, listing, sources);
     }
 
     public SectionPage including(String... suffixes) {
-        return new SectionPage(section, order, label, url, condition, List.of(suffixes), listing);
+        return new SectionPage(section, order, label, url, condition, List.of(suffixes), listing, sources);
     }
 
     /** Few chambers use it, so it waits behind "More" until the record type that is listed on it has a record. */
     public SectionPage rarelyUsed() {
-        return new SectionPage(section, order, label, url, condition, included, Listing.WITH_RECORDS);
+        return new SectionPage(section, order, label, url, condition, included, Listing.WITH_RECORDS, sources);
+    }
+
+    /** It belongs to the operating years, so until then it waits behind "More" like a rarely used page. */
+    public SectionPage ofOperation() {
+        return new SectionPage(
+                section, order, label, url, condition, included, Listing.WITH_RECORDS_OR_OPERATING, sources);
+    }
+
+    /** @param suffixes of other pages whose records this one shows too, so that it is not empty if they have any */
+    public SectionPage filledFrom(String... suffixes) {
+        return new SectionPage(section, order, label, url, condition, included, listing, List.of(suffixes));
     }
 
     /** For a condition that runs a query, which the pages of other sections should not pay for. */
     public SectionPage onlyInItsSection() {
-        return new SectionPage(section, order, label, url, condition, included, Listing.IN_ITS_SECTION);
+        return new SectionPage(section, order, label, url, condition, included, Listing.IN_ITS_SECTION, sources);
     }
 
-    boolean rare() {
-        return listing == Listing.WITH_RECORDS;
+    boolean needsRecords(Initiative initiative) {
+        return listing == Listing.WITH_RECORDS
+                || listing == Listing.WITH_RECORDS_OR_OPERATING && !initiative.hasOperated();
     }
 }

@@ -27,7 +27,8 @@ class OperationMenu {
 
     @Bean
     SectionPage continuitySectionPage() {
-        return SectionPage.of(InitiativeSection.PLAN, 60, "menu.initiative.continuity", "/continuity");
+        return SectionPage.of(InitiativeSection.PLAN, 60, "menu.initiative.continuity", "/continuity")
+                .ofOperation();
     }
 
     @Bean

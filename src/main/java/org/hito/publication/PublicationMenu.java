@@ -26,6 +26,7 @@ class PublicationMenu {
 
     @Bean
     SectionPage publicationSectionPage() {
-        return SectionPage.of(InitiativeSection.GOVERNANCE, 80, "menu.initiative.publication", "/publications");
+        return SectionPage.of(InitiativeSection.GOVERNANCE, 80, "menu.initiative.publication", "/publications")
+                .ofOperation();
     }
 }

@@ -35,18 +35,21 @@ class FirmsMenu {
     @Bean
     SectionPage interactionsSectionPage() {
         return SectionPage.of(InitiativeSection.FIRMS, 15, "interaction.title", "/interactions")
-                .when(Reader::seesWork);
+                .when(Reader::seesWork)
+                .ofOperation();
     }
 
     @Bean
     SectionPage needsSectionPage() {
         return SectionPage.of(InitiativeSection.FIRMS, 20, "menu.initiative.needs", "/needs")
-                .when(Reader::seesWork);
+                .when(Reader::seesWork)
+                .ofOperation();
     }
 
     @Bean
     SectionPage servicesSectionPage() {
-        return SectionPage.of(InitiativeSection.FIRMS, 25, "menu.services", "/services");
+        return SectionPage.of(InitiativeSection.FIRMS, 25, "menu.services", "/services")
+                .ofOperation();
     }
 
     @Bean
@@ -59,7 +62,8 @@ class FirmsMenu {
     @Bean
     SectionPage eventsSectionPage() {
         return SectionPage.of(InitiativeSection.FIRMS, 30, "menu.initiative.events", "/encounters")
-                .when(Reader::seesWork);
+                .when(Reader::seesWork)
+                .ofOperation();
     }
 
     @Bean
@@ -71,7 +75,9 @@ class FirmsMenu {
     @Bean
     SectionPage tradeSectionPage() {
         return SectionPage.of(InitiativeSection.FIRMS, 40, "menu.initiative.trade", "/deals")
-                .when(Reader::seesWork);
+                .when(Reader::seesWork)
+                .ofOperation()
+                .filledFrom("/encounters");
     }
 
     @Bean
@@ -101,6 +107,8 @@ class FirmsMenu {
                         20,
                         "menu.receivables",
                         initiative -> "/charges?initiative=" + initiative.id() + "&status=&sort=status")
-                .when(Reader::seesWork);
+                .when(Reader::seesWork)
+                .ofOperation()
+                .filledFrom("/services");
     }
 }
