@@ -40,7 +40,9 @@ final class ComponentAttributes {
                 isField(attribute)
                         || Set.of("decimalDigits", "increment", APPEARANCE).contains(attribute);
             case DATE ->
-                isField(attribute) || Set.of("subtype", "dateLabel", APPEARANCE).contains(attribute);
+                isField(attribute)
+                        || Set.of("subtype", "dateLabel", "disallowPassedDates", APPEARANCE)
+                                .contains(attribute);
             case SELECT, RADIO, CHECKLIST, TAGLIST ->
                 isField(attribute)
                         || Set.of("values", "valuesKey", "searchable").contains(attribute);
@@ -61,7 +63,7 @@ final class ComponentAttributes {
         return attribute.equals("required")
                 || switch (type) {
                     case TEXTFIELD ->
-                        Set.of("minLength", "maxLength", "pattern", "validationType")
+                        Set.of("minLength", "maxLength", "pattern", "patternErrorMessage", "validationType")
                                 .contains(attribute);
                     case TEXTAREA -> Set.of("minLength", "maxLength").contains(attribute);
                     case NUMBER -> Set.of("min", "max").contains(attribute);

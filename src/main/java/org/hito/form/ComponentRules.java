@@ -53,7 +53,7 @@ final class ComponentRules {
                 refuse(SchemaErrorMessage.of("validation", attribute, type.camundaName()));
             }
         }
-        for (String flag : Set.of("readonly", "allowAddRemove", "multiple", "isRepeating")) {
+        for (String flag : Set.of("readonly", "allowAddRemove", "multiple", "isRepeating", "disallowPassedDates")) {
             if (component.has(flag) && !component.path(flag).isBoolean()) {
                 refuse(SchemaErrorMessage.of("switch", flag));
             }
@@ -82,6 +82,11 @@ final class ComponentRules {
             }
         }
 
+        JsonNode message = component.path("validate").path(FormField.PATTERN_MESSAGE);
+        if (!message.isMissingNode()
+                && (!message.isString() || message.stringValue().startsWith("="))) {
+            refuse(SchemaErrorMessage.of("plain", "validate." + FormField.PATTERN_MESSAGE));
+        }
         if (type == FieldType.TEXT) {
             Markdown.problem(component.path("text").asString("")).ifPresent(this::refuse);
         }

@@ -111,6 +111,14 @@ final class FieldReader {
         if (!unit.isEmpty()) {
             properties.putIfAbsent(FormField.UNIT, unit);
         }
+        component
+                .path("validate")
+                .path(FormField.PATTERN_MESSAGE)
+                .stringValueOpt()
+                .ifPresent(it -> properties.put(FormField.PATTERN_MESSAGE, it));
+        if (component.path(FormField.NOT_PASSED).booleanValue(false)) {
+            properties.put(FormField.NOT_PASSED, "true");
+        }
         return properties;
     }
 }

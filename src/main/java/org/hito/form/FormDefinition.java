@@ -45,6 +45,7 @@ public record FormDefinition(String id, @Nullable String title, List<FormCompone
                     List<FormOption> values,
             @Nullable FormValidation validate,
             @Nullable FormCondition conditional,
+            @Schema(description = "Whether a date must be today or later") @Nullable Boolean disallowPassedDates,
             @Nullable Integer decimalDigits,
             @Schema(description = "The accepted file extensions, separated by commas") @Nullable String accept,
             @Nullable Boolean multiple,
@@ -63,6 +64,8 @@ public record FormDefinition(String id, @Nullable String title, List<FormCompone
             @Nullable BigDecimal min,
             @Nullable BigDecimal max,
             @Schema(description = "A regular expression in RE2 syntax") @Nullable String pattern,
+            @Schema(description = "The message for a text that does not match the pattern") @Nullable
+                    String patternErrorMessage,
             @Nullable String validationType) {}
 
     @JsonInclude(JsonInclude.Include.NON_NULL)

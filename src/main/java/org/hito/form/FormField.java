@@ -92,6 +92,12 @@ public record FormField(
     /** The property of a text that refers to other rows of its list by their numbers. */
     static final String ROW_NUMBERS = "rowNumbers";
 
+    /** Modeler's own message for a text that does not match its pattern. It is read into a property of this name. */
+    static final String PATTERN_MESSAGE = "patternErrorMessage";
+
+    /** Modeler's option for a date that must not be before today. It is read into a property of this name. */
+    public static final String NOT_PASSED = "disallowPassedDates";
+
     /** Means that the currency is supplied with the initial data. */
     static final String GIVEN = "given";
 

@@ -53,6 +53,8 @@ final class SchemaEdits {
                 }
             });
             texts.text(key + ".help").ifPresent(help -> component.put("description", help));
+            texts.text(key + ".patternError")
+                    .ifPresent(it -> component.withObjectProperty("validate").put(FormField.PATTERN_MESSAGE, it));
             texts.text(key + ".row")
                     .ifPresent(row -> component.withObjectProperty("properties").put("row", row));
             if (type(component) == FieldType.TEXT) {

@@ -41,6 +41,10 @@ final class TextCheck {
         if (text.isEmpty()) {
             return checkedField.missing(NODES.nullNode());
         }
+        if (checkedField.complete() && takesTaxId(checkedField.field()) && TaxId.isScientific(text)) {
+            return checkedField.rejected(
+                    "pattern", null, null, NODES.stringNode(text), Map.of("kind", "scientific", "example", text));
+        }
         FieldPattern pattern = checkedField.field().validation().pattern();
         if (checkedField.complete() && pattern != null && isActivity(checkedField.field()) && !pattern.accepts(text)) {
             return checkedField.rejected("pattern", null, null, NODES.stringNode(text), ofActivity(text));
@@ -54,18 +58,27 @@ final class TextCheck {
             return checkedField.rejected("minLength", shortest, length, value);
         }
         if (checkedField.complete() && pattern != null && !pattern.accepts(text)) {
-            return checkedField.rejected(
-                    "pattern",
-                    null,
-                    null,
-                    value,
-                    pattern.example().isEmpty() ? Map.of("kind", "noExample") : Map.of("example", pattern.example()));
+            return checkedField.rejected("pattern", null, null, value, explanation(checkedField.field(), pattern));
         }
         TaxId mistyped = checkedField.complete() ? mistyped(checkedField.field(), text) : null;
         return mistyped == null
                 ? checkedField.accepted(value)
                 : checkedField.rejected(
                         "pattern", null, null, value, Map.of("kind", "checkDigit", "example", mistyped.toString()));
+    }
+
+    private static Map<String, Object> explanation(FormField field, FieldPattern pattern) {
+        String own = field.properties().getOrDefault(FormField.PATTERN_MESSAGE, "");
+        if (!own.isEmpty()) {
+            return Map.of("kind", "own", "example", own);
+        }
+        return pattern.example().isEmpty() ? Map.of("kind", "noExample") : Map.of("example", pattern.example());
+    }
+
+    private static boolean takesTaxId(FormField field) {
+        return textKind(field) == TypedText.TAX_ID
+                || textKind(field) == TypedText.FIRM_TAX_ID
+                || NAMING.contains(field.properties().getOrDefault(TypedText.PROPERTY, ""));
     }
 
     /** Detects a tax id with a wrong check digit, which would otherwise create an organisation named like a number. */
@@ -78,8 +91,12 @@ final class TextCheck {
                 : null;
     }
 
-    /** Normalises a time of day, whether it comes from a page or from the REST API. */
+    /** Normalises a time of day, and a phone number that the field would refuse, also if it comes from the REST API or a file. */
     private static String read(FormField field, String raw) {
+        FieldPattern pattern = field.validation().pattern();
+        if (textKind(field) == TypedText.PHONE && pattern != null && !pattern.accepts(raw.strip())) {
+            return TypedText.PHONE.read(raw);
+        }
         return textKind(field) == TypedText.HOUR ? TypedText.HOUR.read(raw) : raw;
     }
 

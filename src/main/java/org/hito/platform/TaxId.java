@@ -19,6 +19,8 @@ public record TaxId(String digits) {
     /** A tax id that a spreadsheet has formatted as a decimal number. */
     private static final Pattern CELL = Pattern.compile("([0-9]{6,11})[.,]0");
 
+    private static final Pattern SCIENTIFIC = Pattern.compile("[1-9]([.,][0-9]{1,15})?[eE][+]?[0-9]{1,2}");
+
     private static final int[] WEIGHTS = {3, 7, 13, 17, 19, 23, 29, 37, 41, 43};
     private static final int MODULUS = 11;
 
@@ -58,6 +60,11 @@ public record TaxId(String digits) {
         }
         TaxId taxId = new TaxId(written.group(1));
         return Optional.of(new Typed(taxId, taxId.checkDigit()));
+    }
+
+    /** Whether a spreadsheet has written the number in scientific notation, such as {@code 9.00123E+08}, which loses digits. */
+    public static boolean isScientific(String typed) {
+        return SCIENTIFIC.matcher(typed.strip()).matches();
     }
 
     /** The text without its prefix, spaces and grouping marks. */

@@ -150,7 +150,12 @@ public class AttendanceMatcher {
             } else if (sheet.has(AttendanceSchema.ATTENDED) && Boolean.FALSE.equals(came)) {
                 problems.add(problem(line.number(), "attendance.problem.absent", name));
             } else if (!number.isEmpty() && taxId.isEmpty()) {
-                problems.add(problem(line.number(), "attendance.problem.tax-id", number));
+                problems.add(problem(
+                        line.number(),
+                        TaxId.isScientific(number)
+                                ? "attendance.problem.tax-id-scientific"
+                                : "attendance.problem.tax-id",
+                        number));
             } else {
                 rows.add(new Row(line.number(), name, taxId.orElse(null)));
             }

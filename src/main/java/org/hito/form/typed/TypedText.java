@@ -32,7 +32,14 @@ public enum TypedText {
             return withoutInvisible(typed)
                     .replaceFirst("(?i)^tel[.:]*", "")
                     .replaceAll("\\p{Pd}", "-")
+                    .replaceAll(
+                            "(?i)[,;]? *\\(?\\b(?:extensi[oó]n|ext|anexo|x)[.:]? *(?=\\d)|(?<=\\d)(?:ext|x)[.:]? *(?=\\d)",
+                            " ext ")
+                    .replaceAll("(?i)(?<=\\d) *(?:[,;]| [yoó] ) *(?=[+(\\d])", " - ")
+                    .replaceAll("(?<=\\d{4}) */ *", " - ")
                     .replaceAll("[./]", " ")
+                    .replaceFirst("( ext \\d+)\\)", "$1")
+                    .replace(" ext ", " ext. ")
                     .replaceAll(" +", " ")
                     .strip();
         }

@@ -1,6 +1,7 @@
 package org.hito.organisation.contact;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.hito.audit.SealedValues;
 import org.hito.platform.PhoneNumbers;
@@ -9,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** A contact's name, position, mail address and phone number. The address is empty if there is only a number. */
 public record ContactPerson(String name, @Nullable String position, String mail, @Nullable String phone) {
 
-    public @Nullable String phoneLink() {
-        return PhoneNumbers.link(phone);
+    public List<PhoneNumbers.PhoneNumber> phoneNumbers() {
+        return PhoneNumbers.all(phone);
     }
 
     SealedValues seal() {

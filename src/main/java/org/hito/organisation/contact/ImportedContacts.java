@@ -42,7 +42,7 @@ public class ImportedContacts implements ImportReversal {
     private record Address(UUID organisation, String value) {
 
         static Address ofPhone(UUID organisation, ContactPerson person) {
-            return new Address(organisation, PhoneNumbers.digits(person.phone()).orElse(""));
+            return new Address(organisation, PhoneNumbers.line(person.phone()).orElse(""));
         }
 
         static Address of(UUID organisation, ContactPerson person) {

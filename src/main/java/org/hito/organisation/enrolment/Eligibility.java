@@ -31,7 +31,9 @@ public final class Eligibility {
             Organisation firm, @Nullable ChainLink chainLink, int otherInitiatives, Region region) {
         Map<String, Object> inputs = new LinkedHashMap<>();
         inputs.put("kind", firm.kind() == null ? "" : firm.kind().name());
-        inputs.put("municipality", firm.municipality() == null ? "" : SearchPatterns.plain(firm.municipality()));
+        inputs.put(
+                "municipality",
+                firm.municipality() == null ? "" : SearchPatterns.plain(Municipalities.name(firm.municipality())));
         inputs.put(IN_REGION, region.contains(firm.municipality()));
         inputs.put("constituted", Boolean.TRUE.equals(firm.constituted()));
         inputs.put("chainLink", chainLink == null ? "" : chainLink.name());

@@ -1,12 +1,18 @@
 package org.hito.organisation.enrolment;
 
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.platform.BadInput;
 import org.hito.platform.NameNormaliser;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
 
 /** The municipalities in which a firm must be to take part. An empty region admits every municipality. */
 public final class Region {
@@ -19,7 +25,12 @@ public final class Region {
 
     private static final Pattern LIST_MARK = Pattern.compile("^([-*•·]|\\d+[.)]?\\s)\\s*");
 
+    private static final Pattern QUALIFIER = Pattern.compile("\\s*([(,/]|\\s\\p{Pd}).*");
+
     private final Map<String, String> namesByKey;
+
+    /** Most uses need only the text, so the names are looked up on demand. */
+    private final SingletonSupplier<Set<String>> codes = SingletonSupplier.of(this::findCodes);
 
     private Region(Map<String, String> namesByKey) {
         this.namesByKey = namesByKey;
@@ -64,9 +75,42 @@ public final class Region {
         return namesByKey.isEmpty();
     }
 
-    /** Case, accents and punctuation do not matter. */
+    /** Recognises other spellings of a name, its code, and a name that is followed by its department. */
     public boolean contains(@Nullable String municipality) {
-        return isUnrestricted() || municipality != null && namesByKey.containsKey(key(municipality));
+        if (isUnrestricted() || municipality == null) {
+            return isUnrestricted();
+        }
+        if (namesByKey.containsKey(key(municipality))) {
+            return true;
+        }
+        Set<String> meant = Municipalities.codes(municipality);
+        return meant.isEmpty() ? containsUnofficial(municipality) : !Collections.disjoint(meant, codes.obtain());
+    }
+
+    /** A village, or a place in another country. A listed Colombian name in another department is not one. */
+    private boolean containsUnofficial(String place) {
+        String name = QUALIFIER.matcher(place).replaceFirst("");
+        return Municipalities.codes(name).isEmpty()
+                && namesByKey.values().stream().map(Municipalities::key).anyMatch(Municipalities.key(name)::equals);
+    }
+
+    /** Of namesakes, the region has those in the departments of its other municipalities. */
+    private Set<String> findCodes() {
+        List<Set<String>> listed =
+                namesByKey.values().stream().map(Municipalities::codes).toList();
+        Set<String> departments = listed.stream()
+                .filter(it -> it.size() == 1)
+                .flatMap(Set::stream)
+                .map(Municipalities::department)
+                .collect(Collectors.toSet());
+        Set<String> all = new HashSet<>();
+        for (Set<String> namesakes : listed) {
+            List<String> near = namesakes.stream()
+                    .filter(it -> departments.contains(Municipalities.department(it)))
+                    .toList();
+            all.addAll(near.isEmpty() ? namesakes : near);
+        }
+        return all;
     }
 
     /** The stored form: one name on each line, spelled as it was typed. */

@@ -140,6 +140,7 @@ public final class RegionTranslations {
             put(key, component.path("dateLabel"));
             put(key + ".help", component.path("description"));
             put(key + ".text", component.path("text"));
+            put(key + ".patternError", component.path("validate").path("patternErrorMessage"));
             put(key + ".row", component.path("properties").path("row"));
             component
                     .path("values")

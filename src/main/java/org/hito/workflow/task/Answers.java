@@ -11,6 +11,7 @@ import org.hito.form.FieldError;
 import org.hito.form.FieldType;
 import org.hito.form.FormField;
 import org.hito.platform.CommunityCalendar;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -51,6 +52,16 @@ public record Answers(ObjectNode data) {
                 .toList();
     }
 
+    /** Returns an error for every past date that its field disallows. A date that the form started with has only become past. */
+    List<FieldError> notPassed(List<FormField> fields, @Nullable ObjectNode initial, LocalDate today) {
+        return days(fields, "")
+                .filter(it -> it.field().properties().containsKey(FormField.NOT_PASSED)
+                        && it.day().isBefore(today))
+                .filter(it -> !it.isAmong(initial))
+                .map(it -> FieldError.notBefore(it.path(), today))
+                .toList();
+    }
+
     /** Returns an error for every period that ends before it starts. */
     List<FieldError> inOrder(List<FormField> fields) {
         return days(fields, "")
@@ -64,6 +75,11 @@ public record Answers(ObjectNode data) {
      * @param level the answers of its form, group or row
      */
     record AnsweredDay(FormField field, String path, LocalDate day, Answers level) {
+
+        /** Rows can move, so a date counts as initial if any row had it under the same key. */
+        boolean isAmong(@Nullable ObjectNode initial) {
+            return initial != null && initial.findValuesAsString(field.key()).contains(day.toString());
+        }
 
         private Optional<LocalDate> start() {
             try {

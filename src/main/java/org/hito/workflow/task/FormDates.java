@@ -55,12 +55,9 @@ class FormDates {
         entered(schema, answers, initial).forEach(it -> rule.question(it.day()));
     }
 
-    /** Rows can move, so a date counts as initial if any row had it under the same key. */
     private Stream<Entered> entered(FormSchema schema, Answers answers, @Nullable ObjectNode initial) {
         return answers.days(schema.fields(), "")
-                .filter(it -> initial == null
-                        || !initial.findValuesAsString(it.field().key())
-                                .contains(it.day().toString()))
+                .filter(it -> !it.isAmong(initial))
                 .filter(it -> !"true".equals(it.field().properties().get(HISTORICAL)))
                 .flatMap(it -> {
                     Boolean historical =

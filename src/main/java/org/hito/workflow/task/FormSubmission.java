@@ -103,6 +103,7 @@ public class FormSubmission {
         Set<String> refused = errors.stream().map(FieldError::field).collect(Collectors.toSet());
         Stream.of(
                         answers.notInFuture(schema.fields(), calendar),
+                        answers.notPassed(schema.fields(), initial, calendar.today()),
                         answers.inOrder(schema.fields()),
                         between.apply(answers))
                 .flatMap(List::stream)

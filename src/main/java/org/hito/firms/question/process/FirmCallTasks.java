@@ -23,7 +23,6 @@ import org.hito.organisation.contact.ContactPurpose;
 import org.hito.organisation.contact.Contacts;
 import org.hito.organisation.contact.ReachableContacts;
 import org.hito.organisation.register.Organisations;
-import org.hito.platform.PhoneNumbers;
 import org.hito.platform.RequestCache;
 import org.hito.platform.WorkingDays;
 import org.hito.platform.web.DateFormatter;
@@ -150,7 +149,10 @@ class FirmCallTasks implements TaskScopes, TaskSubjects, TaskAside {
                     && person.phone() != null
                     && !person.phone().isBlank()
                     && listed.add(contact.personKey())) {
-                lines.add(new Line(person.phone(), person.name(), PhoneNumbers.link(person.phone())));
+                person.phoneNumbers().forEach(it -> lines.add(new Line(it.written(), person.name(), it.link())));
+                if (person.phoneNumbers().isEmpty()) {
+                    lines.add(new Line(person.phone(), person.name(), null));
+                }
             }
         }
         lines.add(new Line(
