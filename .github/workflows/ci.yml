@@ -39,3 +39,60 @@ jobs:
           name: test-reports
           path: target/*-reports
           retention-days: 14
+
+  archive:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+      - run: mvn -B -Prelease -Dmaven.test.skip package
+      - uses: actions/upload-artifact@v6
+        with:
+          name: archive
+          path: target/release/*.zip
+          retention-days: 3
+
+  start:
+    name: Start the archive on ${{ matrix.system }}
+    needs: archive
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { system: windows-2025, command: ./start.cmd }
+          - { system: macos-15, command: ./start.sh }
+          - { system: macos-15-intel, command: ./start.sh }
+          - { system: ubuntu-24.04-arm, command: ./start.sh }
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 20
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+      - uses: actions/download-artifact@v6
+        with:
+          name: archive
+      - name: Start the demonstration and check its health
+        run: |
+          unzip -q hito-*.zip
+          cd hito-*/
+          ${{ matrix.command }} > ../hito.log 2>&1 &
+          curl --fail --silent --retry 120 --retry-delay 5 --retry-all-errors http://127.0.0.1:8080/actuator/health/readiness
+          curl --fail --silent --output /dev/null http://127.0.0.1:8080/sign-in
+      - name: Show the log
+        if: always()
+        run: cat hito.log

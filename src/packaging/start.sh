@@ -5,8 +5,10 @@ set -u
 jar=${HITO_JAR:-$(dirname "$0")/hito.jar}
 ready=${HITO_READY:-ready}
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
-# Java cannot open a folder whose name has accents if the locale is unset, not installed or not UTF-8
-export LC_ALL=C.UTF-8
+# Java cannot open a folder whose name has accents if the locale is unset, not installed or not UTF-8. macOS always uses UTF-8
+if [ "$(uname)" != Darwin ]; then
+  export LC_ALL=C.UTF-8
+fi
 # glibc gives threads separate malloc arenas; a limit of two reduces memory use
 export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX:-2}"
 

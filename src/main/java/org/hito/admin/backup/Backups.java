@@ -105,7 +105,7 @@ public class Backups {
                 late);
     }
 
-    /** Makes and checks a backup if one is due. Old backups are deleted only after the new one has proved restorable. */
+    /** Makes and checks a backup if one is due. Old backups are deleted only after the new one was restored, or read if this computer cannot try that. */
     @OnTheHour
     void next() {
         if (!wanted || !due()) {

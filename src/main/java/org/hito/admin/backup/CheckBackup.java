@@ -11,6 +11,7 @@ import org.hito.platform.backup.BackupFile;
 import org.hito.platform.backup.BackupManifest;
 import org.hito.platform.backup.LoadBackup;
 import org.hito.platform.database.ConfiguredDatabase;
+import org.hito.platform.database.NoTemporaryDatabase;
 import org.hito.platform.database.TemporaryDatabase;
 import org.springframework.core.env.ConfigurableEnvironment;
 
@@ -25,7 +26,22 @@ final class CheckBackup {
         this.environment = environment;
     }
 
+    /** Without a temporary server it can only read the backup, and says so. */
     Outcome of(Path path) {
+        try {
+            return restored(path);
+        } catch (NoTemporaryDatabase unavailable) {
+            try (BackupFile file = BackupFile.open(path)) {
+                file.requireReadable();
+            }
+            return new Outcome(
+                    false,
+                    "%s is complete and readable, but Hito could not restore it on trial. Run `check` on it on another computer. %s"
+                            .formatted(path, unavailable.getMessage()));
+        }
+    }
+
+    private Outcome restored(Path path) {
         try (BackupFile file = BackupFile.open(path)) {
             BackupManifest contents = file.contents();
             AtomicReference<RestoredDataProblems> result = new AtomicReference<>();

@@ -4,6 +4,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -166,6 +167,24 @@ public final class BackupFile implements AutoCloseable {
                 return read;
             }
         };
+    }
+
+    /** Reads every part, and throws if one is damaged or a shared evidence file is missing. It needs no database. */
+    public void requireReadable() {
+        try {
+            for (ZipEntry entry : Collections.list(zip.entries())) {
+                try (InputStream in = checked(zip, entry)) {
+                    in.transferTo(OutputStream.nullOutputStream());
+                }
+            }
+            for (String sha256 : sharedEvidence()) {
+                if (!Files.isRegularFile(evidence.file(sha256))) {
+                    throw new IOException("the evidence file " + sha256 + " is missing");
+                }
+            }
+        } catch (IOException e) {
+            throw new BackupFailed("%s cannot be read (%s).".formatted(zip.getName(), e.getMessage()), e);
+        }
     }
 
     /** Extracts the checkpoints into their folder under {@code data}. */

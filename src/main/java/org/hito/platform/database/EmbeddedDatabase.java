@@ -77,6 +77,11 @@ final class EmbeddedDatabase implements AutoCloseable {
     }
 
     static PostgresPrograms programs(Path place) throws IOException {
+        UnusableBinaries.ofPath(
+                        System.getProperty("os.name"), place.toAbsolutePath().toString())
+                .ifPresent(it -> {
+                    throw new StartupRefused(it);
+                });
         return new PostgresPrograms(PostgresBinaries.unpackInto(place.resolve("binaries")), place);
     }
 

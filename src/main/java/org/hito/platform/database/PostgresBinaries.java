@@ -75,7 +75,7 @@ final class PostgresBinaries {
             return in.readAllBytes();
         } catch (IllegalStateException e) {
             throw new StartupRefused(
-                    "This build of Hito carries no PostgreSQL for %s on %s: build it with -Pall-platforms, or name a database with --spring.datasource.url."
+                    "This build of Hito carries no PostgreSQL for %s on %s: use the release archive, build it with -Pall-platforms, or name a database with --spring.datasource.url."
                             .formatted(system, arch),
                     e);
         }

@@ -35,8 +35,27 @@ record PostgresPrograms(Path home, Path folder) {
                 .redirectOutput(folder.resolve(log).toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("PG") || name.startsWith("LC_"));
         builder.environment().put("LC_ALL", "C");
+        int status;
         try {
-            Process process = builder.start();
+            status = waitFor(builder.start());
+        } catch (IOException notStarted) {
+            requireUsable(0, String.valueOf(notStarted.getMessage()));
+            throw notStarted;
+        }
+        if (status != 0) {
+            requireUsable(status, Files.readString(folder.resolve(log), StandardCharsets.ISO_8859_1));
+        }
+        return status;
+    }
+
+    private static void requireUsable(int status, String output) {
+        UnusableBinaries.ofFailure(status, output, UnusableBinaries.hasMusl()).ifPresent(it -> {
+            throw new StartupRefused(it);
+        });
+    }
+
+    private static int waitFor(Process process) throws IOException {
+        try {
             process.getOutputStream().close();
             if (!process.waitFor(180, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
@@ -44,7 +63,7 @@ record PostgresPrograms(Path home, Path folder) {
             return process.waitFor();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("Interrupted while waiting for " + program, e);
+            throw new IOException("Interrupted while waiting for PostgreSQL", e);
         }
     }
 

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.hito.platform.backup.BackupFailed;
+import org.hito.platform.startup.StartupRefused;
 import org.springframework.util.FileSystemUtils;
 
 /** A temporary embedded database, which starts empty and is deleted after use. */
@@ -15,6 +17,7 @@ public final class TemporaryDatabase {
     /** @param data the data folder in which it is created and whose binaries it uses */
     public static void runIn(Path data, ReplaceDatabase.Loader work) {
         Path root = data.toAbsolutePath().normalize();
+        AtomicBoolean started = new AtomicBoolean();
         try {
             Path place = Files.createDirectories(root.resolve("postgres"), DataFolder.ownerOnly("rwx------"));
             PostgresPrograms programs = EmbeddedDatabase.programs(place);
@@ -26,12 +29,22 @@ public final class TemporaryDatabase {
                             trial.resolve("postgres"),
                             EmbeddedDatabase.SETTINGS,
                             EmbeddedDatabasePasswords.random(),
-                            database -> work.fill(database, trial.resolve("")));
+                            database -> {
+                                started.set(true);
+                                work.fill(database, trial.resolve(""));
+                            });
                 } finally {
                     clear(trial, programs);
                 }
             }
+        } catch (FolderInUse e) {
+            throw e;
+        } catch (StartupRefused e) {
+            throw started.get() ? e : new NoTemporaryDatabase(e);
         } catch (IOException | SQLException e) {
+            if (!started.get()) {
+                throw new NoTemporaryDatabase(e);
+            }
             throw new BackupFailed("The backup cannot be restored on trial: %s".formatted(e.getMessage()), e);
         }
     }

@@ -24,6 +24,7 @@ import org.hito.platform.Sha256;
 import org.hito.platform.backup.BackupFolder;
 import org.hito.platform.backup.DatabaseOwnerCredentials;
 import org.hito.platform.backup.TakeBackup;
+import org.hito.platform.database.ConfiguredDatabase;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.util.FileSystemUtils;
 
 /** Nightly backups store each evidence file once, and keep it as long as any of them needs it. */
 @HitoTest
@@ -119,6 +121,41 @@ class NightlyBackupsIT {
         assertThat(backupFolder.all()).as("a backup with problems is kept").hasSize(2);
         assertThat(backups.currentStatus().late()).isTrue();
         assertThat(backups.currentStatus().failure()).contains("type 'file'").doesNotContain("confidential");
+    }
+
+    @Test
+    void withoutUsableBinariesTheCheckSaysSoAndOldBackupsAreStillThinned(@TempDir Path backupsAt) throws Exception {
+        BackupFolder backupFolder = new BackupFolder(backupsAt);
+        Path data = ConfiguredDatabase.data(environment);
+        Instant noon = calendar.at(calendar.today(), LocalTime.NOON).minus(Duration.ofDays(3));
+        checkpoints.make();
+        new TakeBackup(database, data).to(backupFolder.at(noon));
+        new TakeBackup(database, data).to(backupFolder.at(noon.plusSeconds(60)));
+        Path binaries = Files.createDirectories(data.resolve("postgres")).resolve("binaries");
+        FileSystemUtils.deleteRecursively(binaries);
+        Files.writeString(binaries, "not a folder");
+        Backups backups = new Backups(
+                backupsAt.toString(),
+                "02:00",
+                false,
+                environment,
+                backupFolder,
+                database,
+                checkpoints,
+                people,
+                calendar,
+                clock);
+
+        try {
+            backups.next();
+        } finally {
+            Files.delete(binaries);
+        }
+
+        assertThat(backupFolder.at(noon)).doesNotExist();
+        assertThat(backupFolder.all()).hasSize(2);
+        assertThat(backups.currentStatus().late()).isTrue();
+        assertThat(backups.currentStatus().failure()).contains("complete and readable", "could not restore it");
     }
 
     /** @return the stored evidence file that only this backup needs */
