@@ -11,6 +11,7 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
+import org.hito.command.LocksInitiative;
 import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
@@ -29,6 +30,7 @@ import org.hito.workflow.task.FormEntries;
 import org.hito.workflow.task.FormEntry;
 import org.hito.workflow.task.Reviews;
 import org.hito.workflow.task.TaskOperations;
+import org.hito.workflow.task.TaskRow;
 import org.springframework.http.HttpStatus;
 
 /**
@@ -42,6 +44,7 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.NO_CONTENT,
         errors = CommandRoute.Errors.ALL,
         notice = "reviews.asked-again")
+@LocksInitiative("SELECT initiative FROM inbox_task WHERE id = CAST(:id AS text)")
 public class AskReviewAgain
         implements ButtonCommand<AskReviewAgain.Review, None>, SubjectLoader<AskReviewAgain.Review> {
 
@@ -92,13 +95,6 @@ public class AskReviewAgain
         return visible(target.text("id")).orElseThrow(() -> new NotFound("problem.task-not-found"));
     }
 
-    /** The initiative's lock makes a second request for the same review wait. */
-    @Override
-    public Review lock(Target target) {
-        Review review = find(target);
-        return new Review(review.entry(), initiatives.locked(review.initiative().id()));
-    }
-
     private Optional<Review> visible(String task) {
         return entries.ofTask(task)
                 .filter(it -> reviews.isReview(it) && !TaskAssignment.isOwn(it.partOf()))
@@ -135,7 +131,11 @@ public class AskReviewAgain
                         () -> new StateConflict("problem.review-submitted"))
                 .unless(
                         instance.flatMap(it -> step(it, entry)).isEmpty(),
-                        () -> new StateConflict("problem.review-not-repeatable"));
+                        () -> new StateConflict("problem.review-not-repeatable"))
+                .unless(
+                        reviews.refuses(entry)
+                                && instance.filter(it -> returnsTo(it, review)).isPresent(),
+                        () -> StateConflict.harmless("problem.review-returns"));
     }
 
     @Override
@@ -153,6 +153,18 @@ public class AskReviewAgain
             return true;
         });
         return None.NONE;
+    }
+
+    /** Work that a review has sent back comes to it again, so a catch-up task would open the review twice. */
+    private boolean returnsTo(ProcessNode instance, Review review) {
+        FlowGraph graph = state.graph(instance.definitionId());
+        List<String> open = tasks.openIn(review.initiative().id()).stream()
+                .filter(it -> it.processInstance().equals(instance.id()))
+                .map(TaskRow::element)
+                .toList();
+        return step(instance, review.entry())
+                .filter(step -> graph.nodes(open).stream().anyMatch(it -> graph.leadsTo(it, step)))
+                .isPresent();
     }
 
     private Optional<ProcessNode> running(FormEntry entry) {

@@ -128,6 +128,19 @@ class OutdatedReviewsIT extends ReleaseTestBase {
     }
 
     @Test
+    void aReviewThatSentTheWorkBackOpensAgainOnlyOnce() {
+        creation.workUntil(stage, "fiscal");
+        creation.work(stage, data -> data.put("reviewDecision", "SEND_BACK")
+                .put("reviewReason", "Falta precisar la apuesta"));
+        correctHypothesis("Otra apuesta");
+
+        send(409, stage.director(), "/api/tasks/" + review().path("task").asString() + "/ask-again");
+
+        creation.workOn(stage, HYPOTHESIS);
+        assertThat(creation.openSteps(stage)).containsExactly("fiscal");
+    }
+
+    @Test
     void aReviewerIsShownWhatChangedWhileHerPageWasOpen() {
         creation.workUntil(stage, "fiscal");
         String task = task("fiscal");
