@@ -3,6 +3,7 @@ package org.hito.platform;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -19,6 +20,8 @@ public final class PhoneNumbers {
     private static final int LONGEST_EXTENSION = 5;
 
     private static final Pattern WRITTEN = Pattern.compile("(?i)(?:[0-9 ()+.,;/-]|ext){7,80}+");
+
+    private static final Pattern SECOND_LINE = Pattern.compile("([0-9 ()+-]{3,20}\\d{4}) ?/ ?(\\d{1,2}) *");
 
     /** Digits, with whatever stands before them. */
     private static final Pattern GROUP = Pattern.compile("(\\D*+)(\\d++)");
@@ -39,7 +42,8 @@ public final class PhoneNumbers {
     public record PhoneNumber(String written, String number, String extension) {
 
         public String link() {
-            return "tel:" + number + (extension.isEmpty() ? "" : ";ext=" + extension);
+            return "tel:" + (number.matches("57\\d{10}") ? "+" : "") + number
+                    + (extension.isEmpty() ? "" : ";ext=" + extension);
         }
 
         String national() {
@@ -60,6 +64,16 @@ public final class PhoneNumbers {
     }
 
     private PhoneNumbers() {}
+
+    /** Writes out a second line that is given by its last digits: "606 3351125/26". */
+    public static String withBothLines(String text) {
+        Matcher two = SECOND_LINE.matcher(text);
+        if (!two.matches()) {
+            return text;
+        }
+        String first = two.group(1);
+        return first + " - " + first.substring(0, first.length() - two.group(2).length()) + two.group(2);
+    }
 
     /** The numbers in a text. Empty unless all of it is numbers and extensions. */
     public static List<PhoneNumber> all(@Nullable String text) {

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.hito.form.activity.ActivityClass;
 import org.hito.form.activity.ActivityClasses;
+import org.hito.platform.PhoneNumbers;
 import org.hito.platform.TaxId;
 
 /**
@@ -29,8 +30,8 @@ public enum TypedText {
     PHONE {
         @Override
         public String read(String typed) {
-            return withoutInvisible(typed)
-                    .replaceFirst("(?i)^tel[.:]*", "")
+            return PhoneNumbers.withBothLines(withoutInvisible(typed))
+                    .replaceFirst("(?i)^(tel([eé]fono)?|cel(ular)?|pbx)[.:]*", "")
                     .replaceAll("\\p{Pd}", "-")
                     .replaceAll(
                             "(?i)[,;]? *\\(?\\b(?:extensi[oó]n|ext|anexo|x)[.:]? *(?=\\d)|(?<=\\d)(?:ext|x)[.:]? *(?=\\d)",

@@ -29,12 +29,15 @@ public final class Eligibility {
     /** @param otherInitiatives the number of other initiatives in which it participates */
     public static Map<String, Object> inputs(
             Organisation firm, @Nullable ChainLink chainLink, int otherInitiatives, Region region) {
+        String municipality = firm.municipality();
         Map<String, Object> inputs = new LinkedHashMap<>();
         inputs.put("kind", firm.kind() == null ? "" : firm.kind().name());
         inputs.put(
                 "municipality",
-                firm.municipality() == null ? "" : SearchPatterns.plain(Municipalities.name(firm.municipality())));
-        inputs.put(IN_REGION, region.contains(firm.municipality()));
+                municipality == null || region.resembles(municipality)
+                        ? ""
+                        : SearchPatterns.plain(Municipalities.name(municipality)));
+        inputs.put(IN_REGION, region.contains(municipality));
         inputs.put("constituted", Boolean.TRUE.equals(firm.constituted()));
         inputs.put("chainLink", chainLink == null ? "" : chainLink.name());
         inputs.put("otherInitiatives", otherInitiatives);

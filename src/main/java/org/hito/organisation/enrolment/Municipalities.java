@@ -3,6 +3,7 @@ package org.hito.organisation.enrolment;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -22,6 +23,8 @@ final class Municipalities {
 
     /** A spreadsheet drops the leading zero of 05001, and may group the digits. */
     private static final Pattern CODE = Pattern.compile("(?<!\\d)(\\d{1,2})[.,]?(\\d{3})(?:000)?(?!\\d)");
+
+    private static final Pattern DEPARTMENT_FIRST = Pattern.compile("^([^,/\\p{Pd}]++)[,/\\p{Pd}](.+)");
 
     private static final Set<String> FILLERS = Set.of(
             "de",
@@ -57,7 +60,9 @@ final class Municipalities {
             "vcencio",
             "villavicencio",
             "bta",
-            "bogota");
+            "bogota",
+            "dbradas",
+            "dosquebradas");
 
     private static final Map<String, List<String>> NAMES_BY_CODE = read();
     private static final Map<String, Set<String>> CODES_BY_KEY = index();
@@ -73,6 +78,11 @@ final class Municipalities {
         if (code.isPresent()) {
             return Set.of(code.get());
         }
+        Set<String> found = byName(text);
+        return found.isEmpty() ? byName(DEPARTMENT_FIRST.matcher(text).replaceFirst("$2 $1")) : found;
+    }
+
+    private static Set<String> byName(String text) {
         List<String> words = words(text);
         for (int length = words.size(); length > 0; length--) {
             String rest = String.join("", words.subList(length, words.size()));
@@ -103,6 +113,10 @@ final class Municipalities {
     /** Equal for spellings that differ in case, accents, spaces, articles and common abbreviations. */
     static String key(String text) {
         return String.join("", words(text));
+    }
+
+    static boolean startsWithWords(String name, String start) {
+        return Collections.indexOfSubList(words(name), words(start)) == 0;
     }
 
     private static Optional<String> code(String text) {

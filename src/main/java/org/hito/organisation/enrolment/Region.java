@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.platform.BadInput;
+import org.hito.platform.EditDistance;
 import org.hito.platform.NameNormaliser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
@@ -19,6 +20,9 @@ public final class Region {
 
     private static final int MAX_MUNICIPALITIES = 3_000;
     private static final int MAX_NAME = 80;
+
+    /** Also the number of letters for each one that may be mistyped. */
+    private static final int SHORTEST_RESEMBLING = 5;
 
     /** The comma in "Bogotá, D.C." separates nothing. */
     private static final Pattern COMMA = Pattern.compile("(?i),(?!\\s*D\\.?\\s*C\\b)");
@@ -85,6 +89,19 @@ public final class Region {
         }
         Set<String> meant = Municipalities.codes(municipality);
         return meant.isEmpty() ? containsUnofficial(municipality) : !Collections.disjoint(meant, codes.obtain());
+    }
+
+    /** Whether a name outside the region is so like one in it, such as "Santa Rosa" or "Perira", that somebody must say which is meant. */
+    boolean resembles(String municipality) {
+        String typed = Municipalities.key(municipality);
+        boolean unknown = Municipalities.codes(municipality).isEmpty();
+        return typed.length() >= SHORTEST_RESEMBLING
+                && !contains(municipality)
+                && namesByKey.values().stream()
+                        .anyMatch(it -> Municipalities.startsWithWords(it, municipality)
+                                || unknown
+                                        && EditDistance.of(Municipalities.key(it), typed)
+                                                <= typed.length() / SHORTEST_RESEMBLING);
     }
 
     /** A village, or a place in another country. A listed Colombian name in another department is not one. */

@@ -11,8 +11,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.hito.platform.EditDistance;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.core.io.Resource;
@@ -104,7 +104,7 @@ record KnownSettings(SortedSet<String> names) {
         String given = letters(name);
         return names.stream()
                 .map(KnownSettings::base)
-                .min(Comparator.comparingInt(it -> distance(given, letters(it))))
+                .min(Comparator.comparingInt(it -> EditDistance.of(given, letters(it))))
                 .orElseThrow();
     }
 
@@ -123,19 +123,5 @@ record KnownSettings(SortedSet<String> names) {
 
     private static String letters(String name) {
         return uniform(name).replace(".", "");
-    }
-
-    private static int distance(String from, String to) {
-        int[] previous = IntStream.rangeClosed(0, to.length()).toArray();
-        for (int i = 1; i <= from.length(); i++) {
-            int[] row = new int[to.length() + 1];
-            row[0] = i;
-            for (int j = 1; j <= to.length(); j++) {
-                int replaced = previous[j - 1] + (from.charAt(i - 1) == to.charAt(j - 1) ? 0 : 1);
-                row[j] = Math.min(replaced, Math.min(previous[j], row[j - 1]) + 1);
-            }
-            previous = row;
-        }
-        return previous[to.length()];
     }
 }

@@ -61,6 +61,8 @@ class RegionTest {
                 "PEREIRA - RDA.",
                 "Pereira, Risaralda, Colombia",
                 "Municipio de Pereira",
+                "Risaralda - Pereira",
+                "D/bradas",
                 "66001",
                 "66.001",
                 "66001 - PEREIRA",
@@ -98,5 +100,20 @@ class RegionTest {
         assertThat(Stream.of("5001", "05001", "99999", "Km 5").map(Municipalities::name))
                 .containsExactly("Medellín", "Medellín", "", "Km 5");
         assertThat(Region.parse("Pasto").contains("San Juan de Pasto (Nariño)")).isTrue();
+    }
+
+    @Test
+    void aNameThatIsLikeOneOfTheRegionIsAskedAbout() {
+        assertThat(List.of(
+                        "Santa Rosa",
+                        "Sta Rosa",
+                        "Perira",
+                        "Pereira",
+                        "Santa Rosa (Cauca)",
+                        "Santa Rosa de Osos",
+                        "Palmira",
+                        "Quito"))
+                .filteredOn(RISARALDA::resembles)
+                .containsExactly("Santa Rosa", "Sta Rosa", "Perira");
     }
 }

@@ -54,7 +54,7 @@ class ContactListPage {
         list.text("email", TeamContact::mail).sql("mail").searched();
         list.text("phone", TeamContact::phone)
                 .sql("phone")
-                .link(it -> PhoneNumbers.link(it.phone()))
+                .link(ContactListPage::phoneLink)
                 .searched()
                 .unsorted();
         list.text("consented-purposes", this::purposes).unsorted();
@@ -72,5 +72,12 @@ class ContactListPage {
         return contact.purposes().stream()
                 .map(it -> lists.text(ListExport.text("actor.contact.purpose." + it)))
                 .collect(Collectors.joining(", "));
+    }
+
+    /** A cell has one link. The organisation's page has one for each of several numbers. */
+    private static @Nullable String phoneLink(TeamContact contact) {
+        return PhoneNumbers.all(contact.phone()).size() > 1
+                ? "/actors/" + contact.organisation()
+                : PhoneNumbers.link(contact.phone());
     }
 }
