@@ -1,12 +1,14 @@
 package org.hito.admin;
 
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.platform.NotFound;
 import org.hito.platform.StateConflict;
+import org.hito.platform.lock.InitiativeLocks;
 import org.hito.workflow.engine.StuckJobs;
 import org.hito.workflow.incident.BlockedStep;
 import org.hito.workflow.incident.BlockedSteps;
@@ -23,11 +25,13 @@ class IncidentRepairs {
     private final BlockedSteps steps;
     private final StuckJobs jobs;
     private final AuditLog auditLog;
+    private final InitiativeLocks locks;
 
-    IncidentRepairs(BlockedSteps steps, StuckJobs jobs, AuditLog auditLog) {
+    IncidentRepairs(BlockedSteps steps, StuckJobs jobs, AuditLog auditLog, InitiativeLocks locks) {
         this.steps = steps;
         this.jobs = jobs;
         this.auditLog = auditLog;
+        this.locks = locks;
     }
 
     /** Released clients retry jobs and external tasks without reasons. */
@@ -38,7 +42,7 @@ class IncidentRepairs {
     }
 
     void retry(String id, @Nullable String grounds) {
-        steps.find(id).ifPresentOrElse(steps::retry, () -> jobs.retry(id));
+        locked(id).ifPresentOrElse(steps::retry, () -> jobs.retry(id));
         AuditEntry entry = AuditEntry.of(AuditStream.SYSTEM, AdminAuditEvents.UPKEEP_RETRIED)
                 .with("job", id);
         auditLog.record(grounds == null ? entry : entry.with("grounds", grounds));
@@ -62,8 +66,13 @@ class IncidentRepairs {
         steps.removeDuplicate(step);
     }
 
+    private Optional<BlockedStep> locked(String id) {
+        steps.find(id).ifPresent(it -> locks.lock(it.initiative()));
+        return steps.find(id);
+    }
+
     private BlockedStep step(String id) {
-        return steps.find(id)
+        return locked(id)
                 .orElseThrow(() -> jobs.all().stream().anyMatch(it -> it.id().equals(id))
                         ? new StateConflict("problem.incident.retry-only")
                         : new NotFound("problem.job-not-found"));

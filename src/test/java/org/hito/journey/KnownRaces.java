@@ -6,6 +6,7 @@ import static org.hito.journey.ProjectJourney.of;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import org.hito.testing.AtOnce;
 import org.hito.testing.TestClock;
@@ -37,6 +38,7 @@ public final class KnownRaces {
         gateAgainstWithdrawal();
         gateAgainstCancellation();
         twoReworkTasks();
+        changeAgainstAnnulmentOfOrganisation();
     }
 
     void projectAgainstWithdrawal() {
@@ -140,6 +142,25 @@ public final class KnownRaces {
                 .extracting(it -> it.path("definition").asString())
                 .hasSize(1)
                 .isSubsetOf("justify-gaps", "submit-milestone");
+    }
+
+    void changeAgainstAnnulmentOfOrganisation() {
+        String id = first.post(
+                        DIRECTOR,
+                        "/api/actors",
+                        filled(
+                                "",
+                                "/api/forms/register-actor",
+                                Map.of("name", of("Taller " + UUID.randomUUID()), "taxId", of(""))))
+                .must(201)
+                .body()
+                .path("id")
+                .asString();
+
+        race(
+                () -> first.post(DIRECTOR, "/api/records/organisation/" + id + "/annul", GROUNDS),
+                () -> second.sendJson(
+                        DIRECTOR, "PATCH", "/api/actors/" + id, Map.of("data", Map.of("municipality", "Pereira"))));
     }
 
     private void completeUntilNoneIsOpen(String initiative, String person, Map<String, JsonNode> answers) {

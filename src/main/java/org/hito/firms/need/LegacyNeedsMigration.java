@@ -4,9 +4,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import org.hito.initiative.NeedsReported;
-import org.hito.platform.ActingUser;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentUser;
+import org.hito.platform.scheduling.JobItem;
+import org.hito.platform.scheduling.JobItems;
 import org.hito.workflow.task.FormEntries;
 import org.hito.workflow.task.FormEntry;
 import org.jspecify.annotations.Nullable;
@@ -26,22 +26,22 @@ class LegacyNeedsMigration {
     private final FormEntries entries;
     private final FormNeedsSynchroniser needs;
     private final CommunityCalendar calendar;
-    private final CurrentUser currentUser;
     private final TransactionTemplate transaction;
+    private final JobItems items;
 
     LegacyNeedsMigration(
             JdbcClient jdbc,
             FormEntries entries,
             FormNeedsSynchroniser needs,
             CommunityCalendar calendar,
-            CurrentUser currentUser,
-            TransactionTemplate transaction) {
+            TransactionTemplate transaction,
+            JobItems items) {
         this.jdbc = jdbc;
         this.entries = entries;
         this.needs = needs;
         this.calendar = calendar;
-        this.currentUser = currentUser;
         this.transaction = transaction;
+        this.items = items;
     }
 
     @EventListener
@@ -54,12 +54,7 @@ class LegacyNeedsMigration {
                         "SELECT initiative, form FROM business_earlier_form ORDER BY initiative, form")
                 .query(PendingForm.class)
                 .list();
-        if (!waiting.isEmpty()) {
-            currentUser.as(ActingUser.PROCESS, () -> {
-                waiting.forEach(it -> transaction.executeWithoutResult(status -> migrate(it)));
-                return waiting;
-            });
-        }
+        items.forEach("earlier-needs", waiting, it -> new JobItem(it.form(), it.initiative()), it -> migrate(it));
     }
 
     /** A second instance finds the form already migrated. */

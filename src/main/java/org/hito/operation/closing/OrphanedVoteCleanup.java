@@ -6,8 +6,8 @@ import org.hito.council.round.InitiativeRoundUpdater;
 import org.hito.council.round.RoundProcess;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.ActingUser;
-import org.hito.platform.CurrentUser;
+import org.hito.platform.scheduling.JobItem;
+import org.hito.platform.scheduling.JobItems;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
@@ -20,20 +20,20 @@ class OrphanedVoteCleanup {
     private final RoundProcess process;
     private final InitiativeRoundUpdater rounds;
     private final Initiatives initiatives;
-    private final CurrentUser currentUser;
     private final TransactionTemplate transaction;
+    private final JobItems items;
 
     OrphanedVoteCleanup(
             RoundProcess process,
             InitiativeRoundUpdater rounds,
             Initiatives initiatives,
-            CurrentUser currentUser,
-            TransactionTemplate transaction) {
+            TransactionTemplate transaction,
+            JobItems items) {
         this.process = process;
         this.rounds = rounds;
         this.initiatives = initiatives;
-        this.currentUser = currentUser;
         this.transaction = transaction;
+        this.items = items;
     }
 
     @EventListener(ApplicationReadyEvent.class)
@@ -42,11 +42,6 @@ class OrphanedVoteCleanup {
                 .filter(it -> it.getValue() == InitiativeStatus.CLOSED)
                 .map(it -> it.getKey())
                 .toList();
-        if (!over.isEmpty()) {
-            currentUser.as(ActingUser.PROCESS, () -> {
-                over.forEach(it -> transaction.executeWithoutResult(status -> rounds.end(it)));
-                return over;
-            });
-        }
+        items.forEach("orphaned-votes", over, JobItem::ofInitiative, rounds::end);
     }
 }

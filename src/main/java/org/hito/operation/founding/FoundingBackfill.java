@@ -5,9 +5,8 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.ActingUser;
-import org.hito.platform.CurrentUser;
-import org.hito.platform.lock.InitiativeLocks;
+import org.hito.platform.scheduling.JobItem;
+import org.hito.platform.scheduling.JobItems;
 import org.hito.workflow.task.TaskOperations;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
@@ -25,25 +24,22 @@ class FoundingBackfill {
     private final Foundings foundings;
     private final OpenFoundings open;
     private final TaskOperations tasks;
-    private final CurrentUser currentUser;
     private final TransactionTemplate transaction;
-    private final InitiativeLocks locks;
+    private final JobItems items;
 
     FoundingBackfill(
             Initiatives initiatives,
             Foundings foundings,
             OpenFoundings open,
             TaskOperations tasks,
-            CurrentUser currentUser,
             TransactionTemplate transaction,
-            InitiativeLocks locks) {
+            JobItems items) {
         this.initiatives = initiatives;
         this.foundings = foundings;
         this.open = open;
         this.tasks = tasks;
-        this.currentUser = currentUser;
         this.transaction = transaction;
-        this.locks = locks;
+        this.items = items;
     }
 
     @EventListener
@@ -56,16 +52,11 @@ class FoundingBackfill {
         List<UUID> without = initiatives.formalised().stream()
                 .filter(it -> !known.contains(it))
                 .toList();
-        if (!without.isEmpty()) {
-            currentUser.as(ActingUser.PROCESS, () -> {
-                without.forEach(it -> transaction.executeWithoutResult(status -> begin(it)));
-                return without;
-            });
-        }
+        items.forEach("foundings", without, JobItem::ofInitiative, this::begin);
     }
 
     private void begin(UUID initiative) {
-        locks.lock(initiative);
+
         open.execute(initiative);
         if (initiatives.status(initiative) == InitiativeStatus.ON_HOLD) {
             tasks.hold(initiative, true);

@@ -5,8 +5,8 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.ActingUser;
-import org.hito.platform.CurrentUser;
+import org.hito.platform.scheduling.JobItem;
+import org.hito.platform.scheduling.JobItems;
 import org.hito.workflow.task.TaskOperations;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
@@ -22,8 +22,8 @@ class OperatingYearBackfill {
     private final BeginYear beginYear;
     private final YearLifecycleListener yearLifecycleListener;
     private final TaskOperations tasks;
-    private final CurrentUser currentUser;
     private final TransactionTemplate transaction;
+    private final JobItems items;
 
     OperatingYearBackfill(
             Initiatives initiatives,
@@ -31,15 +31,15 @@ class OperatingYearBackfill {
             BeginYear beginYear,
             YearLifecycleListener yearLifecycleListener,
             TaskOperations tasks,
-            CurrentUser currentUser,
-            TransactionTemplate transaction) {
+            TransactionTemplate transaction,
+            JobItems items) {
         this.initiatives = initiatives;
         this.operatingYearRepository = operatingYearRepository;
         this.beginYear = beginYear;
         this.yearLifecycleListener = yearLifecycleListener;
         this.tasks = tasks;
-        this.currentUser = currentUser;
         this.transaction = transaction;
+        this.items = items;
     }
 
     @EventListener
@@ -48,12 +48,7 @@ class OperatingYearBackfill {
         List<UUID> without = initiatives.operating().stream()
                 .filter(it -> !known.contains(it))
                 .toList();
-        if (!without.isEmpty()) {
-            currentUser.as(ActingUser.PROCESS, () -> {
-                without.forEach(it -> transaction.executeWithoutResult(status -> begin(it)));
-                return without;
-            });
-        }
+        items.forEach("first-years", without, JobItem::ofInitiative, this::begin);
     }
 
     private void begin(UUID initiative) {

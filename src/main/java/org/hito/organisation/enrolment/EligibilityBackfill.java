@@ -3,8 +3,8 @@ package org.hito.organisation.enrolment;
 import java.util.List;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
-import org.hito.platform.ActingUser;
-import org.hito.platform.CurrentUser;
+import org.hito.platform.scheduling.JobItem;
+import org.hito.platform.scheduling.JobItems;
 import org.hito.workflow.engine.Decisions;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
@@ -22,22 +22,22 @@ class EligibilityBackfill {
     private final EnrolmentAuditWriter auditLog;
     private final Organisations organisations;
     private final EligibilityRules eligibility;
-    private final CurrentUser currentUser;
     private final TransactionTemplate transaction;
+    private final JobItems items;
 
     EligibilityBackfill(
             AdmissionTable table,
             EnrolmentAuditWriter auditLog,
             Organisations organisations,
             EligibilityRules eligibility,
-            CurrentUser currentUser,
-            TransactionTemplate transaction) {
+            TransactionTemplate transaction,
+            JobItems items) {
         this.table = table;
         this.auditLog = auditLog;
         this.organisations = organisations;
         this.eligibility = eligibility;
-        this.currentUser = currentUser;
         this.transaction = transaction;
+        this.items = items;
     }
 
     @EventListener
@@ -49,10 +49,8 @@ class EligibilityBackfill {
         List<Enrolment> unchecked = table.unchecked();
         if (!unchecked.isEmpty()) {
             EligibilityRules.Current rules = eligibility.current();
-            currentUser.as(ActingUser.PROCESS, () -> {
-                unchecked.forEach(it -> transaction.executeWithoutResult(status -> check(it, rules)));
-                return unchecked;
-            });
+            items.forEach(
+                    "eligibility", unchecked, it -> new JobItem(it.id(), it.initiative()), it -> check(it, rules));
         }
     }
 

@@ -112,6 +112,13 @@ public class Organisations implements SubjectLoader<Organisation> {
         return get(target.id("problem.actor-not-found"));
     }
 
+    /** The organisation may have been annulled or merged while the command waited. */
+    @Override
+    public Organisation lock(Target target) {
+        table.lock();
+        return find(target);
+    }
+
     @Override
     public String page(Organisation organisation) {
         return "/actors/" + organisation.id();

@@ -1,6 +1,5 @@
 package org.hito.organisation.register;
 
-import java.util.List;
 import org.hito.command.CommandRoute;
 import org.hito.command.Versioned;
 import org.hito.form.FormField;
@@ -21,11 +20,9 @@ import tools.jackson.databind.node.ObjectNode;
 class PatchOrganisation implements FormCommand<Organisation, Organisation>, Versioned<Organisation> {
 
     private final ChangeOrganisation changeOrganisation;
-    private final OrganisationTable table;
 
-    PatchOrganisation(ChangeOrganisation changeOrganisation, OrganisationTable table) {
+    PatchOrganisation(ChangeOrganisation changeOrganisation) {
         this.changeOrganisation = changeOrganisation;
-        this.table = table;
     }
 
     @Override
@@ -44,10 +41,7 @@ class PatchOrganisation implements FormCommand<Organisation, Organisation>, Vers
     }
 
     @Override
-    public Organisation execute(Organisation found, FormInput input) {
-        // Read again under the lock, so that two requests for different fields both take effect.
-        table.lock();
-        Organisation stored = table.all(List.of(found.id())).get(0);
+    public Organisation execute(Organisation stored, FormInput input) {
         ObjectNode sent = input.raw().deepCopy();
         ObjectNode merged = input.raw().setAll(changeOrganisation.formData(stored));
         merged.setAll(sent);

@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import org.hito.annulment.Annulments;
 import org.hito.initiative.InitiativeOperating;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.ActingUser;
-import org.hito.platform.CurrentUser;
+import org.hito.platform.scheduling.JobItem;
+import org.hito.platform.scheduling.JobItems;
 import org.hito.workflow.task.FormEntries;
 import org.hito.workflow.task.FormEntry;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -34,10 +34,10 @@ class CreateScheduledIndicators {
     private final Responsible responsible;
     private final IndicatorTable table;
     private final IndicatorAuditWriter auditLog;
-    private final CurrentUser currentUser;
     private final TransactionTemplate transaction;
     private final Clock clock;
     private final Annulments annulments;
+    private final JobItems items;
 
     CreateScheduledIndicators(
             FormEntries entries,
@@ -45,19 +45,19 @@ class CreateScheduledIndicators {
             Responsible responsible,
             IndicatorTable table,
             IndicatorAuditWriter auditLog,
-            CurrentUser currentUser,
             TransactionTemplate transaction,
             Clock clock,
-            Annulments annulments) {
+            Annulments annulments,
+            JobItems items) {
         this.entries = entries;
         this.initiatives = initiatives;
         this.responsible = responsible;
         this.table = table;
         this.auditLog = auditLog;
-        this.currentUser = currentUser;
         this.transaction = transaction;
         this.clock = clock;
         this.annulments = annulments;
+        this.items = items;
     }
 
     /** An initiative whose indicators were all annulled does not get them again. */
@@ -66,12 +66,7 @@ class CreateScheduledIndicators {
         List<UUID> unmeasured = table.unmeasured().stream()
                 .filter(it -> annulments.page(it, "indicator", null, 1).items().isEmpty())
                 .toList();
-        if (!unmeasured.isEmpty()) {
-            currentUser.as(ActingUser.PROCESS, () -> {
-                unmeasured.forEach(it -> transaction.executeWithoutResult(status -> adopt(it)));
-                return unmeasured;
-            });
-        }
+        items.forEach("scheduled-indicators", unmeasured, JobItem::ofInitiative, this::adopt);
     }
 
     @EventListener

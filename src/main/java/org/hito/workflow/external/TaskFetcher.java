@@ -1,6 +1,7 @@
 package org.hito.workflow.external;
 
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,10 +9,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.camunda.bpm.engine.ExternalTaskService;
 import org.hito.audit.AuditLog;
+import org.hito.platform.Busy;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.lock.InitiativeLocks;
+import org.hito.platform.lock.WaitLimit;
 import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.logic.ProcessAnswers;
 import org.hito.workflow.logic.WorkerInputs;
@@ -26,6 +31,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Component
 class TaskFetcher {
 
+    private static final Duration BRIEFLY = Duration.ofMillis(500);
+
     private final ExternalTaskTable table;
     private final ExternalTaskService externalTaskService;
     private final ProcessAnswers answers;
@@ -35,6 +42,7 @@ class TaskFetcher {
     private final CommunityCalendar calendar;
     private final Clock clock;
     private final CurrentWorker worker;
+    private final InitiativeLocks locks;
 
     TaskFetcher(
             ExternalTaskTable table,
@@ -45,7 +53,8 @@ class TaskFetcher {
             TransactionTemplate transaction,
             CommunityCalendar calendar,
             Clock clock,
-            CurrentWorker worker) {
+            CurrentWorker worker,
+            InitiativeLocks locks) {
         this.table = table;
         this.externalTaskService = externalTaskService;
         this.answers = answers;
@@ -55,6 +64,7 @@ class TaskFetcher {
         this.calendar = calendar;
         this.clock = clock;
         this.worker = worker;
+        this.locks = locks;
     }
 
     List<LockedExternalTask> fetch(FetchAndLockRequest request) {
@@ -69,12 +79,26 @@ class TaskFetcher {
         for (ExternalTaskRow task : available) {
             TopicSubscription topic = Objects.requireNonNull(topics.get(task.topic()));
             if (locked.size() < request.maxTasks() && topic.matches(task)) {
-                transaction.executeWithoutResult(status -> table.lockIfAvailable(task.id())
-                        .flatMap(it -> lock(it, topic, request.workerId()))
-                        .ifPresent(locked::add));
+                tryToLock(task, topic, request.workerId()).ifPresent(locked::add);
             }
         }
         return locked;
+    }
+
+    /** A task whose initiative stays in use is left for the next poll, so that it delays no other. */
+    private Optional<LockedExternalTask> tryToLock(ExternalTaskRow task, TopicSubscription topic, String workerId) {
+        AtomicReference<Optional<LockedExternalTask>> locked = new AtomicReference<>(Optional.empty());
+        try {
+            WaitLimit.during(
+                    BRIEFLY,
+                    () -> locked.set(transaction.execute(status -> {
+                        locks.lock(task.initiative());
+                        return table.lockIfAvailable(task.id()).flatMap(it -> lock(it, topic, workerId));
+                    })));
+        } catch (Busy inUse) {
+            return Optional.empty();
+        }
+        return Objects.requireNonNull(locked.get());
     }
 
     private Optional<LockedExternalTask> lock(ExternalTaskRow task, TopicSubscription topic, String workerId) {

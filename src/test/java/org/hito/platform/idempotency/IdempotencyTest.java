@@ -20,6 +20,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.identity.TestPeople;
@@ -129,7 +130,8 @@ class IdempotencyTest {
                 ((Map<?, ?>) ReflectionTestUtils.getField(requests, "running")).clear();
             }
             second = start(201, comment("Hola"));
-            awaitBlocked(twoInstances ? 2 : 1);
+            // It waits for its duplicate, or else for the lock of the initiative.
+            awaitThreadIn(twoInstances ? "LockWait" : "IdempotentRequests");
             blocker.rollback();
         }
 
@@ -392,6 +394,12 @@ class IdempotencyTest {
             lock.execute("LOCK TABLE idempotency_key IN EXCLUSIVE MODE");
         }
         return connection;
+    }
+
+    private static void awaitThreadIn(String type) {
+        await().until(() -> Thread.getAllStackTraces().values().stream()
+                .flatMap(Stream::of)
+                .anyMatch(it -> it.getClassName().endsWith("." + type)));
     }
 
     private void cutBlockedConnection() {

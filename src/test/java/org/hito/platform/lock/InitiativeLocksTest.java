@@ -2,7 +2,6 @@ package org.hito.platform.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import java.sql.SQLException;
@@ -129,7 +128,8 @@ class InitiativeLocksTest {
     @Test
     void aRefusalThatIsCaughtStillEndsTheTransaction() throws SQLException {
         try (var unused = OtherInstanceLock.ofInitiative(settings, one)) {
-            Runnable careless = () -> transaction.executeWithoutResult(status -> catchThrowable(() -> locks.lock(one)));
+            Runnable careless = () -> transaction.executeWithoutResult(
+                    status -> assertThatThrownBy(() -> locks.lock(one)).isInstanceOf(InitiativeInUse.class));
 
             assertThatThrownBy(() -> WaitLimit.during(Duration.ZERO, careless)).isInstanceOf(Busy.class);
         }
@@ -139,10 +139,11 @@ class InitiativeLocksTest {
     void aLockIsLostWithItsSavepoint(@Autowired Savepoints savepoints, ApplicationEvents events) {
         transaction.executeWithoutResult(status -> {
             locks.lock(one);
-            catchThrowable(() -> savepoints.run(() -> {
-                locks.lock(other);
-                throw new IllegalStateException();
-            }));
+            assertThatThrownBy(() -> savepoints.run(() -> {
+                        locks.lock(other);
+                        throw new IllegalStateException();
+                    }))
+                    .isInstanceOf(IllegalStateException.class);
             locks.expectHeld(one, "before");
             locks.expectHeld(other, "within");
         });
