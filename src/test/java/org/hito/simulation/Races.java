@@ -120,7 +120,10 @@ final class Races {
         return tasks.attempt(chamber.chance(85) ? Tasks.COMPLETE : chamber.pick(Tasks.OTHER), person, task);
     }
 
-    /** Without another operation on its records, the call races against itself, as after a double click. */
+    /**
+     * Without another operation on its records, the call races against itself, as after a double click. One that names no record
+     * would only create two with the same name, by which the invariants tell records apart.
+     */
     private Side onSameRecord(JsonNode initiative, Side first) {
         List<Attempt> sharing = new ArrayList<>();
         for (Operation operation : ALL) {
@@ -136,7 +139,7 @@ final class Races {
         return sharing.stream()
                 .flatMap(it -> prepared(initiative, () -> it).stream())
                 .findFirst()
-                .orElse(first);
+                .orElseGet(() -> first.call.route().contains("{") ? first : side(initiative, this::any));
     }
 
     private Side side(JsonNode initiative, Supplier<Attempt> choice) {
