@@ -27,7 +27,7 @@ public final class ListenerOrder {
      */
     public static final int CLEAR_AGENDAS = 110;
 
-    /** To avoid deadlocks, a council session is locked before its votes, their initiative and their tasks. */
+    /** To avoid deadlocks, a council session is locked before its votes and their tasks. */
     public static final int LOCK_SESSIONS = 200;
 
     /** A closed account leaves its teams before its other tasks are rerouted, so that its reviews never pass to the director. */

@@ -9,8 +9,8 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Fails the work that breaks a rule of ADR 23. A test that calls a service or the audit log directly stands in for the
- * command that would take the lock, and is let through.
+ * Fails the work that breaks a rule of ADR 23. A test that calls a service or the audit log directly has no command that
+ * would take the lock, and is let through.
  */
 @TestComponent
 public class LockRuleCheck {

@@ -18,7 +18,6 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
-import org.hito.platform.lock.InitiativeLocks;
 import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.teamwork.AddTodo;
 import org.hito.workflow.teamwork.Todo;
@@ -52,7 +51,6 @@ public class AddGapTodo
     private final Gaps gaps;
     private final AddTodo addTodo;
     private final FormCommands forms;
-    private final InitiativeLocks locks;
     private final AnswerTexts texts;
     private final AuditLog auditLog;
     private final CurrentUser currentUser;
@@ -63,7 +61,6 @@ public class AddGapTodo
             Gaps gaps,
             AddTodo addTodo,
             FormCommands forms,
-            InitiativeLocks locks,
             AnswerTexts texts,
             AuditLog auditLog,
             CurrentUser currentUser,
@@ -72,7 +69,6 @@ public class AddGapTodo
         this.gaps = gaps;
         this.addTodo = addTodo;
         this.forms = forms;
-        this.locks = locks;
         this.texts = texts;
         this.auditLog = auditLog;
         this.currentUser = currentUser;

@@ -13,12 +13,10 @@ import org.springframework.stereotype.Component;
 @LocksInitiative(OpinionTable.INITIATIVE)
 class OpinionLoader implements SubjectLoader<OpinionContext> {
 
-    private final OpinionTable table;
     private final Consultations consultations;
     private final ItemTitles titles;
 
-    OpinionLoader(OpinionTable table, Consultations consultations, ItemTitles titles) {
-        this.table = table;
+    OpinionLoader(Consultations consultations, ItemTitles titles) {
         this.consultations = consultations;
         this.titles = titles;
     }

@@ -321,7 +321,7 @@ class RoundTable {
                 .param(project));
     }
 
-    /** Rounds of an initiative that are open, in the order in which their rows are locked. */
+    /** The open rounds of an initiative. */
     public List<UUID> openOf(UUID initiative) {
         return jdbc.sql(
                         """

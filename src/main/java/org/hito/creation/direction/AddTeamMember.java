@@ -15,7 +15,6 @@ import org.hito.initiative.TeamMembership;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
-import org.hito.platform.lock.InitiativeLocks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
@@ -42,19 +41,13 @@ public class AddTeamMember
     private final DirectorChangeAccess directorChangeAccess;
     private final TeamRoster roster;
     private final TeamMembership membership;
-    private final InitiativeLocks locks;
     private final People people;
 
     AddTeamMember(
-            DirectorChangeAccess directorChangeAccess,
-            TeamRoster roster,
-            TeamMembership membership,
-            InitiativeLocks locks,
-            People people) {
+            DirectorChangeAccess directorChangeAccess, TeamRoster roster, TeamMembership membership, People people) {
         this.directorChangeAccess = directorChangeAccess;
         this.roster = roster;
         this.membership = membership;
-        this.locks = locks;
         this.people = people;
     }
 
@@ -76,7 +69,6 @@ public class AddTeamMember
         TeamRole role = check.choice("role", input.role(), TeamRole.STAFF.toArray(TeamRole[]::new));
         check.validate();
         PersonView person = found.orElseThrow();
-        locks.lock(initiative.id());
         roster.mayJoin(initiative, person, role).require();
         membership.join(initiative.id(), person.id(), role);
         return TeamRoster.member(person, role);

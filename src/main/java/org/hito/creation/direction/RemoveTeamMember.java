@@ -20,7 +20,6 @@ import org.hito.platform.BadInput;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
-import org.hito.platform.lock.InitiativeLocks;
 import org.springframework.http.HttpStatus;
 
 /** Removes a professional or a secretary from the team, and hands their open work to a colleague. */
@@ -48,19 +47,12 @@ public class RemoveTeamMember
     private final DirectorChangeAccess directorChangeAccess;
     private final Team team;
     private final TeamMembership membership;
-    private final InitiativeLocks locks;
     private final People people;
 
-    RemoveTeamMember(
-            DirectorChangeAccess directorChangeAccess,
-            Team team,
-            TeamMembership membership,
-            InitiativeLocks locks,
-            People people) {
+    RemoveTeamMember(DirectorChangeAccess directorChangeAccess, Team team, TeamMembership membership, People people) {
         this.directorChangeAccess = directorChangeAccess;
         this.team = team;
         this.membership = membership;
-        this.locks = locks;
         this.people = people;
     }
 
@@ -91,7 +83,6 @@ public class RemoveTeamMember
     @Override
     public None execute(Removal removal) {
         UUID initiative = removal.subject().initiative().id();
-        locks.lock(initiative);
         List<Team.Member> members = team.of(List.of(initiative));
         UUID person =
                 member(members, removal.username()).orElseThrow(() -> new NotFound("problem.team-member-not-found"));

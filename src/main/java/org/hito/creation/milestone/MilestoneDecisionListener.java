@@ -7,7 +7,6 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
-import org.hito.council.round.InitiativeRoundUpdater;
 import org.hito.council.round.Remark;
 import org.hito.council.round.RoundAdjourned;
 import org.hito.council.round.RoundClosed;
@@ -41,7 +40,6 @@ class MilestoneDecisionListener {
 
     private final Initiatives initiatives;
     private final FrozenDossiers frozen;
-    private final InitiativeRoundUpdater rounds;
     private final Remarks remarks;
     private final PhaseEndRecorder ends;
     private final ReopenedMilestones reopenedMilestones;
@@ -51,7 +49,6 @@ class MilestoneDecisionListener {
     MilestoneDecisionListener(
             Initiatives initiatives,
             FrozenDossiers frozen,
-            InitiativeRoundUpdater rounds,
             Remarks remarks,
             PhaseEndRecorder ends,
             ReopenedMilestones reopenedMilestones,
@@ -59,7 +56,6 @@ class MilestoneDecisionListener {
             AuditLog auditLog) {
         this.initiatives = initiatives;
         this.frozen = frozen;
-        this.rounds = rounds;
         this.remarks = remarks;
         this.ends = ends;
         this.reopenedMilestones = reopenedMilestones;

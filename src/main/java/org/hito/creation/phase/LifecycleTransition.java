@@ -3,7 +3,6 @@ package org.hito.creation.phase;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
-import org.hito.council.round.InitiativeRoundUpdater;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.workflow.engine.Processes;
@@ -17,17 +16,11 @@ import org.springframework.stereotype.Component;
 @Component
 public class LifecycleTransition {
 
-    private final InitiativeRoundUpdater rounds;
     private final Initiatives initiatives;
     private final Processes processes;
     private final ApplicationEventPublisher events;
 
-    LifecycleTransition(
-            InitiativeRoundUpdater rounds,
-            Initiatives initiatives,
-            Processes processes,
-            ApplicationEventPublisher events) {
-        this.rounds = rounds;
+    LifecycleTransition(Initiatives initiatives, Processes processes, ApplicationEventPublisher events) {
         this.initiatives = initiatives;
         this.processes = processes;
         this.events = events;

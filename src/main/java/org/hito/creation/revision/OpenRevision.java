@@ -15,7 +15,6 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
-import org.hito.platform.lock.InitiativeLocks;
 import org.springframework.http.HttpStatus;
 
 /** Opens a revision of an approved strategy. Nothing changes until the council approves it. */
@@ -33,7 +32,6 @@ public class OpenRevision implements InputCommand<Initiative, StepChoice, Strate
 
     private final InitiativeAccess access;
     private final Initiatives initiatives;
-    private final InitiativeLocks locks;
     private final RevisionTable table;
     private final RevisionSteps steps;
     private final RevisionWriter writer;
@@ -42,14 +40,12 @@ public class OpenRevision implements InputCommand<Initiative, StepChoice, Strate
     OpenRevision(
             InitiativeAccess access,
             Initiatives initiatives,
-            InitiativeLocks locks,
             RevisionTable table,
             RevisionSteps steps,
             RevisionWriter writer,
             Clock clock) {
         this.access = access;
         this.initiatives = initiatives;
-        this.locks = locks;
         this.table = table;
         this.steps = steps;
         this.writer = writer;
@@ -78,7 +74,6 @@ public class OpenRevision implements InputCommand<Initiative, StepChoice, Strate
     @Override
     public StrategyRevision execute(Initiative initiative, StepChoice input, InputCheck check) {
         UUID id = initiative.id();
-        locks.lock(id);
         List<String> chosen = input.among(steps.options(id, null), check);
         check.validate();
         StrategyRevision opened = writer.save(

@@ -14,7 +14,6 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.Ids;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
-import org.hito.platform.lock.InitiativeLocks;
 import org.springframework.stereotype.Component;
 
 /**
@@ -30,19 +29,13 @@ public class VisibleRevisions implements SubjectLoader<StrategyRevision> {
     private final RevisionTable table;
     private final RevisionSubmissions submissions;
     private final InitiativeAccess access;
-    private final InitiativeLocks locks;
     private final RoundAccess rounds;
 
     VisibleRevisions(
-            RevisionTable table,
-            RevisionSubmissions submissions,
-            InitiativeAccess access,
-            InitiativeLocks locks,
-            RoundAccess rounds) {
+            RevisionTable table, RevisionSubmissions submissions, InitiativeAccess access, RoundAccess rounds) {
         this.table = table;
         this.submissions = submissions;
         this.access = access;
-        this.locks = locks;
         this.rounds = rounds;
     }
 

@@ -13,7 +13,6 @@ import org.hito.finance.accounting.AccountingReport.LedgerSide;
 import org.hito.finance.accounting.AccountingReport.ReportedRow;
 import org.hito.finance.accounting.AccountingReport.RowOutcome;
 import org.hito.finance.ledger.EntryOrigins;
-import org.hito.finance.ledger.LedgerEntries;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.mapping.Remark;
@@ -51,7 +50,6 @@ class LedgerWriter {
 
     private final RecordedEntries entries;
     private final AccountingRowRecorder recorder;
-    private final LedgerEntries ledgerEntries;
     private final MessageSource texts;
     private final EntryOrigins origins;
     private final RowActions actions;
@@ -59,13 +57,11 @@ class LedgerWriter {
     LedgerWriter(
             RecordedEntries entries,
             AccountingRowRecorder recorder,
-            LedgerEntries ledgerEntries,
             MessageSource texts,
             EntryOrigins origins,
             RowActions actions) {
         this.entries = entries;
         this.recorder = recorder;
-        this.ledgerEntries = ledgerEntries;
         this.texts = texts;
         this.origins = origins;
         this.actions = actions;

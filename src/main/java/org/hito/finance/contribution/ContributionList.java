@@ -78,7 +78,7 @@ public class ContributionList implements SubjectLoader<Contribution> {
         return readable(target.id(NOT_FOUND));
     }
 
-    /** The project is locked before the contribution, as everywhere else. */
+    /** Corrections call this too. It refuses a contribution to a project of an inactive initiative. */
     @Override
     public Contribution lock(Target target) {
         Contribution contribution = table.locked(find(target).id()).orElseThrow();

@@ -109,7 +109,7 @@ class ContributionTable {
 
     private record One(UUID id) {}
 
-    /** Locks the contribution, so that its movements are recorded one at a time. */
+    /** Locks the contribution's initiative, so that its movements are recorded one at a time. */
     Optional<Contribution> locked(UUID id) {
         locks.lockOwner(INITIATIVE, id);
         return find(id);

@@ -66,7 +66,6 @@ class EntryCorrections implements Correctable<LedgerEntry> {
     private final EntryTitles titles;
     private final EntryForm form;
     private final LedgerCorrectionValidator ledgerCorrectionValidator;
-    private final ContributionTable table;
     private final Contributions contributions;
     private final MovementRecorder movements;
     private final MovementWarnings warnings;
@@ -87,7 +86,6 @@ class EntryCorrections implements Correctable<LedgerEntry> {
             EntryTitles titles,
             EntryForm form,
             LedgerCorrectionValidator ledgerCorrectionValidator,
-            ContributionTable table,
             Contributions contributions,
             MovementRecorder movements,
             MovementWarnings warnings,
@@ -106,7 +104,6 @@ class EntryCorrections implements Correctable<LedgerEntry> {
         this.titles = titles;
         this.form = form;
         this.ledgerCorrectionValidator = ledgerCorrectionValidator;
-        this.table = table;
         this.contributions = contributions;
         this.movements = movements;
         this.warnings = warnings;

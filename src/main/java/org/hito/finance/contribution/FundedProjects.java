@@ -34,7 +34,7 @@ public interface FundedProjects {
 
     boolean exists(UUID project);
 
-    /** Locks the project until the transaction ends. */
+    /** Locks the project's initiative until the transaction ends. */
     void lock(UUID project);
 
     /** The permission to pledge to the project. */

@@ -21,7 +21,6 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
-import org.hito.platform.lock.InitiativeLocks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -49,7 +48,6 @@ public class CloseYear implements InputCommand<Initiative, CloseYear.YearToClose
 
     private final ClosedYears years;
     private final InitiativeAccess access;
-    private final InitiativeLocks locks;
     private final CommunityCalendar calendar;
     private final AuditLog auditLog;
     private final CurrentUser currentUser;
@@ -59,7 +57,6 @@ public class CloseYear implements InputCommand<Initiative, CloseYear.YearToClose
     CloseYear(
             ClosedYears years,
             InitiativeAccess access,
-            InitiativeLocks locks,
             CommunityCalendar calendar,
             AuditLog auditLog,
             CurrentUser currentUser,
@@ -67,7 +64,6 @@ public class CloseYear implements InputCommand<Initiative, CloseYear.YearToClose
             MessageSource messages) {
         this.years = years;
         this.access = access;
-        this.locks = locks;
         this.calendar = calendar;
         this.auditLog = auditLog;
         this.currentUser = currentUser;
@@ -88,7 +84,6 @@ public class CloseYear implements InputCommand<Initiative, CloseYear.YearToClose
             check.add(new FieldError("year", "option", Map.of("kind", "past-year")));
         }
         check.validate();
-        locks.lock(initiative.id());
         if (years.of(initiative.id()).stream().anyMatch(it -> it.year() == year)) {
             throw StateConflict.harmless("problem.year-already-closed", String.valueOf(year));
         }

@@ -8,7 +8,6 @@ import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.audit.SharedAuditEvents;
-import org.hito.council.round.InitiativeRoundUpdater;
 import org.hito.initiative.ClosureOutcome;
 import org.hito.initiative.ClosureOutcomes;
 import org.hito.initiative.InitiativeClosed;
@@ -30,7 +29,6 @@ public class WindUpInitiative {
 
     private final YearLifecycle lifecycle;
     private final ClosureOutcomes outcomes;
-    private final InitiativeRoundUpdater rounds;
     private final Initiatives initiatives;
     private final AuditLog auditLog;
     private final ApplicationEventPublisher events;
@@ -39,14 +37,12 @@ public class WindUpInitiative {
     WindUpInitiative(
             YearLifecycle lifecycle,
             ClosureOutcomes outcomes,
-            InitiativeRoundUpdater rounds,
             Initiatives initiatives,
             AuditLog auditLog,
             ApplicationEventPublisher events,
             Clock clock) {
         this.lifecycle = lifecycle;
         this.outcomes = outcomes;
-        this.rounds = rounds;
         this.initiatives = initiatives;
         this.auditLog = auditLog;
         this.events = events;

@@ -136,7 +136,7 @@ public class OperatingYearRepository {
         return get(id);
     }
 
-    /** Locks the year, changes it and stores it. */
+    /** Changes and stores the year under its initiative's lock. */
     @Transactional(propagation = Propagation.MANDATORY)
     OperatingYear change(UUID id, UnaryOperator<OperatingYear> change) {
         OperatingYear operatingYear = change.apply(lock(id));

@@ -13,12 +13,10 @@ import org.springframework.stereotype.Component;
 class YearLoader implements SubjectLoader<OperatingYear> {
 
     private final VisibleYears years;
-    private final OperatingYearRepository repository;
     private final MessageSource texts;
 
-    YearLoader(VisibleYears years, OperatingYearRepository repository, MessageSource texts) {
+    YearLoader(VisibleYears years, MessageSource texts) {
         this.years = years;
-        this.repository = repository;
         this.texts = texts;
     }
 

@@ -12,7 +12,6 @@ import org.hito.initiative.TeamRole;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.Permission;
-import org.hito.platform.lock.InitiativeLocks;
 import org.hito.workflow.task.InAppNotifications;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +35,6 @@ public class ApplyRegionChanges implements ButtonCommand<Initiative, ApplyRegion
     private final EligibilityRecheckListener eligibilityRecheckListener;
     private final ParticipantRegister register;
     private final InitiativeAccess access;
-    private final InitiativeLocks locks;
     private final InAppNotifications inAppNotifications;
 
     ApplyRegionChanges(
@@ -45,14 +43,12 @@ public class ApplyRegionChanges implements ButtonCommand<Initiative, ApplyRegion
             EligibilityRecheckListener eligibilityRecheckListener,
             ParticipantRegister register,
             InitiativeAccess access,
-            InitiativeLocks locks,
             InAppNotifications inAppNotifications) {
         this.changes = changes;
         this.admission = admission;
         this.eligibilityRecheckListener = eligibilityRecheckListener;
         this.register = register;
         this.access = access;
-        this.locks = locks;
         this.inAppNotifications = inAppNotifications;
     }
 
@@ -65,7 +61,6 @@ public class ApplyRegionChanges implements ButtonCommand<Initiative, ApplyRegion
     @Override
     public AppliedVerdicts execute(Initiative initiative) {
         UUID id = initiative.id();
-        locks.lock(id);
         List<RegionChanges.Change> all = changes.changes(id);
         Map<UUID, @Nullable ChainLink> toJudge = new HashMap<>();
         for (RegionChanges.Change it : all) {

@@ -4,7 +4,6 @@ import org.hito.command.ApiView;
 import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
-import org.hito.platform.lock.InitiativeLocks;
 import org.hito.project.document.ProjectView;
 import org.hito.project.document.ReadProject;
 import org.hito.project.register.Project;
@@ -19,13 +18,11 @@ class ProjectLoader implements SubjectLoader<Project>, ApiView<Project, ProjectV
 
     private final Projects projects;
     private final ProjectAccess access;
-    private final InitiativeLocks locks;
     private final ReadProject read;
 
-    ProjectLoader(Projects projects, ProjectAccess access, InitiativeLocks locks, ReadProject read) {
+    ProjectLoader(Projects projects, ProjectAccess access, ReadProject read) {
         this.projects = projects;
         this.access = access;
-        this.locks = locks;
         this.read = read;
     }
 

@@ -33,7 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Gives the finance module a project's rules for the contributions that fund it, such as spending only money that its
- * stage reviews have released. The project's row is locked before the contributions' rows.
+ * stage reviews have released.
  */
 @Component
 class ProjectContributionRules implements FundedProjects {

@@ -14,12 +14,10 @@ import org.springframework.stereotype.Component;
 class VersionLoader implements SubjectLoader<PageVersion> {
 
     private final PageVersions pageVersions;
-    private final VersionTable table;
     private final MessageSource texts;
 
-    VersionLoader(PageVersions pageVersions, VersionTable table, MessageSource texts) {
+    VersionLoader(PageVersions pageVersions, MessageSource texts) {
         this.pageVersions = pageVersions;
-        this.table = table;
         this.texts = texts;
     }
 
