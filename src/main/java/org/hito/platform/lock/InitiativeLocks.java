@@ -1,7 +1,6 @@
 package org.hito.platform.lock;
 
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -24,9 +23,13 @@ public class InitiativeLocks {
     /** The timeout frees the locks of an instance that has lost its connection without the server noticing. */
     private static final String TRY_LOCK =
             """
-            SELECT pg_try_advisory_xact_lock(hashtextextended('initiative:' || ?, 0)),
+            SELECT owner.id, pg_try_advisory_xact_lock(hashtextextended('initiative:' || owner.id, 0)),
                    set_config('idle_in_transaction_session_timeout', '90s', true)
+            FROM (%s) owner (id) LIMIT 1
             """;
+
+    /** @param initiative null for a record of the whole community */
+    private record Attempt(@Nullable UUID initiative, boolean granted) {}
 
     private final JdbcClient jdbc;
     private final LockRules rules;
@@ -47,7 +50,10 @@ public class InitiativeLocks {
         if (held.contains(initiative)) {
             return;
         }
-        if (!held.enter(queues.of(initiative)) || !tryInDatabase(initiative)) {
+        if (!held.enter(queues.of(initiative))
+                || !tryInDatabase("SELECT CAST(:id AS uuid)", initiative)
+                        .orElseThrow()
+                        .granted()) {
             throw held.refuse(initiative);
         }
         held.add(initiative);
@@ -73,13 +79,20 @@ public class InitiativeLocks {
      */
     public void lockOwner(String query, Object id) {
         HeldLocks held = HeldLocks.current();
-        if (!held.knowsOwner(id)) {
-            jdbc.sql(query).param("id", id).query(UUID.class).list().stream()
-                    .map(Optional::ofNullable)
-                    .max(Comparator.comparing(Optional::isPresent))
-                    .ifPresent(it -> held.setOwner(id, it.orElse(null)));
+        if (held.knowsOwner(id)) {
+            lock(held.owner(id));
+            return;
         }
-        lock(held.owner(id));
+        tryInDatabase(query, id).ifPresent(attempt -> {
+            UUID initiative = attempt.initiative();
+            held.setOwner(id, initiative);
+            if (initiative != null) {
+                if (!attempt.granted() || !held.enter(queues.of(initiative))) {
+                    throw held.refuse(initiative);
+                }
+                held.add(initiative);
+            }
+        });
     }
 
     /** Saves {@link #lockOwner} its query for a record that the caller has read. */
@@ -97,10 +110,11 @@ public class InitiativeLocks {
         }
     }
 
-    private boolean tryInDatabase(UUID initiative) {
-        return jdbc.sql(TRY_LOCK)
-                .param(initiative.toString())
-                .query((row, n) -> row.getBoolean(1))
-                .single();
+    /** Finds the initiative and tries its lock in one round trip. Empty if the query finds no row. */
+    private Optional<Attempt> tryInDatabase(String query, Object id) {
+        return jdbc.sql(TRY_LOCK.formatted(query))
+                .param("id", id)
+                .query((row, n) -> new Attempt(row.getObject(1, UUID.class), row.getBoolean(2)))
+                .optional();
     }
 }

@@ -32,7 +32,7 @@ class JobLocks extends CommandInterceptor {
             UNION ALL
             SELECT t.initiative FROM act_ru_job j
             JOIN act_ru_task e ON e.proc_inst_id_ = j.process_instance_id_ JOIN inbox_task t ON t.id = e.id_
-            WHERE j.id_ = :id
+            WHERE j.id_ = :id AND t.initiative IS NOT NULL
             """;
 
     /** The engine is configured before these beans exist. */
