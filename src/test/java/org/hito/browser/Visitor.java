@@ -249,7 +249,8 @@ class Visitor implements AutoCloseable {
                 if (field.inputValue().isEmpty()) {
                     field.fill(text);
                 }
-            } else if (type.equals("number") || "decimal".equals(field.getAttribute("inputmode"))) {
+            } else if (type.equals("number")
+                    || String.valueOf(field.getAttribute("inputmode")).matches("decimal|text")) {
                 if (field.inputValue().isEmpty()) {
                     field.fill("10");
                 }

@@ -121,7 +121,12 @@ class FieldsTemplateTest {
                 .contains("aria-invalid=\"true\"")
                 .contains("is-invalid");
         assertThat(html).contains("<span>Escriba al menos 3 caracteres; lleva 1</span>");
-        assertThat(tag("id=\"f-budget\"", html)).doesNotContain("aria-invalid").contains("inputmode=\"decimal\"");
+        assertThat(tag("id=\"f-budget\"", html)).doesNotContain("aria-invalid");
+    }
+
+    @Test
+    void aNumberThatMayBeNegativeGetsAKeyboardWithAMinusKey() {
+        assertThat(tag("id=\"f-budget\"", Page.fields(refused("{'name':'E'}")))).contains("inputmode=\"text\"");
     }
 
     @Test
