@@ -249,8 +249,7 @@ class Visitor implements AutoCloseable {
                 if (field.inputValue().isEmpty()) {
                     field.fill(text);
                 }
-            } else if (type.equals("number")
-                    || String.valueOf(field.getAttribute("inputmode")).matches("decimal|text")) {
+            } else if (type.equals("number") || "decimal".equals(field.getAttribute("inputmode"))) {
                 if (field.inputValue().isEmpty()) {
                     field.fill("10");
                 }
