@@ -160,13 +160,13 @@ class WorkbookReviewTest {
 
         TestWorkbook workbook = fixture.operating()
                 .sheet("Actores", "name;kind;chainLink;size;constituted;municipality")
-                .row("Actores", "Hilos " + fixture.mark, "FIRM", "FINAL_GOODS", "SMALL", "sí", "B/quilla")
+                .row("Actores", "Hilos " + fixture.mark, "FIRM", "FINAL_GOODS", "SMALL", "sí", "Soledad")
                 .row("Actores", funder() + "s", "SUPPORT_PRIVATE", "", "", "", "Neira");
 
         JsonNode preview = previewInRegion(workbook, "Barranquilla");
 
         assertThat(warnings(preview, "FIRM_NOT_ADMITTED").toString())
-                .contains("Hilos " + fixture.mark, "B/quilla", "región");
+                .contains("Hilos " + fixture.mark, "Soledad", "región");
         assertThat(warnings(preview, "SIMILAR_ORGANISATION").toString()).contains("«" + funder() + "»");
     }
 
