@@ -10,8 +10,8 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 
 /**
- * The shared steps of every change to an initiative's status, such as a hold or a withdrawal: locking rows in the right
- * order, publishing the event, and sending a message to the BPMN process.
+ * The shared steps of every change to an initiative's status, such as a hold or a withdrawal: taking the initiative's
+ * lock, publishing the event, and sending a message to the BPMN process.
  */
 @Component
 public class LifecycleTransition {

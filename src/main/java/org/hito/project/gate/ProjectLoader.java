@@ -16,12 +16,10 @@ import org.springframework.stereotype.Component;
 @LocksInitiative(Projects.INITIATIVE)
 class ProjectLoader implements SubjectLoader<Project>, ApiView<Project, ProjectView> {
 
-    private final Projects projects;
     private final ProjectAccess access;
     private final ReadProject read;
 
-    ProjectLoader(Projects projects, ProjectAccess access, ReadProject read) {
-        this.projects = projects;
+    ProjectLoader(ProjectAccess access, ReadProject read) {
         this.access = access;
         this.read = read;
     }
