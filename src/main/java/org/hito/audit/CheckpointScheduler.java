@@ -102,7 +102,7 @@ class CheckpointScheduler implements SmartLifecycle {
         try {
             send(checkpoints.end());
         } catch (RuntimeException e) {
-            LOG.error("The last checkpoint could not be made", e);
+            LOG.error("Creating the audit log's checkpoint at shutdown failed", e);
         }
     }
 

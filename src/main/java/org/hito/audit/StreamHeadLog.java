@@ -103,7 +103,10 @@ class StreamHeadLog {
             }
             open.write(lines.toString().getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            LOG.error("Where the trail stands could not be written to {}", folder, e);
+            LOG.error(
+                    "The latest hashes of the audit log could not be saved in {}. Check the folder's permissions and free space",
+                    folder,
+                    e);
         }
     }
 
@@ -164,7 +167,7 @@ class StreamHeadLog {
                     .forEach(it -> savedStreamHeads.add(
                             it.group(1), new StreamHead(Long.parseLong(it.group(2)), it.group(3))));
         } catch (NoSuchFileException covered) {
-            LOG.debug("A checkpoint has just covered {}", file);
+            LOG.debug("Skipped the file {}, which a new checkpoint has replaced", file);
         }
     }
 

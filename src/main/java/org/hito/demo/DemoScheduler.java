@@ -75,7 +75,7 @@ class DemoScheduler {
             LocalDate month = month(waiting.element());
             transaction.executeWithoutResult(status -> playMonth(waiting, month, now));
             if (waiting.isEmpty() || month(waiting.element()).getYear() > month.getYear()) {
-                LOG.info("Demonstration: {} is there", month.getYear());
+                LOG.info("Created the demonstration data for {}", month.getYear());
             }
         }
     }

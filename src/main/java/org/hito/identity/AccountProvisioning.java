@@ -127,7 +127,7 @@ public class AccountProvisioning {
     private boolean revoke(Person person, Role role, String rule) {
         if (role == Role.ADMINISTRATOR && !register.hasAdministratorOtherThan(person.id)) {
             LOG.warn(
-                    "{} keeps the role ADMINISTRATOR although \"{}\" fits no more: nobody else has it",
+                    "User {} no longer matches the role rule \"{}\", but keeps the role ADMINISTRATOR as the only administrator",
                     person.username,
                     rule);
             return false;
@@ -141,7 +141,7 @@ public class AccountProvisioning {
     private boolean grant(Person person, Role role, String rule) {
         if (PeopleRegister.gainsRoleThatExcludesSeats(person.roles(), Set.of(role)) && register.isSeated(person.id)) {
             LOG.warn(
-                    "{} did not get the role {} by \"{}\": vacate their council seats first",
+                    "User {} was not given the role {} by the role rule \"{}\". Vacate their council seats first",
                     person.username,
                     role,
                     rule);
@@ -151,11 +151,10 @@ public class AccountProvisioning {
         if (person.organisation != null || rules.check().roles(person.roles()).refuses()) {
             person.take(role);
             LOG.warn(
-                    "{} did not get the role {} by \"{}\": it does not go with what {} is already",
+                    "User {} was not given the role {} by the role rule \"{}\": it conflicts with their other roles, or they are a firm's user",
                     person.username,
                     role,
-                    rule,
-                    person.username);
+                    rule);
             return false;
         }
         auditLog.record(ruleEntry(IdentityAuditEvents.ROLE_GIVEN_BY_RULE, person, role, rule));

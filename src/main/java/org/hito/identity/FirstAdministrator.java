@@ -78,7 +78,7 @@ public class FirstAdministrator implements ApplicationRunner {
         if (isOpen()) {
             token.write();
             LOG.info(
-                    "Nobody can sign in yet. Make the first administrator at /first-administrator with the token in {}",
+                    "Nobody can sign in yet. Create the first administrator at /first-administrator with the token in {}",
                     token.file());
         } else {
             token.delete();
@@ -152,7 +152,10 @@ public class FirstAdministrator implements ApplicationRunner {
         try {
             token.delete();
         } catch (IOException e) {
-            LOG.warn("{} is of no more use and could not be deleted", token.file(), e);
+            LOG.warn(
+                    "The setup token file {} could not be deleted. The token is no longer valid, so you can delete the file",
+                    token.file(),
+                    e);
         }
     }
 }

@@ -128,7 +128,7 @@ class MailDispatcher {
         // The mail is not at fault, so only the pause delays it.
         mails.failed(mail.id(), Mail.State.WAITING, now(), failure.detail());
         if (failures == 1) {
-            LOG.warn("The mail server does not take mail, so the queue is paused: {}", failure.detail());
+            LOG.warn("The mail server is not accepting mail, so the mail queue is paused: {}", failure.detail());
         }
     }
 

@@ -69,7 +69,7 @@ class MailJob {
             }
             run();
         } catch (RuntimeException e) {
-            LOG.error("A round of mail failed: {}", MailErrorText.cause(e));
+            LOG.error("The mail job failed, and runs again at its next interval: {}", MailErrorText.cause(e));
         }
     }
 

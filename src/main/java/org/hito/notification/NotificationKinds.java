@@ -48,7 +48,7 @@ class NotificationKinds {
             try {
                 transaction.executeWithoutResult(status -> kind.remind());
             } catch (RuntimeException e) {
-                LOG.error("The reminders of the kind {} failed: {}", kind.name(), MailErrorText.cause(e));
+                LOG.error("Creating reminders of type {} failed: {}", kind.name(), MailErrorText.cause(e));
             }
         }
     }

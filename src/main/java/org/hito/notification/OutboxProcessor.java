@@ -68,7 +68,9 @@ class OutboxProcessor {
             try {
                 transaction.executeWithoutResult(status -> attempt.next());
             } catch (RuntimeException e) {
-                LOG.error("An occasion could not be told: {}", MailErrorText.cause(e));
+                LOG.error(
+                        "Creating the notifications for an event failed, and is retried later: {}",
+                        MailErrorText.cause(e));
                 attempt.failed(e);
             }
         }

@@ -65,7 +65,7 @@ class JarIT {
             assertThat(get(server, "/actuator/health", "en").body()).contains("UP");
             await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> assertThat(folder.resolve("data.log"))
                     .content()
-                    .containsSubsequence("Make the first administrator at /first-administrator", "Hito is ready"));
+                    .containsSubsequence("Create the first administrator at /first-administrator", "Hito is ready"));
         }
         assertThat(data.resolve("postgres/data/PG_VERSION")).exists();
     }

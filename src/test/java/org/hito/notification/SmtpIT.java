@@ -257,7 +257,7 @@ class SmtpIT {
         assertThat(jdbc.queryForList("SELECT state FROM notification_mail", String.class))
                 .containsExactly("WAITING", "WAITING", "WAITING");
         mvc.perform(get("/actuator/health")).andExpect(status().isOk());
-        assertThat(output).contains("The mail server does not take mail").doesNotContain("@test.example");
+        assertThat(output).contains("The mail server is not accepting mail").doesNotContain("@test.example");
 
         GreenMail smtp = started();
         clock.advance(Duration.ofHours(2));

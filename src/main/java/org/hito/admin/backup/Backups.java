@@ -127,17 +127,17 @@ public class Backups {
             backupFolder.deleteUnusedEvidence();
             if (check.verified()) {
                 failure = null;
-                LOG.info("Backed up to {}, restored on trial and verified", file);
+                LOG.info("Wrote the backup {} and verified it with a test restore", file);
             } else {
                 failure = check.message();
-                LOG.error("{}", failure);
+                LOG.error("The new backup could not be verified: {}", failure);
             }
         } catch (IOException e) {
             failure = "An old backup could not be deleted: " + e.getMessage();
             LOG.error("{}", failure);
         } catch (RuntimeException e) {
             failure = String.valueOf(e.getMessage());
-            LOG.error("No backup that could be restored was made: {}", failure);
+            LOG.error("The scheduled backup failed: {}", failure);
         }
     }
 

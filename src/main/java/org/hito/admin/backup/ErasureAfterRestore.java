@@ -33,7 +33,9 @@ class ErasureAfterRestore {
         if (!restorations.all().isEmpty()) {
             int repeated = erasures.repeat().size();
             if (repeated > 0) {
-                LOG.info("The data of {} people, erased after the backup was made, are erased again", repeated);
+                LOG.info(
+                        "Erased the data of {} people again, because the restored backup is older than their erasure",
+                        repeated);
             }
         }
     }

@@ -161,7 +161,7 @@ public class CommunityDataExport {
             }
             return new Prepared(State.MADE, 100, Files.size(file), clock.instant(), file, erased);
         } catch (IOException | RuntimeException failed) {
-            LOG.error("What the community has could not be written", failed);
+            LOG.error("The data export failed", failed);
             return Prepared.without(State.FAILED, 0, since);
         }
     }
@@ -199,7 +199,10 @@ public class CommunityDataExport {
             try {
                 Files.deleteIfExists(existing.file());
             } catch (IOException stays) {
-                LOG.warn("{} stays until the application ends", existing.file(), stays);
+                LOG.warn(
+                        "The export file {} could not be deleted. Hito tries again when it shuts down",
+                        existing.file(),
+                        stays);
             }
         }
     }

@@ -49,7 +49,7 @@ class MetricsPort {
             opened.createContext("/metrics", this::answer);
             opened.start();
             server = opened;
-            LOG.info("Figures for Prometheus: http://localhost:{}/metrics", address());
+            LOG.info("Prometheus metrics are at http://localhost:{}/metrics", address());
         } catch (IOException e) {
             throw new StartupRefused(
                     "hito.metrics.port is %d, and that port cannot be opened (%s): give another one."

@@ -148,7 +148,7 @@ public class PreparedProofs {
                 outdateIfErased(key, made);
             }
         } catch (IOException | RuntimeException e) {
-            LOG.error("The proof of {} could not be written", key.about, e);
+            LOG.error("Writing the proof archive for {} failed", key.about, e);
             shelf.put(key, PreparedProof.making(proof.name(), since, 0).without(State.FAILED));
         }
     }
@@ -172,7 +172,7 @@ public class PreparedProofs {
             try {
                 Files.deleteIfExists(preparedProof.file);
             } catch (IOException stays) {
-                LOG.error("{} could not be deleted: delete it by hand", preparedProof.file, stays);
+                LOG.error("The proof archive {} could not be deleted. Delete it manually", preparedProof.file, stays);
             }
         }
     }

@@ -167,7 +167,10 @@ class ProofSubmittedDocuments {
             if (Sha256.hex(texts.text(address).orElse("")).equals(found.sha256)) {
                 throw unreadable;
             }
-            LOG.warn("{} is not what was sealed and cannot be shown", address, unreadable);
+            LOG.warn(
+                    "The submitted document {} does not match its recorded hash and cannot be rendered. The proof includes its current text",
+                    address,
+                    unreadable);
             return render(found, null, name, files, language);
         }
     }

@@ -66,7 +66,7 @@ public class CheckpointCopies {
             failures.remove(place);
         } catch (IOException e) {
             failures.put(place, new Failure(place.toString(), reason(e)));
-            LOG.warn("Checkpoints do not reach {}, and are sent again in an hour: {}", place, reason(e));
+            LOG.warn("Copying checkpoints to {} failed, and is retried in an hour: {}", place, reason(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

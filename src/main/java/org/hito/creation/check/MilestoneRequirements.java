@@ -70,7 +70,11 @@ public class MilestoneRequirements {
             throw database;
         } catch (RuntimeException failure) {
             // A chamber's table may fail on answers that are still missing. The overview must open all the same.
-            LOG.warn("The check of phase {} cannot be previewed with {}", phase, processDefinition, failure);
+            LOG.warn(
+                    "Previewing the milestone check of phase {} failed in process definition {}",
+                    phase,
+                    processDefinition,
+                    failure);
             return List.of(
                     new Requirement(text(RuleMessage.of("phase.check.unavailable")), State.UNANSWERED, null, null));
         }

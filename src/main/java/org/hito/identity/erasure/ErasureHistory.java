@@ -134,7 +134,11 @@ public class ErasureHistory {
         } catch (NotFound unknown) {
             return false;
         } catch (ProblemException stopped) {
-            LOG.warn("The data of {} {} were erased before and are back: {}", lost.kind, lost.id, stopped.getMessage());
+            LOG.warn(
+                    "A restore brought back the erased data of {} {}, and erasing them again failed: {}",
+                    lost.kind,
+                    lost.id,
+                    stopped.getMessage());
             return false;
         }
     }

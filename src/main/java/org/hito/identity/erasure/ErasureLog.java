@@ -57,7 +57,11 @@ class ErasureLog {
                     file, json.writeValueAsString(line) + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (IOException e) {
             LOG.error(
-                    "{} does not know that the data of {} {} were erased: add it by hand", file, line.kind, line.id, e);
+                    "Writing to the erasure log {} failed. Add the erasure of {} {} manually, or a restore may bring the data back",
+                    file,
+                    line.kind,
+                    line.id,
+                    e);
         }
     }
 

@@ -75,7 +75,7 @@ public class ExternalSignIn {
         if (known.isEmpty() && !rules.admits(account)) {
             if (lacksGroups(account)) {
                 LOG.warn(
-                        "{} sent no groups for a new person who has too many, so no rule admitted them. Administrators can do so at /newcomers.",
+                        "Sign-in provider {} omitted the groups of a new user who is in too many groups, so no role rule admitted them. An administrator can admit them at /newcomers.",
                         identityProviders.name(account.provider()));
             }
             newcomers.recordAttempt(account);
@@ -138,7 +138,7 @@ public class ExternalSignIn {
         accounts.recordUse(joined, account, overage);
         if (overage) {
             LOG.warn(
-                    "{} sent no groups for {}, who has too many, so their roles stay unchanged. See /setup-warnings.",
+                    "Sign-in provider {} omitted the groups of user {}, who is in too many groups, so their roles stay unchanged. See /setup-warnings.",
                     identityProviders.name(account.provider()),
                     person(person).username());
             return;

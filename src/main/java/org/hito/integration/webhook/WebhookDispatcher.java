@@ -135,7 +135,7 @@ class WebhookDispatcher {
             }
             webhooks.releaseClaim(id, claim);
         } catch (RuntimeException e) {
-            LOG.error("Sending to webhook {} stopped. It continues when the claim lapses", id, e);
+            LOG.error("Sending to webhook {} failed. It resumes automatically when the webhook's lock expires", id, e);
         }
     }
 

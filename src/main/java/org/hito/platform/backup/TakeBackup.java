@@ -84,7 +84,13 @@ public final class TakeBackup {
 
     /** Writes a self-contained backup even if checkpoints were lost: Hito must still start, to report that loss to the auditors. */
     public BackupManifest beforeUpgrade(Path file) {
-        return take(file, null, mismatch -> LOG.warn("The backup {} cannot prove the audit log: {}", file, mismatch));
+        return take(
+                file,
+                null,
+                mismatch -> LOG.warn(
+                        "The audit log in the backup {} cannot be verified against its checkpoints: {}",
+                        file,
+                        mismatch));
     }
 
     private static void refuse(String mismatch) {

@@ -40,7 +40,7 @@ class DatabaseBeans {
         DatabaseRoles roles = new DatabaseRoles(named(details == null ? null : details.getUsername(), user), user);
         if (!roles.separate()) {
             LOG.warn(
-                    "Hito works as the owner of its tables ({}): name an owner with spring.flyway.user, so that the application cannot change its own audit trail.",
+                    "Hito connects to the database as {}, the owner of its tables. Set spring.flyway.user to a separate owner, so that the application cannot change its own audit log.",
                     roles.owner());
         }
         return roles;

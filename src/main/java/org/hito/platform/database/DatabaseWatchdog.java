@@ -41,7 +41,7 @@ class DatabaseWatchdog {
         try {
             check();
         } catch (IOException | RuntimeException e) {
-            LOG.error("The embedded database does not come up again: {}", e.getMessage());
+            LOG.error("Restarting the embedded database failed: {}", e.getMessage());
         }
     }
 
@@ -56,8 +56,8 @@ class DatabaseWatchdog {
             reported = true;
             LOG.error(
                     full
-                            ? "The disk is full and the database has stopped. Nothing that was confirmed is lost; Hito goes on by itself once there is room."
-                            : "The embedded database has stopped and is started again.");
+                            ? "The disk is full and the database has stopped. No committed data is lost. Free some disk space, and Hito resumes automatically."
+                            : "The embedded database has stopped. Hito is restarting it.");
         }
         if (!full && database.restart()) {
             LOG.info("The embedded database has started again");

@@ -54,11 +54,11 @@ public class DiskSpace {
             little = !little;
             if (little) {
                 LOG.warn(
-                        "Only {} MB are free on the disk of {}: make room, without it Hito cannot write.",
+                        "Only {} MB are free on the disk of {}. Free some space: Hito cannot save anything on a full disk.",
                         freeMegabytes(),
                         folder);
             } else {
-                LOG.info("There is room again on the disk of {}: {} MB", folder, freeMegabytes());
+                LOG.info("The disk of {} has enough free space again: {} MB", folder, freeMegabytes());
             }
         }
     }

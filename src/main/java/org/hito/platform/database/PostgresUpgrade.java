@@ -55,7 +55,7 @@ final class PostgresUpgrade {
                     "The data in %s are of PostgreSQL %s, and this Hito brings PostgreSQL %s: start the newer Hito that made them."
                             .formatted(place, old, current));
         }
-        LOG.info("The data are brought from PostgreSQL {} to {}", old, current);
+        LOG.info("Upgrading the database from PostgreSQL {} to {}", old, current);
         PostgresPrograms former = programsOf(old);
         StagedData next = new StagedData(root);
         Path parts = next.begin();
@@ -76,7 +76,7 @@ final class PostgresUpgrade {
         String kept = "postgresql-" + old;
         next.moveIn(kept);
         LOG.info(
-                "Everything has arrived. The former data lie in {}; delete them once you are content.",
+                "The PostgreSQL upgrade is complete. The old database is kept in {}; delete it after you have checked that Hito works.",
                 root.resolve(kept));
     }
 

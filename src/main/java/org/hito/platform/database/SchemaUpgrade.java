@@ -59,14 +59,14 @@ class SchemaUpgrade {
         int pending = steps.pending().length;
         if (pending > 0 && steps.applied().length > 0) {
             LOG.info(
-                    "The data are brought to Hito {}: {} changes, the last {}",
+                    "Upgrading the database schema for Hito {}: {} migrations, up to {}",
                     ProgramVersion.current(),
                     pending,
                     last(steps));
             if (backupFirst) {
                 Path file = backups.beforeUpgrade();
                 new TakeBackup(database, data).beforeUpgrade(file);
-                LOG.info("As they were, they are in {}", file);
+                LOG.info("Backed up the database to {} before the upgrade", file);
             }
         }
         if (flyway.migrate().migrationsExecuted > 0) {

@@ -13,7 +13,7 @@ public class StartupLogger implements ApplicationContextInitializer<Configurable
 
     @Override
     public void initialize(ConfigurableApplicationContext context) {
-        LOG.info("Hito {} is starting, which can take some minutes", ProgramVersion.current());
+        LOG.info("Hito is starting (version: {}). This can take a few minutes", ProgramVersion.current());
     }
 
     /** Runs after {@link EarlySettingsCheck} and {@link PortCheck}, which fail fast. */

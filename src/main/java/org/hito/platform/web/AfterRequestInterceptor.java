@@ -43,7 +43,11 @@ class AfterRequestInterceptor implements HandlerInterceptor, WebMvcConfigurer {
             try {
                 work.run();
             } catch (RuntimeException e) {
-                LOG.error("What {} {} left for its end failed", request.getMethod(), RequestPaths.of(request), e);
+                LOG.error(
+                        "Work that was deferred to the end of the request {} {} failed",
+                        request.getMethod(),
+                        RequestPaths.of(request),
+                        e);
             }
         }
     }

@@ -154,10 +154,18 @@ public class ProblemRenderer {
             body.put("message", body.get("detail"));
         }
         if (failure instanceof Busy) {
-            LOG.warn("{} {} waited too long for its turn", request.getMethod(), RequestPaths.of(request));
+            LOG.warn(
+                    "The request {} {} was rejected because the server is busy",
+                    request.getMethod(),
+                    RequestPaths.of(request));
         } else if (problem.status().is5xxServerError()) {
             String reference = UUID.randomUUID().toString().substring(0, 8);
-            LOG.error("Failure {} at {} {}", reference, request.getMethod(), RequestPaths.of(request), failure);
+            LOG.error(
+                    "Error reference {}: the request {} {} failed",
+                    reference,
+                    request.getMethod(),
+                    RequestPaths.of(request),
+                    failure);
             body.put("reference", reference);
         }
         problem.members().forEach(body::putIfAbsent);
@@ -172,11 +180,15 @@ public class ProblemRenderer {
     /** Whether the response is already committed or the client has disconnected. */
     private static boolean tooLate(Throwable failure, HttpServletRequest request, HttpServletResponse response) {
         if (isClientGone(failure)) {
-            LOG.debug("Nobody is there to read the answer: {}", failure.toString());
+            LOG.debug("The client disconnected before the response was sent: {}", failure.toString());
             return true;
         }
         if (response.isCommitted()) {
-            LOG.error("The answer to {} {} broke off", request.getMethod(), RequestPaths.of(request), failure);
+            LOG.error(
+                    "The request {} {} failed after part of its response was sent",
+                    request.getMethod(),
+                    RequestPaths.of(request),
+                    failure);
             return true;
         }
         return false;

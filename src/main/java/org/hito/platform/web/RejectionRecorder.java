@@ -70,7 +70,7 @@ class RejectionRecorder {
                     loggableArguments(problem),
                     request.getRemoteAddr()));
         } catch (RuntimeException e) {
-            LOG.error("A refusal ({}) could not be recorded", problem.type(), e);
+            LOG.error("A rejected request ({}) could not be written to the audit log", problem.type(), e);
         }
     }
 

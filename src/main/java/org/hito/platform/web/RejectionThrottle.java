@@ -73,7 +73,7 @@ class RejectionThrottle {
                 });
             } catch (RuntimeException e) {
                 LOG.error(
-                        "{} refusals of person {} could not be recorded",
+                        "{} rejected requests of user {} could not be written to the audit log",
                         summary.repeats().count(),
                         it.person(),
                         e);

@@ -30,7 +30,9 @@ class GateReassignmentJob {
         separationOfDuties
                 .deciderProblem()
                 .ifPresent(it -> LOG.warn(
-                        "hito.projects.gate-decider={} is left aside: {}", separationOfDuties.name(), it.words()));
+                        "The setting hito.projects.gate-decider={} is ignored: {}",
+                        separationOfDuties.name(),
+                        it.words()));
     }
 
     @Scheduled(fixedDelayString = "1h")

@@ -76,7 +76,7 @@ class ActiveReleaseCache implements RegionProblems {
         texts.override(deployedTexts.regional(deployment), Locale.ENGLISH);
         SortedMap<String, byte[]> own = deployments.ownFiles(deployment);
         faults = checks.faults(own).stream().filter(ModelFault::blocksUpload).toList();
-        faults.forEach(it -> LOG.warn("Regional model {}", it));
+        faults.forEach(it -> LOG.warn("A regional model of the active release has a fault: {}", it));
         own.keySet()
                 .retainAll(AssignmentCheck.unavailable(own, group -> false, person -> false).stream()
                         .map(ModelFault::file)

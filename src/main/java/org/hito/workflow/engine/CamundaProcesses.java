@@ -180,7 +180,7 @@ class CamundaProcesses implements Processes {
                 throw thrown;
             }
             ModelFailure failure = ModelFailure.of(thrown).orElseThrow(() -> thrown);
-            LOG.error("A step failed at {}; see /incidents", origin.parameters(), thrown);
+            LOG.error("A process step failed at {}; see /incidents", origin.parameters(), thrown);
             incidents.report(origin, failure);
             throw failure;
         }

@@ -25,7 +25,10 @@ class JobIncidentHandler extends DefaultIncidentHandler {
 
     @Override
     public Incident handleIncident(IncidentContext context, String message) {
-        LOG.error("{} has failed for the last time and waits at /incidents: {}", context.getActivityId(), message);
+        LOG.error(
+                "The process step {} failed and has no retries left. Retry it at /incidents: {}",
+                context.getActivityId(),
+                message);
         auditLog.getObject()
                 .record(AuditEntry.of(AuditStream.SYSTEM, WorkflowAuditEvents.JOB_STUCK)
                         .with("element", context.getActivityId())

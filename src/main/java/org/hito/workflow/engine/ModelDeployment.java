@@ -95,7 +95,7 @@ public class ModelDeployment implements SmartLifecycle {
         } catch (ProcessEnginePersistenceException outage) {
             throw outage;
         } catch (ProcessEngineException rejected) {
-            LOG.warn("The engine rejected a release", rejected);
+            LOG.warn("The process engine rejected a model release", rejected);
             throw new StateConflict("problem.model-release-engine", String.valueOf(rejected.getMessage()));
         }
         events.publishEvent(new ModelsDeployed());

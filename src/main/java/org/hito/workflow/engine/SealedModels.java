@@ -225,7 +225,10 @@ class SealedModels implements RecordDeclaration {
                     try {
                         reader.accept(row.getLong(1), json.readTree(row.getString(2)));
                     } catch (JacksonException spoiled) {
-                        LOG.warn("Entry {} of {} cannot be read", row.getLong(1), stream.name());
+                        LOG.warn(
+                                "Audit entry {} of the stream {} is not valid JSON and is skipped",
+                                row.getLong(1),
+                                stream.name());
                     }
                 });
     }

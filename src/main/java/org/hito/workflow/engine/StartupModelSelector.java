@@ -63,7 +63,7 @@ class StartupModelSelector {
         SortedMap<String, byte[]> folder = setting.equals(NONE) ? new TreeMap<>() : read(setting);
         String state = setting.equals(NONE) ? NONE : ModelDeployment.hash(folder);
         if (state.equals(applied)) {
-            LOG.info("hito.models-dir has not changed, so the active release stays");
+            LOG.info("hito.models-dir has not changed, so the active model release is kept");
             return deployed;
         }
         // A fault that is already deployed never stops a start, because a newer Hito may check more strictly.

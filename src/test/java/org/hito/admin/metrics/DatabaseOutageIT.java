@@ -136,7 +136,7 @@ class DatabaseOutageIT {
                 catchRuntimeException(() -> jdbc.sql("SELECT 1").query().singleValue());
         Logger job = LoggerFactory.getLogger(getClass());
         job.error("Job {} failed", "one", failure);
-        job.error("A round of mail failed: {}", MailErrorText.cause(failure));
+        job.error("The mail job failed, and runs again at its next interval: {}", MailErrorText.cause(failure));
         job.warn("Unrelated");
 
         assertThat(metric("hito_database_up")).isZero();

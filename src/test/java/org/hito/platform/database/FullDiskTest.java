@@ -47,7 +47,7 @@ class FullDiskTest {
             try (Connection back = database.connect(EmbeddedDatabase.OWNER, EmbeddedDatabase.DATABASE)) {
                 assertThat(back.isValid(5)).isTrue();
             }
-            assertThat(output).contains("There is room again", "The embedded database has started again");
+            assertThat(output).contains("has enough free space again", "The embedded database has started again");
         }
     }
 

@@ -60,7 +60,7 @@ class ApplicationStartIT {
                 "--spring.datasource.url=" + database.url(),
                 "--spring.datasource.username=" + database.owner(),
                 "--spring.datasource.password=" + database.ownerPassword())) {
-            child.awaitLine("Hito works as the owner of its tables (" + database.owner() + ")");
+            child.awaitLine("Hito connects to the database as " + database.owner() + ", the owner of its tables");
         }
         assertThat(folder.resolve("postgres")).doesNotExist();
     }
@@ -98,7 +98,7 @@ class ApplicationStartIT {
     private static String refusal(ChildJvm child) throws Exception {
         List<String> output = child.awaitEnd()
                 .lines()
-                .filter(line -> !line.contains(" WARN ") && !line.contains(" is starting, "))
+                .filter(line -> !line.contains(" WARN ") && !line.contains("Hito is starting"))
                 .toList();
         assertThat(child.exitCode()).isEqualTo(1);
         assertThat(output).singleElement().asString().contains("ERROR").contains("Hito did not start. ");

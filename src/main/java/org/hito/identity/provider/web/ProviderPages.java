@@ -113,7 +113,7 @@ class ProviderPages {
         try {
             question = exchange.authorize(provider, other, fresh, request);
         } catch (IllegalArgumentException | IllegalStateException away) {
-            LOG.warn("{} does not answer: {}", identityProviders.name(provider), away.getMessage());
+            LOG.warn("Sign-in provider {} is unavailable: {}", identityProviders.name(provider), away.getMessage());
             return providerSignInErrorPage.page("away", provider).addObject("to", ReturnPath.checked(to));
         }
         HttpSession session = request.getSession();
@@ -221,7 +221,7 @@ class ProviderPages {
         if (error.equals("access_denied")) {
             return providerSignInErrorPage.page("cancelled", provider);
         }
-        LOG.warn("Nobody came in by {}: {}", identityProviders.name(provider), refused.getError());
+        LOG.warn("Sign-in through provider {} failed: {}", identityProviders.name(provider), refused.getError());
         signIn.recordProviderFailure(request.getRemoteAddr());
         return providerSignInErrorPage.page("refused", provider);
     }
