@@ -8,6 +8,7 @@ import org.hito.annulment.batch.ImportItem;
 import org.hito.annulment.batch.ImportReversal;
 import org.hito.annulment.batch.ImportedRecordAnnuller;
 import org.hito.annulment.batch.KeptReason;
+import org.hito.finance.ledger.LedgerEntries;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.period.DirectorMoneyNotifier;
 import org.hito.spreadsheet.mapping.Message;
@@ -23,22 +24,25 @@ import org.springframework.stereotype.Component;
 class ImportedEntryReversal implements ImportReversal {
 
     private final ImportedRecordAnnuller annuller;
-    private final EntryCorrections entries;
+    private final LedgerEntries entries;
     private final DirectorMoneyNotifier director;
     private final ImportProgress progress;
     private final MessageSource texts;
+    private final EntryAnnulments annulments;
 
     ImportedEntryReversal(
             ImportedRecordAnnuller annuller,
-            EntryCorrections entries,
+            LedgerEntries entries,
             DirectorMoneyNotifier director,
             ImportProgress progress,
-            MessageSource texts) {
+            MessageSource texts,
+            EntryAnnulments annulments) {
         this.annuller = annuller;
         this.entries = entries;
         this.director = director;
         this.progress = progress;
         this.texts = texts;
+        this.annulments = annulments;
     }
 
     @Override
@@ -52,12 +56,12 @@ class ImportedEntryReversal implements ImportReversal {
         try (ImportProgress.Task task = progress.track("")) {
             task.expect(items.size());
             Map<UUID, KeptReason> kept = annuller.annul(items, record -> {
-                entries.annulSilently(entries.find(record.id()), grounds);
+                annulments.annul(entries.readable(record.id()), grounds);
                 annulled.add(record.id());
                 task.advance(1);
             });
             if (!annulled.isEmpty()) {
-                UUID initiative = entries.find(annulled.get(0)).initiative();
+                UUID initiative = entries.readable(annulled.get(0)).initiative();
                 String title =
                         Message.of("finance.imported-entries", annulled.size()).in(texts);
                 director.changed(initiative, false, title, "/initiatives/" + initiative + "/annulled");

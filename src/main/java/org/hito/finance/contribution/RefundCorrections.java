@@ -7,8 +7,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.annulment.Annulments;
-import org.hito.finance.ledger.EntryOrigins;
 import org.hito.finance.ledger.LedgerEntries;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.period.ClosedYearGuard;
@@ -33,9 +31,7 @@ class RefundCorrections {
     private final PledgeEdits pledges;
     private final FundedProjectLookup projects;
     private final ClosedYearGuard closedYearGuard;
-    private final Annulments annulments;
-    private final ContributionAuditWriter auditLog;
-    private final EntryOrigins origins;
+    private final EntryAnnulmentWriter annulmentWriter;
 
     RefundCorrections(
             LedgerEntries entries,
@@ -45,9 +41,7 @@ class RefundCorrections {
             PledgeEdits pledges,
             FundedProjectLookup projects,
             ClosedYearGuard closedYearGuard,
-            Annulments annulments,
-            ContributionAuditWriter auditLog,
-            EntryOrigins origins) {
+            EntryAnnulmentWriter annulmentWriter) {
         this.entries = entries;
         this.refunds = refunds;
         this.contributions = contributions;
@@ -55,9 +49,7 @@ class RefundCorrections {
         this.pledges = pledges;
         this.projects = projects;
         this.closedYearGuard = closedYearGuard;
-        this.annulments = annulments;
-        this.auditLog = auditLog;
-        this.origins = origins;
+        this.annulmentWriter = annulmentWriter;
     }
 
     /** Empty for an ordinary receipt or expense. */
@@ -128,11 +120,7 @@ class RefundCorrections {
     }
 
     private void annul(LedgerEntry entry, String grounds, @Nullable UUID replacedBy) {
-        annulments.add(
-                LedgerEntry.TYPE, entry.id(), grounds, replacedBy, auditLog.annulled(contribution(entry), entry));
-        if (replacedBy != null) {
-            origins.copy(entry.id(), replacedBy);
-        }
+        annulmentWriter.write(entry, contribution(entry), grounds, replacedBy);
     }
 
     private Contribution contribution(LedgerEntry entry) {

@@ -12,12 +12,10 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
-import org.hito.annulment.Annulments;
 import org.hito.finance.ledger.EntryOrigins;
 import org.hito.finance.ledger.EntryTitles;
 import org.hito.finance.ledger.LedgerEntries;
 import org.hito.finance.ledger.LedgerEntry;
-import org.hito.finance.ledger.ProjectExpenses;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.platform.NameNormaliser;
@@ -58,9 +56,8 @@ class ReplacedEntries {
     private final Contributions contributions;
     private final LedgerCorrectionValidator validator;
     private final FundedProjectLookup projects;
-    private final Annulments annulments;
-    private final ContributionAuditWriter auditLog;
     private final PlausibilityWarnings warnings;
+    private final EntryAnnulmentWriter annulmentWriter;
 
     ReplacedEntries(
             LedgerEntries entries,
@@ -69,18 +66,16 @@ class ReplacedEntries {
             Contributions contributions,
             LedgerCorrectionValidator validator,
             FundedProjectLookup projects,
-            Annulments annulments,
-            ContributionAuditWriter auditLog,
-            PlausibilityWarnings warnings) {
+            PlausibilityWarnings warnings,
+            EntryAnnulmentWriter annulmentWriter) {
         this.entries = entries;
         this.origins = origins;
         this.titles = titles;
         this.contributions = contributions;
         this.validator = validator;
         this.projects = projects;
-        this.annulments = annulments;
-        this.auditLog = auditLog;
         this.warnings = warnings;
+        this.annulmentWriter = annulmentWriter;
     }
 
     /** Whether an imported expense may have used up its balance. */
@@ -158,13 +153,7 @@ class ReplacedEntries {
     void annul(LedgerEntry entry, String grounds, UUID replacedBy) {
         Contribution contribution = entry.contribution() == null ? null : contributions.get(entry.contribution());
         validator.check(entry, contribution, BigDecimal.ZERO);
-        annulments.add(
-                LedgerEntry.TYPE,
-                entry.id(),
-                grounds,
-                replacedBy,
-                contribution == null ? ProjectExpenses.annulled(entry) : auditLog.annulled(contribution, entry));
-        origins.copy(entry.id(), replacedBy);
+        annulmentWriter.write(entry, contribution, grounds, replacedBy);
         projects.cashChanged(entry.project());
     }
 
