@@ -19,11 +19,11 @@ import org.hito.command.Edit;
 import org.hito.command.Redirect;
 import org.hito.council.round.InitiativeRoundUpdater;
 import org.hito.creation.CreationAuditEvents;
-import org.hito.creation.phase.LifecycleTransition;
 import org.hito.creation.phase.MilestoneDateValidator;
 import org.hito.form.FieldError;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.Initiatives;
 import org.hito.initiative.MilestonePlan;
 import org.hito.initiative.Phase;
 import org.hito.initiative.TeamRole;
@@ -61,11 +61,11 @@ public class CorrectInitiativeImport
     private final ImportCorrections corrections;
     private final RequestImportConfirmation requestImportConfirmation;
     private final InitiativeRoundUpdater rounds;
-    private final LifecycleTransition transition;
     private final PastMilestoneDates pastMilestoneDates;
     private final MilestoneDateValidator dates;
     private final MessageSource texts;
     private final JsonMapper json;
+    private final Initiatives initiatives;
 
     CorrectInitiativeImport(
             InitiativeImportTable importTable,
@@ -74,22 +74,22 @@ public class CorrectInitiativeImport
             ImportCorrections corrections,
             RequestImportConfirmation requestImportConfirmation,
             InitiativeRoundUpdater rounds,
-            LifecycleTransition transition,
             PastMilestoneDates pastMilestoneDates,
             MilestoneDateValidator dates,
             MessageSource texts,
-            JsonMapper json) {
+            JsonMapper json,
+            Initiatives initiatives) {
         this.importTable = importTable;
         this.access = access;
         this.correctImportedPhase = correctImportedPhase;
         this.corrections = corrections;
         this.requestImportConfirmation = requestImportConfirmation;
         this.rounds = rounds;
-        this.transition = transition;
         this.pastMilestoneDates = pastMilestoneDates;
         this.dates = dates;
         this.texts = texts;
         this.json = json;
+        this.initiatives = initiatives;
     }
 
     @Override
@@ -174,7 +174,7 @@ public class CorrectInitiativeImport
         }
         CorrectArrivalForm form = input.validate(CorrectArrivalForm.class, it -> wrongDays(it, was));
         boolean moves = form.phase().phase() != before.phase();
-        transition.change(id, it -> {
+        initiatives.change(id, it -> {
             // Checked again under the lock, because the council may have been asked in the meantime.
             precondition(new InitiativeImportContext(it, arrival(id))).require();
             if (moves) {

@@ -16,6 +16,7 @@ import org.hito.command.ReasonAndDateRequest;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeHeld;
+import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.Permission;
 
@@ -33,18 +34,21 @@ public class HoldInitiative implements InputCommand<Initiative, ReasonAndDateReq
     private final AuditLog auditLog;
     private final Clock clock;
     private final InitiativeAccess access;
+    private final Initiatives initiatives;
 
     HoldInitiative(
             LifecycleTransition transition,
             InitiativeHolds initiativeHolds,
             AuditLog auditLog,
             Clock clock,
-            InitiativeAccess access) {
+            InitiativeAccess access,
+            Initiatives initiatives) {
         this.transition = transition;
         this.initiativeHolds = initiativeHolds;
         this.auditLog = auditLog;
         this.clock = clock;
         this.access = access;
+        this.initiatives = initiatives;
     }
 
     @Override
@@ -63,7 +67,7 @@ public class HoldInitiative implements InputCommand<Initiative, ReasonAndDateReq
         LocalDate until = check.optionalDay("until", input.until());
         check.validate();
         UUID initiative = subject.id();
-        transition.change(initiative, it -> {
+        initiatives.change(initiative, it -> {
             it.hold(until);
             return it;
         });

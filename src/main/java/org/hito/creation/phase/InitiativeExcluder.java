@@ -51,7 +51,7 @@ public class InitiativeExcluder {
 
     /** Keeps out other changes of the initiative until the transaction ends, and returns its current state. */
     public Initiative lock(UUID initiative) {
-        return transition.change(initiative, it -> it);
+        return initiatives.locked(initiative);
     }
 
     /** Throws {@link DependentRecords} if the initiative has decisions or money. */

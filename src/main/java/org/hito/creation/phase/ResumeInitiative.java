@@ -85,7 +85,7 @@ public class ResumeInitiative implements InputCommand<Initiative, ReasonAndDateR
         String grounds = check.grounds(input.grounds());
         check.validate();
         UUID initiative = subject.id();
-        lift(transition.change(initiative, ResumeInitiative::resumed), grounds);
+        lift(initiatives.change(initiative, ResumeInitiative::resumed), grounds);
         transition.move(initiative, "initiative.resumed");
         return None.NONE;
     }
@@ -105,7 +105,7 @@ public class ResumeInitiative implements InputCommand<Initiative, ReasonAndDateR
 
     private void endHold(UUID initiative) {
         if (initiatives.status(initiative) == InitiativeStatus.ON_HOLD) {
-            lift(transition.change(initiative, ResumeInitiative::resumed), null);
+            lift(initiatives.change(initiative, ResumeInitiative::resumed), null);
         }
     }
 

@@ -16,6 +16,7 @@ import org.hito.command.ReasonAndDateRequest;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeWithdrawn;
+import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.Permission;
@@ -37,6 +38,7 @@ public class WithdrawInitiative implements InputCommand<Initiative, ReasonAndDat
     private final AuditLog auditLog;
     private final Clock clock;
     private final InitiativeAccess access;
+    private final Initiatives initiatives;
 
     WithdrawInitiative(
             LifecycleTransition transition,
@@ -44,13 +46,15 @@ public class WithdrawInitiative implements InputCommand<Initiative, ReasonAndDat
             PhaseEndRecorder ends,
             AuditLog auditLog,
             Clock clock,
-            InitiativeAccess access) {
+            InitiativeAccess access,
+            Initiatives initiatives) {
         this.transition = transition;
         this.initiativeHolds = initiativeHolds;
         this.ends = ends;
         this.auditLog = auditLog;
         this.clock = clock;
         this.access = access;
+        this.initiatives = initiatives;
     }
 
     @Override
@@ -74,7 +78,7 @@ public class WithdrawInitiative implements InputCommand<Initiative, ReasonAndDat
 
     /** Closes an open initiative, and ends its processes, tasks and votes. */
     void close(UUID initiative, String grounds) {
-        Optional<Phase> running = transition.change(initiative, it -> {
+        Optional<Phase> running = initiatives.change(initiative, it -> {
             Optional<Phase> phase = Optional.ofNullable(it.phase());
             it.withdraw(clock.instant());
             return phase;
