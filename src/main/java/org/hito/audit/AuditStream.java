@@ -7,7 +7,11 @@ import org.jspecify.annotations.Nullable;
 /** A separate hash chain within the audit log, so that unrelated writers do not block each other. */
 public record AuditStream(String name) {
 
-    private static final String INITIATIVE = "initiative:";
+    /** Precedes the id in the name of an initiative's stream. */
+    public static final String INITIATIVE_PREFIX = "initiative:";
+
+    /** Precedes the id in the name of a body's stream. */
+    public static final String BODY_PREFIX = "body:";
 
     /** Sign-ins, people, reads and rejected requests. */
     public static final AuditStream SYSTEM = new AuditStream("system");
@@ -17,13 +21,13 @@ public record AuditStream(String name) {
 
     /** Everything about an initiative, its rounds, ballots and projects included. */
     public static AuditStream initiative(UUID id) {
-        return new AuditStream(INITIATIVE + id);
+        return new AuditStream(INITIATIVE_PREFIX + id);
     }
 
     /** The stream's initiative, if it has one. */
     public Optional<UUID> initiative() {
-        return name.startsWith(INITIATIVE)
-                ? Optional.of(UUID.fromString(name.substring(INITIATIVE.length())))
+        return name.startsWith(INITIATIVE_PREFIX)
+                ? Optional.of(UUID.fromString(name.substring(INITIATIVE_PREFIX.length())))
                 : Optional.empty();
     }
 
@@ -39,6 +43,6 @@ public record AuditStream(String name) {
 
     /** Seats and rules of a body. */
     public static AuditStream body(UUID id) {
-        return new AuditStream("body:" + id);
+        return new AuditStream(BODY_PREFIX + id);
     }
 }

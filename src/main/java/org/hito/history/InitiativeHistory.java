@@ -45,13 +45,11 @@ public class InitiativeHistory {
      */
     public record DescribedEntry(HistoryEntry entry, String sentence, PeopleNames.@Nullable Name who) {
 
-        private static final String INITIATIVE = "initiative:";
-
         /** The path of the entry's detail page. */
         public String path() {
             String stream = entry.stream();
-            return (stream.startsWith(INITIATIVE)
-                            ? "/initiatives/" + stream.substring(INITIATIVE.length()) + "/history/"
+            return (stream.startsWith(AuditStream.INITIATIVE_PREFIX)
+                            ? "/initiatives/" + stream.substring(AuditStream.INITIATIVE_PREFIX.length()) + "/history/"
                             : "/audit/streams/" + stream + "/")
                     + entry.seq();
         }

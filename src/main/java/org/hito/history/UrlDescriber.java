@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.audit.AuditStream;
 import org.hito.audit.record.Aspect;
 import org.hito.audit.record.RecordTypes;
 import org.hito.platform.Ids;
@@ -68,9 +69,13 @@ class UrlDescriber {
 
     /** The alarm of a deleted record that has no page holds the name of its audit stream instead of a URL. */
     private static String pageOfStream(String path) {
-        return path.replaceFirst("^initiative:", "/initiatives/")
-                .replaceFirst("^body:", "/bodies/")
-                .replaceFirst("^system$", "/audit/system");
+        if (path.startsWith(AuditStream.INITIATIVE_PREFIX)) {
+            return "/initiatives/" + path.substring(AuditStream.INITIATIVE_PREFIX.length());
+        }
+        if (path.startsWith(AuditStream.BODY_PREFIX)) {
+            return "/bodies/" + path.substring(AuditStream.BODY_PREFIX.length());
+        }
+        return path.equals(AuditStream.SYSTEM.name()) ? "/audit/system" : path;
     }
 
     /** Whether the records at this first segment of a path have a declared title. */

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.hito.council.item.ItemDocument;
 import org.hito.platform.Ids;
 
 /**
@@ -18,10 +19,6 @@ record RequestDocument(UUID request, int number, UUID item, String content, Inst
 
     private static final Pattern PATH = Pattern.compile("/requests/([0-9a-f-]{36})/papers/([0-9]{1,9})");
 
-    static String path(UUID request, int number) {
-        return "/requests/" + request + "/papers/" + number;
-    }
-
     /** The request that a document's path belongs to. */
     static Optional<UUID> requestAt(String path) {
         Matcher parts = PATH.matcher(path);
@@ -29,6 +26,6 @@ record RequestDocument(UUID request, int number, UUID item, String content, Inst
     }
 
     String path() {
-        return path(request, number);
+        return ItemDocument.hrefOfRequestAnswers(request, number);
     }
 }

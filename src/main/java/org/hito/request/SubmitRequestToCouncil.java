@@ -85,7 +85,7 @@ public class SubmitRequestToCouncil implements TitleTemplates {
                 summary(question, answers.currentStart(request.id().toString()), steps),
                 List.of(new ItemDocument(
                         text(PAPER, request.reference()),
-                        RequestDocument.path(request.id(), number),
+                        ItemDocument.hrefOfRequestAnswers(request.id(), number),
                         Sha256.hex(content))),
                 List.of(),
                 request.requester()));

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
+import org.hito.audit.AuditStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +28,6 @@ public record Finding(
         UUID writer,
         Instant writtenAt,
         List<Step> steps) {
-
-    private static final String INITIATIVE = "initiative:";
 
     public enum Status {
         OPEN,
@@ -78,8 +77,10 @@ public record Finding(
         if (entry == null) {
             return null;
         }
-        return entry.startsWith(INITIATIVE)
-                ? "/initiatives/" + entry.substring(INITIATIVE.length()).replace("/", "/history/")
+        return entry.startsWith(AuditStream.INITIATIVE_PREFIX)
+                ? "/initiatives/"
+                        + entry.substring(AuditStream.INITIATIVE_PREFIX.length())
+                                .replace("/", "/history/")
                 : "/audit/streams/" + entry;
     }
 }

@@ -98,7 +98,7 @@ class RecordsOnPages {
                         .filter(it -> it.contains("{id}"))
                         .map(PagePath::new)
                         .map(own -> new DisplayedRecords(
-                                Set.of(new AuditStream("initiative:" + list.group(1))),
+                                Set.of(new AuditStream(AuditStream.INITIATIVE_PREFIX + list.group(1))),
                                 Set.of(),
                                 it -> it.path() != null && own.thing(it.path()).isPresent(),
                                 false));

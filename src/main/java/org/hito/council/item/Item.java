@@ -53,6 +53,6 @@ public record Item(
 
     /** Whether it is a request of the chamber's own. Its text then lists what is asked for, such as the amount. */
     public boolean aboutRequest() {
-        return papers.stream().anyMatch(it -> it.href().startsWith("/requests/"));
+        return papers.stream().anyMatch(ItemDocument::holdsRequestAnswers);
     }
 }

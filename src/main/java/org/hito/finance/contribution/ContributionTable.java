@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.annulment.Annulments;
+import org.hito.audit.AuditStream;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.RequestCache;
@@ -164,7 +165,7 @@ class ContributionTable {
                         JOIN contribution c ON c.initiative = ? AND c.id::text = audit_readable(v.data) ->> 'contribution'
                         WHERE e.stream = ? AND e.event = 'actor.contribution-dropped'
                         """)
-                .params(initiative, "initiative:" + initiative)
+                .params(initiative, AuditStream.initiative(initiative).name())
                 .query(UUID.class)
                 .set();
     }

@@ -32,7 +32,6 @@ import org.springframework.stereotype.Component;
 @Component
 public class AuditEntryLinks {
 
-    private static final String INITIATIVE = "initiative:";
     private static final Pattern PLACE = Pattern.compile("[^/]+/[0-9]{1,18}");
 
     /**
@@ -124,9 +123,10 @@ public class AuditEntryLinks {
             return history.describe(List.of(entry)).get(0);
         }
         try {
-            return entry.stream().startsWith(INITIATIVE)
+            return entry.stream().startsWith(AuditStream.INITIATIVE_PREFIX)
                     ? history.entry(
-                            UUID.fromString(entry.stream().substring(INITIATIVE.length())), String.valueOf(entry.seq()))
+                            UUID.fromString(entry.stream().substring(AuditStream.INITIATIVE_PREFIX.length())),
+                            String.valueOf(entry.seq()))
                     : null;
         } catch (NotFound | NotAllowed notTheirs) {
             return null;

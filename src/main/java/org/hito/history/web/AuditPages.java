@@ -36,9 +36,6 @@ public class AuditPages {
      */
     record Line(History.Head head, String name, @Nullable String kind, @Nullable String path) {}
 
-    private static final String INITIATIVE = "initiative:";
-    private static final String BODY = "body:";
-
     private final AuditLogBrowser browser;
     private final AuditNames names;
     private final AuditEntryPages pages;
@@ -136,11 +133,11 @@ public class AuditPages {
     }
 
     private static @Nullable String path(String stream) {
-        if (stream.startsWith(INITIATIVE)) {
-            return "/initiatives/" + stream.substring(INITIATIVE.length()) + "/history";
+        if (stream.startsWith(AuditStream.INITIATIVE_PREFIX)) {
+            return "/initiatives/" + stream.substring(AuditStream.INITIATIVE_PREFIX.length()) + "/history";
         }
-        if (stream.startsWith(BODY)) {
-            return "/audit/bodies/" + stream.substring(BODY.length());
+        if (stream.startsWith(AuditStream.BODY_PREFIX)) {
+            return "/audit/bodies/" + stream.substring(AuditStream.BODY_PREFIX.length());
         }
         if (stream.equals(AuditStream.MODELS.name())) {
             return "/audit/search?kind=model";
@@ -150,6 +147,7 @@ public class AuditPages {
 
     /** Returns the URL path of an entry in any stream. */
     public static String path(String stream, long seq) {
-        return (stream.startsWith(INITIATIVE) ? path(stream) : "/audit/streams/" + stream) + "/" + seq;
+        return (stream.startsWith(AuditStream.INITIATIVE_PREFIX) ? path(stream) : "/audit/streams/" + stream) + "/"
+                + seq;
     }
 }
