@@ -12,11 +12,11 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.command.CommandRoute;
 import org.hito.command.Target;
+import org.hito.firms.FirmCandidates;
 import org.hito.form.FormOption;
 import org.hito.initiative.Initiative;
 import org.hito.organisation.enrolment.Participation;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
 import org.hito.register.AddRecord;
 import org.hito.register.Register;
 import org.hito.workflow.task.CommandForm;
@@ -69,17 +69,17 @@ public class RecordMarketStep extends AddRecord<Initiative, MarketStep> {
 
     /** Not a precondition, because a request that names a firm is told why that firm does not take part. */
     public Permission hasCandidates(UUID initiative) {
-        return any(participation.options(initiative));
+        return candidates(participation.options(initiative)).permission();
     }
 
-    private static Permission any(List<FormOption> firms) {
-        return Permission.granted().unless(firms.isEmpty(), () -> new StateConflict("problem.no-firm-abroad"));
+    private static FirmCandidates candidates(List<FormOption> firms) {
+        return FirmCandidates.of(firms, "problem.no-firm-abroad");
     }
 
     @Override
     public FormPrefill prefill(Initiative initiative) {
         FormPrefill standard = super.prefill(initiative);
-        any(standard.options().getOrDefault("firms", List.of())).require();
+        candidates(standard.options().getOrDefault("firms", List.of())).requireAny();
         Map<String, List<FormOption>> options = new HashMap<>(standard.options());
         options.put("helped", supportOptions(initiative.id()));
         return new FormPrefill(standard.data(), options);

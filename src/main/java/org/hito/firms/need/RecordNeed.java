@@ -9,6 +9,7 @@ import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.command.Redirect;
 import org.hito.command.Target;
+import org.hito.firms.FirmCandidates;
 import org.hito.form.FormOption;
 import org.hito.identity.People;
 import org.hito.initiative.Initiative;
@@ -20,7 +21,6 @@ import org.hito.organisation.register.Standing;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
@@ -98,13 +98,16 @@ public class RecordNeed implements FormCommand<Initiative, Need> {
 
     /** @param firms the result of {@link #firms} */
     public Permission hasCandidates(List<FormOption> firms) {
-        return Permission.granted().unless(firms.isEmpty(), () -> new StateConflict("problem.no-firm-to-hear"));
+        return candidates(firms).permission();
+    }
+
+    private static FirmCandidates candidates(List<FormOption> firms) {
+        return FirmCandidates.of(firms, "problem.no-firm-to-hear");
     }
 
     @Override
     public FormPrefill prefill(Initiative initiative) {
-        List<FormOption> firms = firms(initiative.id());
-        hasCandidates(firms).require();
+        List<FormOption> firms = candidates(firms(initiative.id())).requireAny();
         ObjectNode data = json.createObjectNode().put("saidOn", calendar.today().toString());
         return new FormPrefill(data, Map.of("firms", firms), Map.of(REACHED, "=true"));
     }

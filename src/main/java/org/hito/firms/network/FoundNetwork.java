@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.command.Redirect;
+import org.hito.firms.FirmCandidates;
 import org.hito.firms.need.Need;
 import org.hito.form.FormOption;
 import org.hito.initiative.Initiative;
@@ -15,7 +16,6 @@ import org.hito.organisation.register.Organisations;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
@@ -78,17 +78,16 @@ public class FoundNetwork implements FormCommand<Initiative, FirmNetwork> {
 
     /** Not a precondition, because a request that names a firm is told why that firm does not take part. */
     public Permission hasCandidates(UUID initiative) {
-        return any(participation.options(initiative));
+        return candidates(initiative).permission();
     }
 
-    private static Permission any(List<FormOption> firms) {
-        return Permission.granted().unless(firms.isEmpty(), () -> new StateConflict("problem.no-firm-for-network"));
+    private FirmCandidates candidates(UUID initiative) {
+        return FirmCandidates.of(participation.options(initiative), "problem.no-firm-for-network");
     }
 
     @Override
     public FormPrefill prefill(Initiative initiative) {
-        List<FormOption> firms = participation.options(initiative.id());
-        any(firms).require();
+        List<FormOption> firms = candidates(initiative.id()).requireAny();
         ObjectNode data =
                 json.createObjectNode().put("foundedOn", calendar.today().toString());
         return new FormPrefill(data, Map.of("firms", firms));

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.command.CommandRoute;
 import org.hito.command.None;
+import org.hito.firms.FirmCandidates;
 import org.hito.form.FormOption;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.enrolment.Participation;
@@ -64,26 +65,21 @@ public class JoinNetwork implements FormCommand<FirmNetwork, None> {
 
     /** Not a precondition, because a list of networks would then load the firms for each. */
     public Permission hasCandidates(FirmNetwork network) {
-        return any(candidates(network));
+        return candidates(network).permission();
     }
 
-    private static Permission any(List<FormOption> candidates) {
-        return Permission.granted()
-                .unless(candidates.isEmpty(), () -> StateConflict.harmless("problem.all-in-network"));
-    }
-
-    private List<FormOption> candidates(FirmNetwork network) {
+    private FirmCandidates candidates(FirmNetwork network) {
         Set<String> members =
                 network.current().stream().map(it -> it.firm().id().toString()).collect(Collectors.toSet());
-        return participation.options(network.initiative()).stream()
+        List<FormOption> others = participation.options(network.initiative()).stream()
                 .filter(firm -> !members.contains(firm.value()))
                 .toList();
+        return new FirmCandidates(others, () -> StateConflict.harmless("problem.all-in-network"));
     }
 
     @Override
     public FormPrefill prefill(FirmNetwork network) {
-        List<FormOption> others = candidates(network);
-        any(others).require();
+        List<FormOption> others = candidates(network).requireAny();
         ObjectNode data = json.createObjectNode().put("day", calendar.today().toString());
         return new FormPrefill(data, Map.of("firms", others));
     }

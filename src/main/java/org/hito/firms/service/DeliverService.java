@@ -13,6 +13,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
+import org.hito.firms.FirmCandidates;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.initiative.Initiative;
@@ -148,11 +149,12 @@ public class DeliverService
     public Permission hasCandidates(ClusterService service) {
         return service.deliveries() > 0
                 ? Permission.granted()
-                : any(deliveryFirmOptions.likely(service.initiative(), Set.of()));
+                : candidates(deliveryFirmOptions.likely(service.initiative(), Set.of()))
+                        .permission();
     }
 
-    private static Permission any(List<FormOption> firms) {
-        return Permission.granted().unless(firms.isEmpty(), () -> new StateConflict("problem.no-firm-to-serve"));
+    private static FirmCandidates candidates(List<FormOption> firms) {
+        return FirmCandidates.of(firms, "problem.no-firm-to-serve");
     }
 
     @Override
@@ -169,8 +171,8 @@ public class DeliverService
             throw new StateConflict("problem.no-service-to-deliver");
         }
         ClusterService first = offered.get(0);
-        List<FormOption> firms = deliveryFirmOptions.offered(first, served(first));
-        any(firms).require();
+        List<FormOption> firms =
+                candidates(deliveryFirmOptions.offered(first, served(first))).requireAny();
         // API clients may send the initial data back. The page replaces the firm with the chosen one.
         ObjectNode data = json.createObjectNode()
                 .put("service", first.id().toString())
