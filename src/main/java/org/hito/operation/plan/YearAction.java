@@ -7,6 +7,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,106 +82,29 @@ public record YearAction(
     }
 
     public YearAction waitingFor(List<UUID> others) {
-        return new YearAction(
-                id,
-                name,
-                axis,
-                deliverable,
-                owner,
-                start,
-                end,
-                waits,
-                others,
-                money,
-                indicator,
-                baseline,
-                progress,
-                status,
-                note,
-                spent);
+        return with(copy -> copy.waitsFor = others);
     }
 
     /** A copy that depends only on these actions, and not on the previous one in the plan. */
     YearAction waitingOnlyFor(List<UUID> others) {
-        return new YearAction(
-                id,
-                name,
-                axis,
-                deliverable,
-                owner,
-                start,
-                end,
-                false,
-                others,
-                money,
-                indicator,
-                baseline,
-                progress,
-                status,
-                note,
-                spent);
+        return with(copy -> {
+            copy.waits = false;
+            copy.waitsFor = others;
+        });
     }
 
     public YearAction startingFrom(@Nullable BigDecimal value) {
-        return new YearAction(
-                id,
-                name,
-                axis,
-                deliverable,
-                owner,
-                start,
-                end,
-                waits,
-                waitsFor,
-                money,
-                indicator,
-                value,
-                progress,
-                status,
-                note,
-                spent);
+        return with(copy -> copy.baseline = value);
     }
 
     public YearAction withSpent(@Nullable BigDecimal amount) {
-        return new YearAction(
-                id,
-                name,
-                axis,
-                deliverable,
-                owner,
-                start,
-                end,
-                waits,
-                waitsFor,
-                money,
-                indicator,
-                baseline,
-                progress,
-                status,
-                note,
-                amount);
+        return with(copy -> copy.spent = amount);
     }
 
     /** A copy that costs what is not yet spent or, if no expense names it, the share that is not yet done. */
     YearAction withRemainingCost() {
         BigDecimal rest = money == null ? null : remaining(money).setScale(0, RoundingMode.HALF_UP);
-        return new YearAction(
-                id,
-                name,
-                axis,
-                deliverable,
-                owner,
-                start,
-                end,
-                waits,
-                waitsFor,
-                rest,
-                indicator,
-                baseline,
-                progress,
-                status,
-                note,
-                spent);
+        return with(copy -> copy.money = rest);
     }
 
     private BigDecimal remaining(BigDecimal cost) {
@@ -191,23 +115,11 @@ public record YearAction(
 
     /** @param newNote the new note; null keeps the previous one */
     public YearAction progressed(int percent, @Nullable String newNote) {
-        return new YearAction(
-                id,
-                name,
-                axis,
-                deliverable,
-                owner,
-                start,
-                end,
-                waits,
-                waitsFor,
-                money,
-                indicator,
-                baseline,
-                percent,
-                ActionStatus.at(percent),
-                newNote == null ? note : newNote,
-                spent);
+        return with(copy -> {
+            copy.progress = percent;
+            copy.status = ActionStatus.at(percent);
+            copy.note = newNote == null ? note : newNote;
+        });
     }
 
     /** Moves the start to today if the action has started before its planned date. */
@@ -216,23 +128,10 @@ public record YearAction(
     }
 
     public YearAction moved(LocalDate newStart, LocalDate newEnd) {
-        return new YearAction(
-                id,
-                name,
-                axis,
-                deliverable,
-                owner,
-                newStart,
-                newEnd,
-                waits,
-                waitsFor,
-                money,
-                indicator,
-                baseline,
-                progress,
-                status,
-                note,
-                spent);
+        return with(copy -> {
+            copy.start = newStart;
+            copy.end = newEnd;
+        });
     }
 
     /** The days of that year before it starts, for the Gantt chart. */
@@ -267,5 +166,54 @@ public record YearAction(
     /** Whether it has no progress yet. */
     public boolean ahead() {
         return progress == 0;
+    }
+
+    private YearAction with(Consumer<Copy> change) {
+        Copy copy = new Copy(this);
+        change.accept(copy);
+        return new YearAction(
+                id,
+                name,
+                axis,
+                deliverable,
+                owner,
+                copy.start,
+                copy.end,
+                copy.waits,
+                copy.waitsFor,
+                copy.money,
+                indicator,
+                copy.baseline,
+                copy.progress,
+                copy.status,
+                copy.note,
+                copy.spent);
+    }
+
+    /** The components that may differ in a copy of an action. */
+    private static final class Copy {
+        private LocalDate start;
+        private LocalDate end;
+        private boolean waits;
+        private List<UUID> waitsFor;
+        private @Nullable BigDecimal money;
+        private @Nullable BigDecimal baseline;
+        private int progress;
+        private ActionStatus status;
+        private @Nullable String note;
+        private @Nullable BigDecimal spent;
+
+        Copy(YearAction original) {
+            start = original.start;
+            end = original.end;
+            waits = original.waits;
+            waitsFor = original.waitsFor;
+            money = original.money;
+            baseline = original.baseline;
+            progress = original.progress;
+            status = original.status;
+            note = original.note;
+            spent = original.spent;
+        }
     }
 }
