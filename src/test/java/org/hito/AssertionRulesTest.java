@@ -24,15 +24,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Scans the test sources for AssertJ's {@code allMatch}, {@code allSatisfy} and {@code isSorted}, which pass on an empty list. The same
- * assertion chain must first check that the list is not empty.
+ * Scans the test sources for AssertJ's assertions on all elements, such as {@code allMatch} and {@code noneMatch}, which pass on
+ * an empty list. The same assertion chain must first check that the list is not empty, unless the list is a literal. If an
+ * empty list is a correct result, say so with {@code filteredOn(...).isEmpty()}.
  */
 class AssertionRulesTest {
 
-    private static final Pattern ON_ALL_ELEMENTS = Pattern.compile("allMatch|allSatisfy|isSorted|isSortedAccordingTo");
+    private static final Pattern ON_ALL_ELEMENTS =
+            Pattern.compile("allMatch|allSatisfy|noneMatch|noneSatisfy|isSorted|isSortedAccordingTo");
     private static final Pattern MAY_DROP_ELEMENTS = Pattern.compile("filteredOn.*|flatExtracting|flatMap");
     private static final Pattern PROVES_AN_ELEMENT = Pattern.compile(
             "isNotEmpty|hasSize|hasSizeGreater.*|hasSizeBetween|contains(Exactly.*|Only|Keys?|Entry)?|anyMatch|anySatisfy");
+    private static final Pattern LITERAL_FACTORY = Pattern.compile("(List|Set|Stream)\\.of");
 
     @Test
     void noAssertionPassesBecauseItsListIsEmpty() throws IOException {
@@ -47,13 +50,21 @@ class AssertionRulesTest {
         }
 
         assertThat(sources).isNotEmpty();
-        assertThat(unguarded(sources)).as("add isNotEmpty() before these").isEmpty();
+        assertThat(unguarded(sources))
+                .as("check first that these lists have elements")
+                .isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({
         "assertThat(rows).allMatch(valid), 1",
         "assertThat(rows).isSorted(), 1",
+        "assertThat(rows).noneMatch(broken), 1",
+        "assertThat(rows).noneSatisfy(broken), 1",
+        "assertThat(rows).anyMatch(valid).noneMatch(broken), 0",
+        "assertThat(List.of(row)).noneMatch(broken), 0",
+        "assertThat(List.of()).noneMatch(broken), 1",
+        "assertThat(List.of(row)).filteredOn(open).allMatch(valid), 1",
         "assertThat(rows).hasSizeLessThan(2).allSatisfy(valid), 1",
         "assertThat(rows).isNotEmpty().filteredOn(open).allMatch(valid), 1",
         "assertThat(rows).isNotEmpty().extracting(name).allMatch(valid), 0",
@@ -74,8 +85,7 @@ class AssertionRulesTest {
                     new TreeScanner<Void, Void>() {
                         @Override
                         public Void visitMethodInvocation(MethodInvocationTree call, Void unused) {
-                            List<String> chain = methodsLastFirst(call);
-                            if (isUnguarded(chain)) {
+                            if (isUnguarded(call)) {
                                 found.add(file.getSourceFile().getName() + ": " + call);
                             }
                             return super.visitMethodInvocation(call, unused);
@@ -86,12 +96,30 @@ class AssertionRulesTest {
         return found;
     }
 
-    private static boolean isUnguarded(List<String> chain) {
-        return ON_ALL_ELEMENTS.matcher(chain.get(0)).matches()
-                && chain.stream().anyMatch(method -> method.startsWith("assertThat"))
-                && chain.stream()
-                        .takeWhile(MAY_DROP_ELEMENTS.asMatchPredicate().negate())
-                        .noneMatch(PROVES_AN_ELEMENT.asMatchPredicate());
+    private static boolean isUnguarded(MethodInvocationTree call) {
+        List<String> chain = methodsLastFirst(call);
+        if (!ON_ALL_ELEMENTS.matcher(chain.get(0)).matches()
+                || chain.stream().noneMatch(method -> method.startsWith("assertThat"))) {
+            return false;
+        }
+        if (startsWithLiteral(call) && chain.stream().noneMatch(MAY_DROP_ELEMENTS.asMatchPredicate())) {
+            return false;
+        }
+        return chain.stream()
+                .takeWhile(MAY_DROP_ELEMENTS.asMatchPredicate().negate())
+                .noneMatch(PROVES_AN_ELEMENT.asMatchPredicate());
+    }
+
+    /** Whether the subject of the chain is written out with its elements, as in {@code List.of(a, b)}. */
+    private static boolean startsWithLiteral(MethodInvocationTree call) {
+        if (call.getMethodSelect() instanceof MemberSelectTree member
+                && member.getExpression() instanceof MethodInvocationTree earlier) {
+            return startsWithLiteral(earlier);
+        }
+        return call.getArguments().size() == 1
+                && call.getArguments().get(0) instanceof MethodInvocationTree subject
+                && LITERAL_FACTORY.matcher(subject.getMethodSelect().toString()).matches()
+                && !subject.getArguments().isEmpty();
     }
 
     private static List<String> methodsLastFirst(ExpressionTree expression) {

@@ -306,9 +306,10 @@ class RecordTamperingIT {
                     "UPDATE service_payment SET delivery = ? WHERE id = ?", payment.get("after"), payment.get("id"));
             return records.differences(it -> it.name().equals("payment"));
         });
-        assertThat(found).anyMatch(displayedRecordsCheck.shownOn(moved.get(0))).anyMatch(it -> moved.get(1)
-                .equals(it.path()));
-        assertThat(found).noneMatch(displayedRecordsCheck.shownOn("/charges/" + java.util.UUID.randomUUID()));
+        assertThat(found)
+                .anyMatch(displayedRecordsCheck.shownOn(moved.get(0)))
+                .anyMatch(it -> moved.get(1).equals(it.path()))
+                .noneMatch(displayedRecordsCheck.shownOn("/charges/" + java.util.UUID.randomUUID()));
     }
 
     /** The difference is reported in the register and in the initiative to which the organisation contributed. */

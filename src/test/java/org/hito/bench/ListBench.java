@@ -118,8 +118,10 @@ class ListBench {
         MoneyFixture small = initiativeWith(subject, PageLimit.DEFAULT);
         MoneyFixture large = initiativeWith(subject, MANY);
         check.compare(small.stage.initiative());
-        assertThat(check.last()).as("the copies agree with the audit log").noneMatch(it -> it.stream()
-                .contains(small.stage.initiative().toString()));
+        assertThat(check.last())
+                .as("the copies agree with the audit log")
+                .filteredOn(it -> it.stream().contains(small.stage.initiative().toString()))
+                .isEmpty();
 
         compare(
                 subject.page + ", team",

@@ -130,6 +130,14 @@ class FieldsTemplateTest {
     }
 
     @Test
+    void aNumberThatCannotBeNegativeGetsTheDecimalKeyboard() {
+        FormSchema weight = TestForms.form(
+                "{'type':'number','key':'weight','label':'Peso','decimalDigits':2,'validate':{'min':0}}");
+
+        assertThat(tag("id=\"f-weight\"", Page.fields(weight, "{}", List.of()))).contains("inputmode=\"decimal\"");
+    }
+
+    @Test
     void theSummaryLinksToTheFieldsInTheOrderOfThePage() {
         FormView view = refused("{'actors':[{'name':'EPM'},{'kind':'OTHER'}],'approved':true}");
         String html = Page.summary(view);

@@ -60,7 +60,6 @@ class SignInTest {
     void hardCodedHashesAreAsStrongAsNewHashes() {
         assertThat(List.of(SignIn.NOBODYS_HASH, DemoPeople.PASSWORD_HASH))
                 .noneMatch(passwords::upgradeEncoding)
-                .isNotEmpty()
                 .allMatch(it -> it.substring(0, 7)
                         .equals(String.valueOf(passwords.encode("x")).substring(0, 7)));
         assertThat(passwords.matches("hito-demo", DemoPeople.PASSWORD_HASH)).isTrue();

@@ -122,7 +122,6 @@ class GateFactsTest extends ProjectJourney {
                         "/initiatives/" + initiative + "/history",
                         "/initiatives/" + initiative + "/story",
                         "/rounds/" + funded.path("round").asString()))
-                .isNotEmpty()
                 .allSatisfy(path -> assertThat(page("council1", path))
                         .doesNotContain(
                                 "se calificó", "dicen los registros", "contradecían", "advertencia", id + "/gates/"));

@@ -101,6 +101,7 @@ class ImportedInitiativeJourneyTest {
                 .valueStream()
                 .toList();
         assertThat(history)
+                .isNotEmpty()
                 .noneMatch(it -> it.path("event").asString().equals("initiative.milestone-decided"))
                 .filteredOn(it -> it.path("event").asString().equals("initiative.milestone-brought-in"))
                 .hasSize(2)

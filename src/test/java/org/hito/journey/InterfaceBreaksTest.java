@@ -55,7 +55,9 @@ class InterfaceBreaksTest {
         JsonPointer place = JsonPointer.compile(pointer);
         changed.withObject(place.head()).set(place.last().getMatchingProperty(), JSON.readTree(value));
 
-        assertThat(OpenApiBreakingChanges.between(released, CURRENT)).noneMatch(it -> it.contains(message));
+        assertThat(OpenApiBreakingChanges.between(released, CURRENT))
+                .filteredOn(it -> it.contains(message))
+                .isEmpty();
         assertThat(OpenApiBreakingChanges.between(released, changed)).anyMatch(it -> it.contains(message));
     }
 }

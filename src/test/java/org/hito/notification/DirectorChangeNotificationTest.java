@@ -136,6 +136,6 @@ class DirectorChangeNotificationTest {
                 .filteredOn(it -> it.kind().equals("FINDING"))
                 .singleElement()
                 .satisfies(it -> assertThat(it.plain()).contains("Falta un recibo", "/findings/" + finding));
-        assertThat(sender.to(now)).noneMatch(it -> it.kind().equals("FINDING"));
+        assertThat(sender.to(now)).filteredOn(it -> it.kind().equals("FINDING")).isEmpty();
     }
 }

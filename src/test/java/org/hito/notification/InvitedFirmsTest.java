@@ -90,7 +90,9 @@ class InvitedFirmsTest {
         sender.gone.clear();
         send(200, post(encounter + "/call-off"), "{\"data\":{\"grounds\":\"Se cayó el vuelo\"}}");
         mailJob.run();
-        assertThat(sender.gone).noneMatch(it -> it.reader().email().equals(MAIL));
+        assertThat(sender.gone)
+                .filteredOn(it -> it.reader().email().equals(MAIL))
+                .isEmpty();
         assertThat(creation.openSteps(stage)).contains("answer-invitation");
         assertThat(Answer.of(mvc, 200, get(link).accept(HTML))).contains("Se cayó el vuelo");
     }

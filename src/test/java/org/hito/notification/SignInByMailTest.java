@@ -148,7 +148,7 @@ class SignInByMailTest {
 
         for (UUID person : List.of(member, account("ADMINISTRATOR"), account("AUDITOR"), UUID.randomUUID())) {
             assertThat(request(person)).isNotNull();
-            assertThat(mails(person)).noneMatch(LINK.asPredicate());
+            assertThat(mails(person)).filteredOn(LINK.asPredicate()).isEmpty();
         }
     }
 

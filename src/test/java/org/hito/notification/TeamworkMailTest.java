@@ -104,6 +104,8 @@ class TeamworkMailTest {
                 .filteredOn(it -> it.kind().equals("TEAMWORK"))
                 .singleElement()
                 .satisfies(it -> assertThat(it.plain()).contains("Ana Ruiz", "Cotizar", "/todos/1"));
-        assertThat(sender.to(outsider)).noneMatch(it -> it.kind().equals("TEAMWORK"));
+        assertThat(sender.to(outsider))
+                .filteredOn(it -> it.kind().equals("TEAMWORK"))
+                .isEmpty();
     }
 }

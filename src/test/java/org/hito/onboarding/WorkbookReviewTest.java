@@ -140,7 +140,9 @@ class WorkbookReviewTest {
         JsonNode preview = fixture.preview(stage, pledge(pledges(new TestWorkbook()), funder(), 9_000_000, 2));
 
         assertThat(total(preview)).isEqualTo(18_000_000);
-        assertThat(preview.required("warnings")).noneMatch(it -> it.hasNonNull("question"));
+        assertThat(preview.required("warnings"))
+                .filteredOn(it -> it.hasNonNull("question"))
+                .isEmpty();
         assertThat(total(fixture.preview(stage, pledge(pledges(new TestWorkbook()), funder(), 9_000_000, 1))))
                 .isEqualTo(9_000_000);
     }

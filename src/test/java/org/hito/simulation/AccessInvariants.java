@@ -54,7 +54,8 @@ final class AccessInvariants {
                 .isEqualTo(404));
         assertThat(Tasks.of(chamber, person))
                 .as("tasks of %s, who has left", person)
-                .noneMatch(is("/initiative/id", initiative));
+                .filteredOn(is("/initiative/id", initiative))
+                .isEmpty();
     }
 
     /** A session's secretary reads what its agenda puts to the council, whichever initiative asks. */

@@ -121,7 +121,8 @@ final class Client {
             // A failed step stores an incident, which the next check reports with its cause.
             assertThat(committed)
                     .as("changes by a refused call")
-                    .noneMatch(WRITTEN_ON_REFUSAL.asPredicate().negate());
+                    .filteredOn(WRITTEN_ON_REFUSAL.asPredicate().negate())
+                    .isEmpty();
         }
         return reply;
     }

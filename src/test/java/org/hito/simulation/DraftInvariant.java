@@ -72,9 +72,11 @@ final class DraftInvariant {
                 .isEqualTo(404);
         assertThat(shared)
                 .as("API responses that show %s a draft", person)
+                .contains(home)
                 .noneMatch(it -> chamber.client.get(person, it).text().contains(MARK));
         assertThat(Stream.concat(shared.stream(), Stream.of(step, step + "/draft")))
                 .as("pages that show %s a draft", person)
+                .contains(home)
                 .noneMatch(it -> chamber.client.page(person, it).text().contains(MARK));
     }
 }

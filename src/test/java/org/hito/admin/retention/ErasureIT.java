@@ -168,7 +168,8 @@ class ErasureIT {
                 .hasSize(1);
         assertThat(verifier.verify(AuditStream.SYSTEM).whole()).isTrue();
         assertThat(records.in(Set.of(AuditStream.SYSTEM), Set.of("person", "account")))
-                .noneMatch(it -> it.toString().contains(somebody.toString()));
+                .filteredOn(it -> it.toString().contains(somebody.toString()))
+                .isEmpty();
     }
 
     @Test
@@ -240,7 +241,7 @@ class ErasureIT {
                 .contains("audit.value-erased");
         assertThat(Answer.of(mvc, 200, get("/audit/search.csv?kind=keeping").with(as.visitor("auditor"))))
                 .contains("Conservación\",\"Person admin borró datos de una persona en el registro")
-                .doesNotContain("Consultas de auditoría");
+                .doesNotContain("Consultas y exportaciones");
         String telling = jdbc.sql(
                         "SELECT seq FROM audit_entry WHERE stream = ? AND event = 'audit.value-erased' ORDER BY seq LIMIT 1")
                 .param("initiative:" + stage.initiative())
@@ -257,7 +258,9 @@ class ErasureIT {
         assertThat(send(200, "auditor", get("/api/audit/search?words=borró datos {entry}", entry), null))
                 .contains("audit.value-erased");
         assertThat(erasureHistory.inAuditLog()).anyMatch(it -> it.id().equals(person));
-        assertThat(erasureHistory.lost()).noneMatch(it -> it.id().equals(person));
+        assertThat(erasureHistory.lost())
+                .filteredOn(it -> it.id().equals(person))
+                .isEmpty();
     }
 
     /** The account cannot be reused, or the person's actions would be attributed to another person. */
@@ -425,7 +428,9 @@ class ErasureIT {
         assertThat(erasureHistory.repeat()).anyMatch(it -> it.id().equals(person));
 
         assertThat(tablesWith(mark)).isEmpty();
-        assertThat(erasureHistory.lost()).noneMatch(it -> it.id().equals(person));
+        assertThat(erasureHistory.lost())
+                .filteredOn(it -> it.id().equals(person))
+                .isEmpty();
     }
 
     /** Returns every table that contains the text, including the audit log. */

@@ -83,9 +83,7 @@ class ProcessPerformanceIT extends ReleaseTestBase {
         IntStream.range(0, 3).forEach(it -> answered(false, 0));
 
         JsonNode four = step(read(admin, release).path("metrics"), ASK);
-        assertThat(List.of("cases", "medianSeconds", "onTimePercent"))
-                .isNotEmpty()
-                .noneMatch(four::hasNonNull);
+        assertThat(List.of("cases", "medianSeconds", "onTimePercent")).noneMatch(four::hasNonNull);
         api(404, admin, "&initiative=" + one.initiative());
 
         IntStream.range(0, 2).forEach(it -> answered(false, 0));

@@ -146,7 +146,9 @@ class SecretBallotTest {
         assertThat(rows).isNotEmpty().allSatisfy(row -> assertThat(tellsOfAll(row, words) || !names(row, council))
                 .as(row)
                 .isTrue());
-        assertThat(records.compare()).noneMatch(it -> it.stream().equals("initiative:" + council.initiative()));
+        assertThat(records.compare())
+                .filteredOn(it -> it.stream().equals("initiative:" + council.initiative()))
+                .isEmpty();
 
         client.ok(secretary, post(session + "/close"), "{}");
         String minutes = client.ok(secretary, get("/api/minutes?session=" + client.id(session)), null);

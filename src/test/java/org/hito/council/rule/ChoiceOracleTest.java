@@ -68,7 +68,10 @@ class ChoiceOracleTest {
                             .as("%s of %d by %s, %s, %s", cast, places, by, tieBreak, majority)
                             .isEqualTo(chosen(
                                     cast, options, places, by == WinningRule.MAJORITY ? majority : "", tieBreak, base));
-                    assertThat(result.chosen()).hasSizeLessThanOrEqualTo(places).noneMatch(result.tied()::contains);
+                    assertThat(result.chosen())
+                            .hasSizeLessThanOrEqualTo(places)
+                            .filteredOn(result.tied()::contains)
+                            .isEmpty();
                     compared++;
                 }
             }

@@ -238,7 +238,9 @@ class AdvisorySessionTest {
         assertThat(client.tasks(director)).contains("report-agreed-task");
         assertThat(read(promoters.chair(), list).path("items")).isEmpty();
         client.refused(404, promoters.chair(), get(minutes), null);
-        assertThat(records.compare()).noneMatch(it -> it.stream().equals("body:" + council));
+        assertThat(records.compare())
+                .filteredOn(it -> it.stream().equals("body:" + council))
+                .isEmpty();
     }
 
     @ParameterizedTest

@@ -291,7 +291,6 @@ class MinutesContentTest extends SessionFixture {
                         client.text(member(3), get(minutes)),
                         page(member(3), minutes),
                         MinutesPdfText.text(file(member(3), minutes + "/annex.pdf"))))
-                .isNotEmpty()
                 .allSatisfy(it ->
                         assertThat(it).contains("abierta", "Esta copia omite").doesNotContain("reservada"));
         assertThat(client.text(member(3), get(minutes))).contains("Hubo debate.");
@@ -360,8 +359,8 @@ class MinutesContentTest extends SessionFixture {
                 put("/api/bodies/" + council.body() + "/settings"),
                 json.writeValueAsString(CouncilRule.SIMPLE));
 
-        assertThat(List.of(member(0), member(2))).isNotEmpty().allSatisfy(it -> assertThat(page(it, "/inbox"))
-                .contains("cambió la regla de votación"));
+        assertThat(List.of(member(0), member(2)))
+                .allSatisfy(it -> assertThat(page(it, "/inbox")).contains("cambió la regla de votación"));
     }
 
     @Test

@@ -289,7 +289,7 @@ class TeamChangesTest extends AuditedCommandsCheck {
         roles(stage.director());
         roles(standIn);
 
-        assertThat(team()).noneMatch(it -> it.contains(" DIRECTOR"));
+        assertThat(team()).isNotEmpty().noneMatch(it -> it.contains(" DIRECTOR"));
         assertThat(fixture.initiative(stage).standIn()).isNull();
     }
 

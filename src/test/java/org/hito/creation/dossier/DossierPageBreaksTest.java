@@ -95,6 +95,7 @@ class DossierPageBreaksTest {
         assertThat(text).containsSubsequence("inicio0.", "fin0.", "inicio1.", "fin1.", SampleDossiers.HASH);
         assertThat(pages(pdf))
                 .extracting(page -> page.substring(page.lastIndexOf('\n') + 1).strip())
+                .hasSizeGreaterThan(1)
                 .noneMatch(ANNOUNCEMENT.asMatchPredicate());
         PdfUa.assertConforms(pdf);
     }

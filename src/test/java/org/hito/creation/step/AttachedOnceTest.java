@@ -58,7 +58,6 @@ class AttachedOnceTest {
         String page = Answer.of(mvc, 200, get("/tasks/" + task).with(as.visitor(stage.director())));
 
         assertThat(List.of("businessCapacity", "institutionalCapacity", "politicalWill", "marketDynamics"))
-                .isNotEmpty()
                 .allSatisfy(it -> assertThat(page)
                         .contains("<input type=\"checkbox\" class=\"form-check-input\" name=\"" + it
                                 + "Evidence\" value=\"" + study));

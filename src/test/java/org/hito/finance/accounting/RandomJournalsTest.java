@@ -42,7 +42,10 @@ class RandomJournalsTest {
 
             assertThat(open).as(label).isEmpty();
             assertThat(booked(mapping)).as(label).isEqualTo(journal.received + "/" + journal.spent);
-            assertThat(read(mapping).sheet().checks()).as(label).noneMatch(it -> !it.agrees());
+            assertThat(read(mapping).sheet().checks())
+                    .as(label)
+                    .filteredOn(it -> !it.agrees())
+                    .isEmpty();
         }
     }
 

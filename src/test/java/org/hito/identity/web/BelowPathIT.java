@@ -149,6 +149,8 @@ class BelowPathIT {
                 PlainBrowser.overHttps(root, "198.51.100.9").signIn("forged", PASSWORD);
 
         assertThat(answer.statusCode()).isEqualTo(429);
-        assertThat(answer.headers().allValues("Set-Cookie")).noneMatch(it -> it.contains("; Secure"));
+        HttpResponse<String> firstVisit =
+                PlainBrowser.overHttps(root, "198.51.100.9").get("/sign-in");
+        assertThat(firstVisit.headers().allValues("Set-Cookie")).isNotEmpty().noneMatch(it -> it.contains("; Secure"));
     }
 }

@@ -31,7 +31,7 @@ class RoundTripsTest {
                 Statements.of(() -> mvc.perform(get("/api/me").with(director)).andExpect(status().isOk()));
         assertThat(asked).filteredOn(it -> it.sql().contains("person p")).hasSize(1);
         assertThat(asked).filteredOn(it -> it.sql().contains("access_token")).hasSize(1);
-        assertThat(asked).noneMatch(it -> it.sql().startsWith("UPDATE"));
+        assertThat(asked).isNotEmpty().noneMatch(it -> it.sql().startsWith("UPDATE"));
     }
 
     @Test

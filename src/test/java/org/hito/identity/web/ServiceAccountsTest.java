@@ -111,7 +111,8 @@ class ServiceAccountsTest {
                 .andExpect(content().string(containsString("Sistema contable registr")));
         assertThat(check.differences(
                         it -> Set.of("person", "account", "role", "initiative").contains(it.name())))
-                .noneMatch(it -> it.toString().contains(id.toString()));
+                .filteredOn(it -> it.toString().contains(id.toString()))
+                .isEmpty();
 
         send(patch(ACCOUNTS + "/" + id), admin, "{'initiatives':[]}", 200)
                 .andExpect(jsonPath("$.initiatives").isEmpty());

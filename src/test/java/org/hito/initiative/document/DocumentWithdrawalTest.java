@@ -95,7 +95,9 @@ class DocumentWithdrawalTest {
         assertThat(page(200, auditor, "/documents/" + file + "/details")).contains(NAME);
         assertThat(page(200, auditor, initiative + "/history")).contains(NAME, "retiró un archivo");
         assertThat(proof(director, initiative)).doesNotContain(NAME, CONTENT, "files/" + file);
-        assertThat(records.findAll()).noneMatch(it -> it.ids().containsValue(file));
+        assertThat(records.findAll())
+                .filteredOn(it -> it.ids().containsValue(file))
+                .isEmpty();
     }
 
     @Test

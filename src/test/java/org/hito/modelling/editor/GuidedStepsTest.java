@@ -64,7 +64,7 @@ class GuidedStepsTest {
             editor.apply("remove", file, REVIEW, "{}");
 
             assertTidy(file, "the removal after " + after);
-            assertThat(editor.files().keySet()).noneMatch(it -> it.endsWith(".form"));
+            assertThat(editor.files().keySet()).isNotEmpty().noneMatch(it -> it.endsWith(".form"));
             assertThat(flows(editor.file(file)))
                     .containsExactlyInAnyOrderElementsOf(flows(editor.file(file).shipped()));
         }
@@ -291,7 +291,8 @@ class GuidedStepsTest {
         assertTidy(file, change);
         assertThat(new RegionModels(ShippedModels.files(), editor.files()).faults())
                 .as("%s after %s", file, change)
-                .noneMatch(ModelFault::blocksUpload);
+                .filteredOn(ModelFault::blocksUpload)
+                .isEmpty();
     }
 
     private void assertTidy(String file, String change) {

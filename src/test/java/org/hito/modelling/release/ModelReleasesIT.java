@@ -83,7 +83,9 @@ class ModelReleasesIT extends ReleaseTestBase {
                 .contains(creation.initiative(onUpload).name(), "Volver a esta versión");
         assertThat(page(standard.path())).contains(draft.path("id").asString() + "/migration");
         assertThat(page("/model-releases")).contains(standard.path(), MODEL);
-        assertThat(records.compare()).noneMatch(it -> it.kind().startsWith("model"));
+        assertThat(records.compare())
+                .filteredOn(it -> it.kind().startsWith("model"))
+                .isEmpty();
     }
 
     @Test

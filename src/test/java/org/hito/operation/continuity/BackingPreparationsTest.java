@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.hito.command.Commands;
 import org.hito.command.Target;
 import org.hito.council.round.CouncilFixture;
@@ -126,15 +127,19 @@ class BackingPreparationsTest {
         expiringBackings.openDueTasks();
         String task = waiting(council.director(), government).get(0).id();
         clock.advance(Duration.ofDays(3));
+        Supplier<List<String>> listed = () -> fixture.as(
+                council.director(),
+                () -> tasks.page(council.initiative(), MyTasks.Scope.BOTH, null, 50).items().stream()
+                        .map(it -> it.id())
+                        .toList());
+        assertThat(listed.get()).contains(task);
 
         fixture.run(
                 council.director(),
                 () -> complete.execute(
                         task, JsonNodeFactory.instance.objectNode().put("prepared", "Ya hubo empalme")));
 
-        assertThat(fixture.as(council.director(), () -> tasks.page(council.initiative(), MyTasks.Scope.BOTH, null, 50)
-                        .items()))
-                .noneMatch(it -> it.id().equals(task));
+        assertThat(listed.get()).doesNotContain(task);
     }
 
     @Test

@@ -213,7 +213,9 @@ class FoundingTest {
         UUID administrator = fixture.person("administrator-" + UUID.randomUUID(), "ADMINISTRATOR");
 
         assertThat(awaited(administrator)).anyMatch(it -> it.args().containsValue(holder));
-        assertThat(awaited(stage.director())).noneMatch(it -> it.args().containsValue(holder));
+        assertThat(awaited(stage.director()))
+                .filteredOn(it -> it.args().containsValue(holder))
+                .isEmpty();
         assertThat(fixture.as(stage.director(), () -> read.of(stage.initiative()))
                         .things())
                 .anyMatch(it -> it.told().contains(holder));
@@ -224,7 +226,9 @@ class FoundingTest {
                         "adviser-" + UUID.randomUUID().toString().substring(0, 8), holder, null, Set.of())));
 
         assertThat(fixture.openSteps(stage)).contains("name-advisers");
-        assertThat(awaited(administrator)).noneMatch(it -> it.args().containsValue(holder));
+        assertThat(awaited(administrator))
+                .filteredOn(it -> it.args().containsValue(holder))
+                .isEmpty();
     }
 
     @Test

@@ -66,7 +66,7 @@ class ConsentLimitsTest {
         assertThat(views(other))
                 .isNotEmpty()
                 .allSatisfy(it -> assertThat(it).contains(name).doesNotContain("Otilia"));
-        assertThat(views(fixture)).noneMatch(it -> it.contains(name));
+        assertThat(String.join("\n", views(fixture))).doesNotContain(name);
         assertThat(fixture.page("/contacts/names?q=Nidia") + list(other, "NEWS"))
                 .doesNotContain(name);
         assertThat(fixture.page("/initiatives/" + fixture.stage.initiative() + "/newsletter-contacts.csv"))
@@ -79,7 +79,7 @@ class ConsentLimitsTest {
         fixture.annul(409, "organisation", firm.toString());
         other.post(403, "/api/contacts/" + id + "/invitation", Map.of());
         other.correct(200, "contact", id, "mail", "otro-" + mail, "consented", true);
-        assertThat(views(fixture)).noneMatch(it -> it.contains(name));
+        assertThat(String.join("\n", views(fixture))).doesNotContain(name);
 
         transaction.executeWithoutResult(status -> fixture.bean(ParticipantRegister.class)
                 .register(
@@ -143,7 +143,6 @@ class ConsentLimitsTest {
         String id = withAllPurposes();
         fixture.submit(201, contacts, data("name", "Otilia Brand", "mail", mail));
         assertThat(List.of(fixture.page("/actors/" + firm), list(fixture, "")))
-                .isNotEmpty()
                 .allSatisfy(it -> assertThat(it).containsOnlyOnce("Corregir: " + name));
         fixture.post(
                 200,

@@ -220,9 +220,10 @@ class OrganisationCorrectionsTest {
     private void assertNoAlarm(String other) {
         String stream = AuditStream.initiative(stage.initiative()).name();
         assertThat(records.findAll())
-                .noneMatch(it -> it.stream().equals(stream)
+                .filteredOn(it -> it.stream().equals(stream)
                         || it.ids().containsValue(firm)
-                        || it.ids().containsValue(other));
+                        || it.ids().containsValue(other))
+                .isEmpty();
     }
 
     private String register(String called, @Nullable String number) {

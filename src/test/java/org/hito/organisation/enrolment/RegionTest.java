@@ -40,7 +40,7 @@ class RegionTest {
         Region region = Region.validated("Bogotá, D.C., Soacha");
 
         assertThat(region.text()).isEqualTo("Bogotá, D.C.\nSoacha");
-        assertThat(List.of("Bogota", "BOGOTÁ DC", "Bogotá D. C.")).isNotEmpty().allMatch(region::contains);
+        assertThat(List.of("Bogota", "BOGOTÁ DC", "Bogotá D. C.")).allMatch(region::contains);
     }
 
     @Test

@@ -129,6 +129,7 @@ public final class OrganisationSheetFixture {
     public void assertNoAlarm(String... ids) {
         String stream = AuditStream.initiative(moneyFixture.stage.initiative()).name();
         assertThat(moneyFixture.bean(RecordCheck.class).findAll())
-                .noneMatch(it -> it.stream().equals(stream) || Stream.of(ids).anyMatch(it.ids()::containsValue));
+                .filteredOn(it -> it.stream().equals(stream) || Stream.of(ids).anyMatch(it.ids()::containsValue))
+                .isEmpty();
     }
 }

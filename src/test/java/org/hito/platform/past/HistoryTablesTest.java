@@ -130,8 +130,8 @@ class HistoryTablesTest {
                 "enable_material = off");
 
         assertThat(plan)
-                .noneMatch(it -> it.contains("Seq Scan"))
-                .anyMatch(it -> it.matches(".*Index Cond: .*= .*\\.(organisation|id)\\).*"));
+                .anyMatch(it -> it.matches(".*Index Cond: .*= .*\\.(organisation|id)\\).*"))
+                .noneMatch(it -> it.contains("Seq Scan"));
     }
 
     private static List<String> named(String query, String... settings) throws SQLException {

@@ -89,7 +89,7 @@ class DocumentOutlineTest {
     @Test
     void withoutAnswersThereIsOnlyTheSummary() {
         assertThat(headings()).containsExactly("Resumen");
-        assertThat(blocks()).noneMatch(Block.Contents.class::isInstance).hasSize(3);
+        assertThat(blocks()).hasSize(3).noneMatch(Block.Contents.class::isInstance);
     }
 
     @Test

@@ -90,11 +90,13 @@ class ModelLayoutTest {
         assertThat(model.flows()).isNotEmpty().allSatisfy(flow -> {
             Set<String> ends = Set.of(flow.getAttribute("sourceRef"), flow.getAttribute("targetRef"));
             assertThat(diagram.shapes().keySet())
+                    .containsAll(ends)
                     .filteredOn(
                             node -> !ends.contains(node) && ends.stream().noneMatch(end -> diagram.contains(node, end)))
                     .as(flow.getAttribute("id"))
-                    .noneMatch(node -> diagram.segments(flow.getAttribute("id")).stream()
-                            .anyMatch(line -> line.intersects(diagram.shapes().get(node))));
+                    .filteredOn(node -> diagram.segments(flow.getAttribute("id")).stream()
+                            .anyMatch(line -> line.intersects(diagram.shapes().get(node))))
+                    .isEmpty();
         });
     }
 
@@ -120,18 +122,21 @@ class ModelLayoutTest {
     void keepsLabelsClearOfEverything(ModelFile model) {
         Diagram diagram = Diagram.of(model);
 
-        diagram.labels().forEach((id, label) -> {
+        assertThat(diagram.labels()).isNotEmpty().allSatisfy((id, label) -> {
             assertThat(diagram.shapes().keySet())
                     .filteredOn(node -> !diagram.shapes().get(node).contains(label))
                     .as("nodes under the label of " + id)
+                    .isNotEmpty()
                     .noneMatch(node -> diagram.shapes().get(node).intersects(label));
             assertThat(diagram.edges().keySet())
                     .as("flows under the label of " + id)
+                    .isNotEmpty()
                     .noneMatch(flow -> diagram.segments(flow).stream().anyMatch(line -> line.intersects(label)));
             assertThat(diagram.labels().keySet())
                     .filteredOn(other -> !other.equals(id))
                     .as("labels under the label of " + id)
-                    .noneMatch(other -> diagram.labels().get(other).intersects(label));
+                    .filteredOn(other -> diagram.labels().get(other).intersects(label))
+                    .isEmpty();
         });
     }
 

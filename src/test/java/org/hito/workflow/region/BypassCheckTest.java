@@ -528,7 +528,7 @@ class BypassCheckTest {
 
     private static List<ModelFault> bypasses(RequestModelBuilder drawn) {
         List<ModelFault> faults = new RegionModels(ShippedModels.files(), drawn.files()).faults();
-        assertThat(faults).noneMatch(ModelFault::blocksUpload);
+        assertThat(faults).filteredOn(ModelFault::blocksUpload).isEmpty();
         return faults.stream().filter(ModelFault::isBypass).toList();
     }
 
