@@ -97,7 +97,7 @@ public class PasswordChange {
         Person person = person(currentUser.person());
         Idempotency.prepare(() -> throttle.requireAttemptAllowed(person.username, "own password"));
         String hash = person.passwordHash;
-        if (hash == null || SignIn.tooLong(current) || !passwords.matches(current, hash)) {
+        if (hash == null || PasswordRules.isTooLong(current) || !passwords.matches(current, hash)) {
             rules.check().refuse("current", "option").enforce();
         }
         Idempotency.prepare(() -> throttle.succeeded(person.username, "own password"));

@@ -15,6 +15,10 @@ import java.util.stream.Collectors;
 final class PasswordRules {
 
     static final int SHORTEST = 10;
+
+    /** BCrypt's limit in bytes. No valid password is longer. */
+    private static final int LONGEST = 72;
+
     private static final int DIFFERENT_CHARACTERS = 5;
 
     private static final Set<String> WORST = loadCommonPasswords();
@@ -24,12 +28,16 @@ final class PasswordRules {
 
     private PasswordRules() {}
 
+    static boolean isTooLong(String password) {
+        return password.getBytes(StandardCharsets.UTF_8).length > LONGEST;
+    }
+
     static Optional<Violation> check(String password, String username) {
         if (password.codePointCount(0, password.length()) < SHORTEST) {
             return Optional.of(new Violation("minLength", SHORTEST));
         }
-        if (SignIn.tooLong(password)) {
-            return Optional.of(new Violation("maxLength", SignIn.LONGEST));
+        if (isTooLong(password)) {
+            return Optional.of(new Violation("maxLength", LONGEST));
         }
         String plain = password.toLowerCase(Locale.ROOT);
         boolean weak = WORST.contains(plain)

@@ -1,6 +1,5 @@
 package org.hito.identity;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
@@ -18,9 +17,6 @@ import org.springframework.stereotype.Component;
  */
 @Component
 public class SignIn {
-
-    /** BCrypt's limit in bytes. No valid password is longer. */
-    static final int LONGEST = 72;
 
     /** The hash of an unknown password. Checking it takes as long as checking a real one. */
     static final String NOBODYS_HASH = "$2a$11$Cuvfwr4iA5KSS/uyqA5l/e2yXOQui6iDAUtojMjnFO/fgGeZFUlqC";
@@ -67,7 +63,7 @@ public class SignIn {
             throw rejection.get().problem();
         }
         String hash = known.map(Credentials::hash).orElse(NOBODYS_HASH);
-        boolean right = passwords.matches(tooLong(password) ? "" : password, hash);
+        boolean right = passwords.matches(PasswordRules.isTooLong(password) ? "" : password, hash);
         Optional<PersonView> person =
                 right ? known.flatMap(it -> people.byId(it.person)).filter(PersonView::enabled) : Optional.empty();
         if (person.isEmpty()) {
@@ -102,10 +98,6 @@ public class SignIn {
 
     public void recordSignOut() {
         auditLog.signedOut(currentUser.person());
-    }
-
-    static boolean tooLong(String password) {
-        return password.getBytes(StandardCharsets.UTF_8).length > LONGEST;
     }
 
     private boolean isDemo(UUID id) {
