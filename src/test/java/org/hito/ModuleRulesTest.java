@@ -21,6 +21,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.modulith.ApplicationModule;
 import org.springframework.modulith.core.ApplicationModules;
@@ -121,9 +122,10 @@ class ModuleRulesTest {
                 .containsExactly("document", "audit", "platform");
     }
 
-    @Test
-    void packagesAreFreeOfCycles() {
-        slices().assignedFrom(new FeaturePackages()).should().beFreeOfCycles().check(classes);
+    @ParameterizedTest
+    @EnumSource
+    void packagesAreFreeOfCycles(FeaturePackages packages) {
+        slices().assignedFrom(packages).should().beFreeOfCycles().check(classes);
     }
 
     @Test

@@ -13,8 +13,8 @@ import org.hito.identity.IdentityAuditEvents;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.web.DateFormatter;
-import org.hito.workflow.task.PendingAction;
-import org.hito.workflow.task.PendingActions;
+import org.hito.workflow.task.pending.PendingAction;
+import org.hito.workflow.task.pending.PendingActions;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

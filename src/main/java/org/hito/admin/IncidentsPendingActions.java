@@ -7,8 +7,8 @@ import org.hito.identity.Role;
 import org.hito.workflow.engine.ModelIncidents;
 import org.hito.workflow.engine.StuckJobs;
 import org.hito.workflow.external.ExternalTasks;
-import org.hito.workflow.task.PendingAction;
-import org.hito.workflow.task.PendingActions;
+import org.hito.workflow.task.pending.PendingAction;
+import org.hito.workflow.task.pending.PendingActions;
 import org.springframework.stereotype.Component;
 
 /** Alerts administrators on their start page to failed process steps, which only they can restart. */

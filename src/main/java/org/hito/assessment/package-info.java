@@ -11,6 +11,7 @@
             "identity",
             "initiative",
             "initiative :: document",
+            "initiative :: page",
             "integration :: table",
             "platform",
             "workflow :: task",

@@ -1,7 +1,7 @@
 package org.hito.dashboard;
 
-import org.hito.initiative.InitiativeList;
 import org.hito.initiative.Phase;
+import org.hito.initiative.list.InitiativeList;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.WorkingDays;
 import org.springframework.stereotype.Component;

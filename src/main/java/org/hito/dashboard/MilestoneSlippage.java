@@ -2,9 +2,9 @@ package org.hito.dashboard;
 
 import java.time.LocalDate;
 import java.util.Objects;
-import org.hito.initiative.InitiativeList;
-import org.hito.initiative.MilestonePlan.Move;
 import org.hito.initiative.Phase;
+import org.hito.initiative.list.InitiativeList;
+import org.hito.initiative.schedule.MilestonePlan.Move;
 import org.hito.platform.WorkingDays;
 import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;

@@ -9,7 +9,7 @@ import org.hito.initiative.InitiativeStatus;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.RunningYear;
 import org.hito.operation.year.RunningYears;
-import org.hito.operation.year.VisibleYears;
+import org.hito.operation.year.query.VisibleYears;
 import org.hito.results.reading.RateIndicators;
 import org.hito.results.reading.RatedIndicator;
 import org.hito.results.reading.Reading;

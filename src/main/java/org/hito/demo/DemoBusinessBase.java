@@ -16,7 +16,7 @@ import org.hito.results.base.DefineClusterCodes;
 import org.hito.results.base.ExtractDetails;
 import org.hito.results.base.LoadExtract;
 import org.hito.spreadsheet.mapping.Answers;
-import org.hito.workflow.task.FormCommands;
+import org.hito.workflow.task.command.FormCommands;
 import org.springframework.context.annotation.Profile;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.stereotype.Component;

@@ -4,7 +4,7 @@ import java.util.UUID;
 import org.hito.firms.commitment.CheckCommitments;
 import org.hito.firms.commitment.CommitmentWithResult;
 import org.hito.firms.commitment.Commitments;
-import org.hito.workflow.task.FormCommands;
+import org.hito.workflow.task.command.FormCommands;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;

@@ -7,7 +7,7 @@ import org.hito.demo.DatedActions.Action;
 import org.hito.organisation.activity.SetActivityCodes;
 import org.hito.organisation.contact.RecordContact;
 import org.hito.organisation.register.ParticipantRegister;
-import org.hito.workflow.task.FormCommands;
+import org.hito.workflow.task.command.FormCommands;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;

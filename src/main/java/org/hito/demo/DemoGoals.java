@@ -12,7 +12,7 @@ import org.hito.operation.goal.GoalSubject;
 import org.hito.operation.goal.GoalSubjects;
 import org.hito.operation.goal.Goals;
 import org.hito.operation.goal.LinkGoals;
-import org.hito.workflow.task.FormCommands;
+import org.hito.workflow.task.command.FormCommands;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ArrayNode;

@@ -7,7 +7,7 @@ import org.hito.demo.DemoStory.WorkingGroupStory;
 import org.hito.project.group.FormWorkingGroup;
 import org.hito.project.register.WorkingGroup;
 import org.hito.project.register.WorkingGroups;
-import org.hito.workflow.task.FormCommands;
+import org.hito.workflow.task.command.FormCommands;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;

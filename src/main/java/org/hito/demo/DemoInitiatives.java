@@ -3,7 +3,7 @@ package org.hito.demo;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.initiative.InitiativeList;
+import org.hito.initiative.list.InitiativeList;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.PageLimit;

@@ -3,10 +3,10 @@ package org.hito.demo;
 import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.command.Target;
-import org.hito.council.minutes.ApproveMinutes;
 import org.hito.council.minutes.MinutesList;
-import org.hito.council.minutes.MinutesSignatureRequest;
-import org.hito.council.minutes.SignMinutes;
+import org.hito.council.minutes.approval.ApproveMinutes;
+import org.hito.council.minutes.signing.MinutesSignatureRequest;
+import org.hito.council.minutes.signing.SignMinutes;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 

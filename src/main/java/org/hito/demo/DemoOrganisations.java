@@ -12,7 +12,7 @@ import org.hito.organisation.sheet.OrganisationImport;
 import org.hito.organisation.sheet.OrganisationImporter;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.upload.UploadedFile;
-import org.hito.workflow.task.FormCommands;
+import org.hito.workflow.task.command.FormCommands;
 import org.springframework.context.annotation.Profile;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.stereotype.Component;

@@ -13,7 +13,7 @@ import org.hito.operation.outreach.RecordCommunication;
 import org.hito.publication.version.PageVersion;
 import org.hito.publication.version.PreparePublicPage;
 import org.hito.publication.version.SubmitPublicPage;
-import org.hito.workflow.task.FormCommands;
+import org.hito.workflow.task.command.FormCommands;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;

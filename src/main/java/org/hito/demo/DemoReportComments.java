@@ -3,7 +3,7 @@ package org.hito.demo;
 import java.time.LocalDate;
 import java.util.List;
 import org.hito.demo.DatedActions.Action;
-import org.hito.workflow.task.FormCommands;
+import org.hito.workflow.task.command.FormCommands;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;

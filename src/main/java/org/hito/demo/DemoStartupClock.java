@@ -1,6 +1,6 @@
 package org.hito.demo;
 
-import org.hito.identity.DemoPeople;
+import org.hito.identity.account.DemoPeople;
 import org.hito.platform.MovableClock;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Profile;

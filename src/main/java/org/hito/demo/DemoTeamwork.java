@@ -10,7 +10,7 @@ import org.hito.command.Target;
 import org.hito.demo.DatedActions.Action;
 import org.hito.organisation.contact.RecordContact;
 import org.hito.organisation.register.ParticipantRegister;
-import org.hito.workflow.task.FormCommands;
+import org.hito.workflow.task.command.FormCommands;
 import org.hito.workflow.teamwork.AddComment;
 import org.hito.workflow.teamwork.AddTodo;
 import org.jspecify.annotations.Nullable;

@@ -15,8 +15,8 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.PageLimit;
 import org.hito.workflow.task.MyTasks;
-import org.hito.workflow.task.TasksOfProcess;
-import org.hito.workflow.task.TasksOfProcess.TaskTrace;
+import org.hito.workflow.task.step.TasksOfProcess;
+import org.hito.workflow.task.step.TasksOfProcess.TaskTrace;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

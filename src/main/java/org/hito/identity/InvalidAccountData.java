@@ -8,7 +8,7 @@ import org.hito.platform.InvalidData;
 /** Thrown if the data entered for a person's account are invalid. */
 public class InvalidAccountData extends InvalidData {
 
-    InvalidAccountData(List<Error> errors) {
+    public InvalidAccountData(List<Error> errors) {
         super(errors, "problem.fields-refused", errors.size());
     }
 

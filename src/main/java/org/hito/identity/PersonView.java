@@ -47,7 +47,7 @@ public record PersonView(
      * The username of an erased person. Firm accounts keep their username, which is the firm's, and use it as their display
      * name.
      */
-    static String nameOfErased(UUID id) {
+    public static String nameOfErased(UUID id) {
         return "erased-" + id.toString().substring(0, 8);
     }
 }

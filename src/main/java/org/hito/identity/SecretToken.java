@@ -25,7 +25,7 @@ public final class SecretToken {
     }
 
     /** Compares in constant time. */
-    static boolean same(String one, String other) {
+    public static boolean same(String one, String other) {
         return MessageDigest.isEqual(hash(one), hash(other));
     }
 }

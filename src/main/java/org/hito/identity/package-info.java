@@ -1,5 +1,6 @@
 /**
  * User accounts, roles, sign-in and API tokens. It also holds the settings of the community and erases personal data.
+ * The root package has what most modules need: {@link org.hito.identity.People}, the roles and the proof of identity.
  */
 @ApplicationModule(allowedDependencies = {"audit", "audit :: record", "command", "platform"})
 @Tables(

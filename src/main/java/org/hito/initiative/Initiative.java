@@ -342,18 +342,18 @@ public class Initiative {
     }
 
     /** Names an acting director up to and including that day. */
-    void standIn(UUID person, LocalDate until) {
+    public void standIn(UUID person, LocalDate until) {
         mustNotBe(InitiativeStatus.CLOSED);
         standIn = person;
         standInUntil = until;
     }
 
-    void endActingDirectorTerm() {
+    public void endActingDirectorTerm() {
         standIn = null;
         standInUntil = null;
     }
 
-    void succeededBy(UUID successor) {
+    public void succeededBy(UUID successor) {
         mustNotBe(InitiativeStatus.CLOSED);
         endActingDirectorTerm();
         director = successor;
@@ -376,7 +376,7 @@ public class Initiative {
         return late(status, phase == null ? null : milestone(phase), today);
     }
 
-    static boolean late(InitiativeStatus status, @Nullable Milestone running, LocalDate today) {
+    public static boolean late(InitiativeStatus status, @Nullable Milestone running, LocalDate today) {
         return running != null
                 && status != InitiativeStatus.CLOSED
                 && status != InitiativeStatus.ON_HOLD

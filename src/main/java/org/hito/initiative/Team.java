@@ -31,10 +31,10 @@ public class Team {
     public static final String TODAY = "hito_past.team_today";
 
     /** The audit entry field that lists the team after a change. */
-    static final String TOLD = "team";
+    public static final String TOLD = "team";
 
     /** The audit entry field that lists since when each member belongs to the team, in the same order. */
-    static final String SINCE = "teamSince";
+    public static final String SINCE = "teamSince";
 
     private static final int FEW = 100;
 
@@ -154,7 +154,7 @@ public class Team {
     }
 
     /** Adds the current team, read again after the change, to an audit entry. */
-    AuditEntry withTeam(AuditEntry entry, UUID initiative) {
+    public AuditEntry withTeam(AuditEntry entry, UUID initiative) {
         return entry.with(TOLD, auditValues(initiative))
                 .with(
                         SINCE,
@@ -166,7 +166,7 @@ public class Team {
     }
 
     /** Replaces one of a person's team roles with another, or with none. */
-    void change(UUID initiative, UUID person, TeamRole before, @Nullable TeamRole after, Instant since) {
+    public void change(UUID initiative, UUID person, TeamRole before, @Nullable TeamRole after, Instant since) {
         int held = jdbc.sql("DELETE FROM initiative_member WHERE initiative = ? AND person = ? AND role = ?")
                 .params(initiative, person, before.name())
                 .update();
@@ -175,7 +175,7 @@ public class Team {
         }
     }
 
-    void add(UUID initiative, UUID person, TeamRole role, Instant since) {
+    public void add(UUID initiative, UUID person, TeamRole role, Instant since) {
         jdbc.sql(
                         "INSERT INTO initiative_member (initiative, person, role, since) VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING")
                 .params(initiative, person, role.name(), Timestamp.from(since))

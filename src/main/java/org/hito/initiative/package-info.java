@@ -1,6 +1,6 @@
 /**
- * The cluster initiative, its team and who may see it. It also holds the events and interfaces through which domain
- * modules cooperate without depending on each other.
+ * The cluster initiative, its milestones, its team and who may see it. The packages {@code event} and {@code lookup}
+ * let domain modules cooperate without depending on each other.
  */
 @ApplicationModule(
         allowedDependencies = {
@@ -11,6 +11,7 @@
             "document",
             "form",
             "identity",
+            "identity :: account",
             "identity :: community",
             "platform"
         })

@@ -13,6 +13,7 @@
             "identity",
             "identity :: community",
             "initiative",
+            "initiative :: page",
             "platform",
             "workflow :: assignment",
             "workflow :: engine",

@@ -11,7 +11,7 @@ import java.util.UUID;
 import org.hito.identity.AccountMail;
 import org.hito.identity.Addressee;
 import org.hito.identity.People;
-import org.hito.identity.PeopleRegister;
+import org.hito.identity.account.PeopleRegister;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.event.EventListener;

@@ -15,7 +15,7 @@ import org.hito.council.body.EndingTerms;
 import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesList;
 import org.hito.council.minutes.MinutesStatus;
-import org.hito.council.minutes.UnsignedMinutes;
+import org.hito.council.minutes.signing.UnsignedMinutes;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.initiative.TeamRole;

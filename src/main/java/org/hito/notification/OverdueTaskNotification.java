@@ -16,8 +16,8 @@ import org.hito.initiative.TeamRole;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.WorkingDays;
 import org.hito.platform.web.DateFormatter;
-import org.hito.workflow.task.LateTasks;
-import org.hito.workflow.task.LateTasks.Late;
+import org.hito.workflow.task.pending.LateTasks;
+import org.hito.workflow.task.pending.LateTasks.Late;
 import org.springframework.stereotype.Component;
 
 /**

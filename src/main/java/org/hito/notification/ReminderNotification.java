@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.workflow.task.ReminderSent;
-import org.hito.workflow.task.Reminders;
+import org.hito.workflow.task.step.ReminderSent;
+import org.hito.workflow.task.step.Reminders;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.council.round.RoundOpened;
-import org.hito.council.round.VoteReassigned;
+import org.hito.council.round.lifecycle.RoundOpened;
+import org.hito.council.round.roll.VoteReassigned;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 

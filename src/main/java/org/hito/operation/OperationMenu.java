@@ -1,9 +1,9 @@
 package org.hito.operation;
 
-import org.hito.initiative.InitiativeSection;
 import org.hito.initiative.Phase;
-import org.hito.initiative.SectionPage;
-import org.hito.initiative.SectionPage.Reader;
+import org.hito.initiative.page.InitiativeSection;
+import org.hito.initiative.page.SectionPage;
+import org.hito.initiative.page.SectionPage.Reader;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 

@@ -16,6 +16,8 @@
             "identity",
             "identity :: community",
             "initiative",
+            "initiative :: event",
+            "initiative :: page",
             "operation :: plan",
             "operation :: year",
             "organisation :: register",

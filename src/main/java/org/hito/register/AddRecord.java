@@ -6,9 +6,9 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.hito.audit.AuditEntry;
 import org.hito.platform.Permission;
-import org.hito.workflow.task.FormCommand;
-import org.hito.workflow.task.FormInput;
-import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.command.FormCommand;
+import org.hito.workflow.task.command.FormInput;
+import org.hito.workflow.task.form.FormPrefill;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 

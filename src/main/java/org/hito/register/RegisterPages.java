@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.document.DocumentView;
 import org.hito.document.Documents;
-import org.hito.initiative.InitiativeFrames;
+import org.hito.initiative.page.InitiativeFrames;
 import org.hito.platform.Ids;
 import org.hito.platform.RecordField;
 import org.hito.platform.list.Lists;

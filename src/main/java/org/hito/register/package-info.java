@@ -10,6 +10,7 @@
             "form",
             "identity",
             "initiative",
+            "initiative :: page",
             "platform",
             "workflow :: correction",
             "workflow :: engine",

@@ -14,7 +14,7 @@ import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
-import org.hito.workflow.task.FormEntries;
+import org.hito.workflow.task.answer.FormEntries;
 
 /**
  * Cancels a request (a run of a chamber-defined process) that is still open, or that ended without a review or a vote.

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.hito.workflow.task.FormEntry;
+import org.hito.workflow.task.answer.FormEntry;
 
 /**
  * Reads from a request's forms and votes who sent it back, and whether they saw its correction.

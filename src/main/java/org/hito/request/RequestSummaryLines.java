@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.hito.form.FormValue;
-import org.hito.workflow.task.DoneStep;
+import org.hito.workflow.task.answer.DoneStep;
 
 /** Picks the answers that say what a request asks for, for the council's question, the minutes and mails. */
 final class RequestSummaryLines {

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
-import org.hito.council.session.WithdrawUndecidedMatters;
+import org.hito.council.session.recall.WithdrawUndecidedMatters;
 import org.hito.document.DocumentView;
 import org.hito.initiative.document.ReadGrant;
 import org.springframework.stereotype.Component;

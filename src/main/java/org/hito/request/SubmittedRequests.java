@@ -10,13 +10,13 @@ import java.util.stream.Stream;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemSummarySource;
 import org.hito.council.round.RequestOfItem;
-import org.hito.workflow.task.AnswerDifference;
-import org.hito.workflow.task.AnswerDifferences;
-import org.hito.workflow.task.DoneStep;
-import org.hito.workflow.task.FormEntries;
-import org.hito.workflow.task.FormEntry;
-import org.hito.workflow.task.Reviews;
-import org.hito.workflow.task.StepAnswers;
+import org.hito.workflow.task.answer.AnswerDifference;
+import org.hito.workflow.task.answer.AnswerDifferences;
+import org.hito.workflow.task.answer.DoneStep;
+import org.hito.workflow.task.answer.FormEntries;
+import org.hito.workflow.task.answer.FormEntry;
+import org.hito.workflow.task.answer.Reviews;
+import org.hito.workflow.task.answer.StepAnswers;
 import org.springframework.stereotype.Component;
 
 /** Tells who wrote a request that was put to the council, what it asked for, and what has changed in it since. */

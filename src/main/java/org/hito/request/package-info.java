@@ -16,6 +16,8 @@
             "identity",
             "initiative",
             "initiative :: document",
+            "initiative :: event",
+            "initiative :: page",
             "platform",
             "workflow :: assignment",
             "workflow :: engine",

@@ -25,7 +25,7 @@ import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
 import org.hito.workflow.history.HistoryCheck;
 import org.hito.workflow.logic.ChangedPhase;
-import org.hito.workflow.task.TaskProjection;
+import org.hito.workflow.task.routing.TaskProjection;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;

@@ -21,7 +21,7 @@ import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.prefill.EarlierAnswers;
-import org.hito.workflow.task.FormEntries;
+import org.hito.workflow.task.answer.FormEntries;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

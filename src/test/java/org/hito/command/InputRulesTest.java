@@ -20,7 +20,7 @@ import org.hito.platform.web.HandlerParameters;
 import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
-import org.hito.workflow.task.FormSubmission;
+import org.hito.workflow.task.form.FormSubmission;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

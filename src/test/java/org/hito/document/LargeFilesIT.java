@@ -33,7 +33,7 @@ import java.util.zip.ZipOutputStream;
 import org.hito.HitoApplication;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
-import org.hito.identity.Tokens;
+import org.hito.identity.token.Tokens;
 import org.hito.platform.Sha256;
 import org.hito.testing.AtDepth;
 import org.hito.testing.ChildJvm;

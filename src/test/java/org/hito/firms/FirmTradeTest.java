@@ -14,7 +14,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.firms.need.FormNeedsSynchroniser;
-import org.hito.identity.PeopleRegister;
+import org.hito.identity.account.PeopleRegister;
 import org.hito.organisation.register.KnownFirm;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.ActingUser;

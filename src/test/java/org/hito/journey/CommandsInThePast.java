@@ -14,7 +14,7 @@ import org.hito.command.Commands;
 import org.hito.journey.Crawler.Response;
 import org.hito.platform.web.AsOfPaths;
 import org.hito.testing.Depth;
-import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.command.FormCommand;
 import org.springframework.http.server.PathContainer;
 import org.springframework.web.util.pattern.PathPattern;
 import org.springframework.web.util.pattern.PathPatternParser;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
-import org.hito.workflow.task.NextStepFinder;
+import org.hito.workflow.task.page.NextStepFinder;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;

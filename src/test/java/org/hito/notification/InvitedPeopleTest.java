@@ -12,7 +12,7 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 
 import java.time.Duration;
 import java.util.UUID;
-import org.hito.identity.ForgottenPassword;
+import org.hito.identity.password.ForgottenPassword;
 import org.hito.platform.MovableClock;
 import org.hito.testing.As;
 import org.hito.testing.SendsTwice;

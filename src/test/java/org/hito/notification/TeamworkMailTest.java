@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.hito.creation.phase.CreationFixture;
-import org.hito.workflow.task.HandOverTask;
+import org.hito.workflow.task.routing.HandOverTask;
 import org.hito.workflow.teamwork.ColleaguesAddressed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

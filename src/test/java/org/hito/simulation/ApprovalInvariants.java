@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.identity.People;
-import org.hito.workflow.task.FormEntries;
-import org.hito.workflow.task.FormEntry;
+import org.hito.workflow.task.answer.FormEntries;
+import org.hito.workflow.task.answer.FormEntry;
 import org.springframework.context.ApplicationContext;
 import tools.jackson.databind.JsonNode;
 

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.hito.audit.JoinInstance;
 import org.hito.audit.RestoredAuditLog;
-import org.hito.identity.AdministratorReset;
+import org.hito.identity.password.AdministratorReset;
 import org.hito.platform.backup.BackupFolder;
 import org.hito.platform.backup.BackupManifest;
 import org.hito.platform.backup.TakeBackup;

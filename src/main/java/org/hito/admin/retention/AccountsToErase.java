@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.audit.ErasureTerms;
-import org.hito.identity.PersonEraser;
+import org.hito.identity.account.PersonEraser;
 import org.hito.identity.erasure.ErasablePeople;
 import org.hito.identity.erasure.RetentionPeriod;
 import org.jspecify.annotations.Nullable;

@@ -18,7 +18,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
-import org.hito.workflow.task.FormCommands;
+import org.hito.workflow.task.command.FormCommands;
 import org.hito.workflow.teamwork.AddTodo;
 import org.hito.workflow.teamwork.Todo;
 import org.jspecify.annotations.Nullable;

@@ -5,7 +5,7 @@ import org.hito.assessment.answer.AddGapTodo;
 import org.hito.assessment.answer.Assessor;
 import org.hito.assessment.answer.InitiativeAssessment;
 import org.hito.command.Commands;
-import org.hito.initiative.InitiativeFrames;
+import org.hito.initiative.page.InitiativeFrames;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Ids;
 import org.hito.workflow.teamwork.AddTodo;

@@ -11,7 +11,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Team;
 import org.hito.platform.NotAllowed;
 import org.hito.workflow.engine.ProcessStatistics.Runs;
-import org.hito.workflow.task.TasksOfProcess;
+import org.hito.workflow.task.step.TasksOfProcess;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

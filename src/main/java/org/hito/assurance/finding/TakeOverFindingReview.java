@@ -11,8 +11,8 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
-import org.hito.workflow.task.InAppNotifications;
 import org.hito.workflow.task.TaskOperations;
+import org.hito.workflow.task.pending.InAppNotifications;
 
 /** Lets another auditor review the answer to a finding whose author is no longer an auditor. */
 @CommandRoute(

@@ -23,7 +23,7 @@ import org.hito.identity.Role;
 import org.hito.platform.Ids;
 import org.hito.workflow.history.HistoryCheck;
 import org.hito.workflow.history.HistoryMismatch;
-import org.hito.workflow.task.TasksOfProcess;
+import org.hito.workflow.task.step.TasksOfProcess;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

@@ -26,7 +26,7 @@ import org.hito.dashboard.status.Health;
 import org.hito.dashboard.status.InitiativeHealth;
 import org.hito.finance.totals.FundingPeriod;
 import org.hito.finance.totals.FundingPeriods;
-import org.hito.workflow.task.AnswerDifference;
+import org.hito.workflow.task.answer.AnswerDifference;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;

@@ -20,7 +20,7 @@ import org.hito.creation.dossier.FrozenDossier;
 import org.hito.creation.dossier.FrozenDossiers;
 import org.hito.creation.dossier.VisibleDossiers;
 import org.hito.creation.phase.FormTitles;
-import org.hito.workflow.task.AnswerDifferences;
+import org.hito.workflow.task.answer.AnswerDifferences;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.context.support.DefaultMessageSourceResolvable;

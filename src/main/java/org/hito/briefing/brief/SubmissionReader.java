@@ -12,8 +12,8 @@ import org.hito.council.comparison.LabelledValues;
 import org.hito.council.comparison.ValueDifference;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
-import org.hito.workflow.task.AnswerDifference;
-import org.hito.workflow.task.DoneStep;
+import org.hito.workflow.task.answer.AnswerDifference;
+import org.hito.workflow.task.answer.DoneStep;
 import org.jspecify.annotations.Nullable;
 
 /** Extracts the facts for a council member's voting brief from the submitted document of one kind of matter. */

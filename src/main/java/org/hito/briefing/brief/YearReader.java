@@ -16,9 +16,9 @@ import org.hito.council.item.ItemKind;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
 import org.hito.operation.plan.YearAction;
-import org.hito.operation.year.VisibleYears;
-import org.hito.operation.year.YearDocument;
-import org.hito.operation.year.YearView;
+import org.hito.operation.year.document.YearDocument;
+import org.hito.operation.year.document.YearView;
+import org.hito.operation.year.query.VisibleYears;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -7,7 +7,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
 import org.hito.operation.year.RunningYear;
 import org.hito.operation.year.RunningYears;
-import org.hito.operation.year.VisibleYears;
+import org.hito.operation.year.query.VisibleYears;
 import org.hito.results.reading.RateIndicators;
 import org.hito.results.reading.RatedIndicator;
 import org.jspecify.annotations.Nullable;

@@ -9,7 +9,7 @@ import java.util.concurrent.Semaphore;
 import org.hito.briefing.brief.BriefTexts;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
-import org.hito.council.round.AgendaVoteTransfers;
+import org.hito.council.round.insession.AgendaVoteTransfers;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.AgendaStatus;
 import org.hito.council.session.Session;

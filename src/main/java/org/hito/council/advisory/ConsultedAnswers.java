@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Predicate;
-import org.hito.workflow.task.FormEntry;
+import org.hito.workflow.task.answer.FormEntry;
 
 /** Says which submitted forms the advisers had before them. Implemented by each module that consults them. */
 public interface ConsultedAnswers {

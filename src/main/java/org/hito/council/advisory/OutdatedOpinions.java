@@ -8,12 +8,12 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.hito.initiative.TeamAccess;
-import org.hito.workflow.task.AnswerDifference;
-import org.hito.workflow.task.AnswerDifferences;
-import org.hito.workflow.task.FormEntries;
-import org.hito.workflow.task.FormEntry;
-import org.hito.workflow.task.ReplacedAnswer;
-import org.hito.workflow.task.Reviews;
+import org.hito.workflow.task.answer.AnswerDifference;
+import org.hito.workflow.task.answer.AnswerDifferences;
+import org.hito.workflow.task.answer.FormEntries;
+import org.hito.workflow.task.answer.FormEntry;
+import org.hito.workflow.task.answer.ReplacedAnswer;
+import org.hito.workflow.task.answer.Reviews;
 import org.springframework.stereotype.Component;
 
 /** Finds the answers that have changed since the advisers were asked about them. Their opinions are then outdated. */

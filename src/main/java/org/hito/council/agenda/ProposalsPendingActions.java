@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
-import org.hito.council.session.AgendaProposals;
-import org.hito.council.session.ProposeForAgenda;
 import org.hito.council.session.SessionAccess;
 import org.hito.council.session.SessionStatus;
-import org.hito.workflow.task.PendingAction;
-import org.hito.workflow.task.PendingActions;
+import org.hito.council.session.proposal.AgendaProposals;
+import org.hito.council.session.proposal.ProposeForAgenda;
+import org.hito.workflow.task.pending.PendingAction;
+import org.hito.workflow.task.pending.PendingActions;
 import org.springframework.stereotype.Component;
 
 /**

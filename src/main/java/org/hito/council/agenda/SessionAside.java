@@ -2,8 +2,8 @@ package org.hito.council.agenda;
 
 import java.util.List;
 import java.util.Optional;
-import org.hito.workflow.task.TaskAside;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.page.TaskAside;
 import org.springframework.stereotype.Component;
 
 /** Sends a user who opens a task of a council session to the session's page, where such tasks are done. */

@@ -7,13 +7,13 @@ import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.council.body.Bodies;
 import org.hito.council.item.ItemTitles;
-import org.hito.council.round.CloseRound;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundContextLoader;
 import org.hito.council.round.RoundList;
+import org.hito.council.round.lifecycle.CloseRound;
 import org.hito.platform.CurrentUser;
-import org.hito.workflow.task.PendingAction;
-import org.hito.workflow.task.PendingActions;
+import org.hito.workflow.task.pending.PendingAction;
+import org.hito.workflow.task.pending.PendingActions;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

@@ -8,11 +8,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.hito.identity.People;
 import org.hito.identity.Role;
-import org.hito.initiative.FirmsOfCluster;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
-import org.hito.initiative.KnownFirms;
+import org.hito.initiative.lookup.FirmsOfCluster;
+import org.hito.initiative.lookup.KnownFirms;
 import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamRole;
-import org.hito.workflow.task.InAppNotifications;
+import org.hito.workflow.task.pending.InAppNotifications;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -12,8 +12,8 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.hito.initiative.Team;
-import org.hito.workflow.task.AudienceMembers;
 import org.hito.workflow.task.GroupsOfPerson;
+import org.hito.workflow.task.routing.AudienceMembers;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 

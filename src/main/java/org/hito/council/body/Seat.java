@@ -3,7 +3,7 @@ package org.hito.council.body;
 import java.time.LocalDate;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.initiative.KnownFirms;
+import org.hito.initiative.lookup.KnownFirms;
 import org.jspecify.annotations.Nullable;
 
 /**

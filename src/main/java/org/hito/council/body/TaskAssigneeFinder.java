@@ -12,9 +12,9 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.workflow.task.NextStepFinder;
 import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskRow;
+import org.hito.workflow.task.page.NextStepFinder;
 import org.springframework.stereotype.Component;
 
 /** Finds the people responsible for open tasks: the assignee, or all candidates if a task is unclaimed. */

@@ -2,7 +2,7 @@ package org.hito.council.condition;
 
 import java.util.UUID;
 import org.hito.council.round.Condition;
-import org.hito.council.round.RoundClosed;
+import org.hito.council.round.lifecycle.RoundClosed;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;

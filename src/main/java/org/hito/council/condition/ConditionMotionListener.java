@@ -2,7 +2,7 @@ package org.hito.council.condition;
 
 import java.time.LocalDate;
 import org.hito.council.item.ItemKind;
-import org.hito.council.round.RoundClosed;
+import org.hito.council.round.lifecycle.RoundClosed;
 import org.hito.council.rule.Outcome;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;

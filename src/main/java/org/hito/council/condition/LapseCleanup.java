@@ -2,7 +2,7 @@ package org.hito.council.condition;
 
 import java.util.List;
 import java.util.Map;
-import org.hito.workflow.task.InAppNotifications;
+import org.hito.workflow.task.pending.InAppNotifications;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 

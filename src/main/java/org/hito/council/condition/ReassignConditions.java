@@ -1,8 +1,8 @@
 package org.hito.council.condition;
 
 import java.util.UUID;
-import org.hito.initiative.SuccessorFinder;
-import org.hito.initiative.TeamChanged;
+import org.hito.initiative.team.SuccessorFinder;
+import org.hito.initiative.team.TeamChanged;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;

@@ -1,10 +1,10 @@
 package org.hito.council.election;
 
 import org.hito.council.body.ElectedChairTerms;
-import org.hito.council.round.ChairCandidates;
 import org.hito.council.round.Round;
-import org.hito.council.round.RoundClosed;
 import org.hito.council.round.RoundList;
+import org.hito.council.round.lifecycle.RoundClosed;
+import org.hito.council.round.roll.ChairCandidates;
 import org.hito.council.rule.ChoiceCount;
 import org.hito.platform.CommunityCalendar;
 import org.springframework.context.event.EventListener;

@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.rule.Choice;
-import org.hito.initiative.KnownFirms;
 import org.hito.initiative.Phase;
+import org.hito.initiative.lookup.KnownFirms;
 import org.jspecify.annotations.Nullable;
 
 /**

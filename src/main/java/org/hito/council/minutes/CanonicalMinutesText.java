@@ -31,7 +31,7 @@ public class CanonicalMinutesText {
         return json.readValue(kept, Bilingual.class);
     }
 
-    String digest(MinutesText text) {
+    public String digest(MinutesText text) {
         return Sha256.hex(write(text));
     }
 }

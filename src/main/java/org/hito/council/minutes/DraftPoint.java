@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record DraftPoint(UUID id, UUID minutes, int number, int place, @Nullable Wording wording) {
 
-    static final int BESIDE = 0;
+    public static final int BESIDE = 0;
 
     /**
      * One version of the text written for an agenda item.
@@ -30,7 +30,7 @@ public record DraftPoint(UUID id, UUID minutes, int number, int place, @Nullable
     }
 
     /** Whether an editor changed the generated title. */
-    boolean isRenamed(String recorded) {
+    public boolean isRenamed(String recorded) {
         return wording != null && !wording.title().equals(recorded);
     }
 

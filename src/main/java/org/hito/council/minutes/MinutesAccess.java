@@ -75,7 +75,7 @@ public class MinutesAccess {
     }
 
     /** A person who was a member at the time of a session may read its minutes, even if the seat has a new holder. */
-    boolean sees(Minutes minutes) {
+    public boolean sees(Minutes minutes) {
         PersonView person = people.current();
         return person.has(Role.AUDITOR)
                 || !signsAs(minutes, person).isEmpty()

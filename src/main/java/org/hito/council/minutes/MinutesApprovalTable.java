@@ -13,7 +13,7 @@ import org.springframework.stereotype.Component;
 
 /** Stores which agenda item asks a council to approve which draft minutes. */
 @Component
-class MinutesApprovalTable {
+public class MinutesApprovalTable {
 
     /** @param voting the session has reached this agenda item */
     record ScheduledApproval(Instant planned, boolean voting) {}
@@ -26,14 +26,14 @@ class MinutesApprovalTable {
         this.jdbc = jdbc;
     }
 
-    void add(UUID item, UUID minutes) {
+    public void add(UUID item, UUID minutes) {
         jdbc.sql("INSERT INTO council_minutes_point (item, minutes) VALUES (?, ?)")
                 .params(item, minutes)
                 .update();
     }
 
     /** @param carried the round that approved the minutes, or null */
-    void end(UUID item, @Nullable UUID carried) {
+    public void end(UUID item, @Nullable UUID carried) {
         jdbc.sql("UPDATE council_minutes_point SET open = false, round = ? WHERE item = ?")
                 .param(carried)
                 .param(item)
@@ -41,7 +41,7 @@ class MinutesApprovalTable {
     }
 
     /** Returns the minutes that an undecided matter asks to approve. */
-    Optional<UUID> minutes(UUID item) {
+    public Optional<UUID> minutes(UUID item) {
         return jdbc.sql("SELECT minutes FROM council_minutes_point WHERE item = ? AND open")
                 .param(item)
                 .query(UUID.class)
@@ -49,7 +49,7 @@ class MinutesApprovalTable {
     }
 
     /** Returns the undecided matter that asks to approve these minutes. */
-    Optional<UUID> item(UUID minutes) {
+    public Optional<UUID> item(UUID minutes) {
         return jdbc.sql("SELECT item FROM council_minutes_point WHERE minutes = ? AND open")
                 .param(minutes)
                 .query(UUID.class)
@@ -71,7 +71,7 @@ class MinutesApprovalTable {
 
     private record ScheduledApprovalKey(UUID minutes) {}
 
-    Set<UUID> among(Collection<UUID> items) {
+    public Set<UUID> among(Collection<UUID> items) {
         return Set.copyOf(jdbc.sql("SELECT item FROM council_minutes_point WHERE item = ANY (?)")
                 .param(items.toArray(UUID[]::new))
                 .query(UUID.class)

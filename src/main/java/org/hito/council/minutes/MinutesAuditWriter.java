@@ -12,7 +12,7 @@ import org.springframework.stereotype.Component;
 
 /** Writes the audit entries about minutes, such as their approval and signing, to the audit log of their council. */
 @Component
-class MinutesAuditWriter {
+public class MinutesAuditWriter {
 
     private final AuditLog auditLog;
     private final CurrentUser currentUser;
@@ -23,7 +23,7 @@ class MinutesAuditWriter {
     }
 
     /** Minutes are generated, so the entry's author is the process. */
-    void drafted(Minutes minutes, String digestOfCopy) {
+    public void drafted(Minutes minutes, String digestOfCopy) {
         currentUser.asProcess(() -> {
             auditLog.record(of(minutes, CouncilAuditEvents.MINUTES_DRAFTED)
                     .with("session", text(minutes.session()))
@@ -38,14 +38,14 @@ class MinutesAuditWriter {
     }
 
     /** Records that a user requested the minutes of a written vote. */
-    void writtenVoteDrafted(Minutes minutes, String title) {
+    public void writtenVoteDrafted(Minutes minutes, String title) {
         auditLog.record(of(minutes, CouncilAuditEvents.VOTE_TOLD)
                 .with("round", text(minutes.round()))
                 .with("title", title));
     }
 
     /** Records additional minutes, written by the current user, and links them to the minutes that they correct. */
-    void corrected(Minutes minutes, Minutes.Link corrects, String correctionText, String digestOfCopy) {
+    public void corrected(Minutes minutes, Minutes.Link corrects, String correctionText, String digestOfCopy) {
         auditLog.record(of(minutes, CouncilAuditEvents.MINUTES_CORRECTED)
                 .with("corrects", corrects.id().toString())
                 .with("corrected", corrects.number())
@@ -74,13 +74,13 @@ class MinutesAuditWriter {
         auditLog.record(entry.with("digest", digest).with("digestOfCopy", digestOfCopy));
     }
 
-    void signersChanged(Minutes minutes, UUID chair, UUID secretary) {
+    public void signersChanged(Minutes minutes, UUID chair, UUID secretary) {
         auditLog.record(of(minutes, CouncilAuditEvents.MINUTES_SIGNERS_CHANGED)
                 .with("chair", chair.toString())
                 .with("secretary", secretary.toString()));
     }
 
-    void approved(Minutes minutes, Minutes.Approval approval) {
+    public void approved(Minutes minutes, Minutes.Approval approval) {
         auditLog.record(of(
                         minutes,
                         approval.round() == null
@@ -91,7 +91,7 @@ class MinutesAuditWriter {
                 .with("approvedBy", approval.by().toString()));
     }
 
-    void signed(Minutes minutes, Minutes.Signature signature) {
+    public void signed(Minutes minutes, Minutes.Signature signature) {
         auditLog.record(of(minutes, CouncilAuditEvents.MINUTES_SIGNED)
                 .with("signsAs", signature.as().name())
                 .with("statement", signature.statement())
@@ -105,14 +105,14 @@ class MinutesAuditWriter {
      * @param checkpoint as it is printed in the PDF
      * @param spanish SHA-256 of the Spanish PDF, in hex
      */
-    void closed(Minutes minutes, String checkpoint, String spanish, String english) {
+    public void closed(Minutes minutes, String checkpoint, String spanish, String english) {
         auditLog.record(of(minutes, CouncilAuditEvents.MINUTES_CLOSED)
                 .with("checkpoint", checkpoint)
                 .with("paper", spanish)
                 .with("paperOfCopy", english));
     }
 
-    void wrongPassword(Minutes minutes) {
+    public void wrongPassword(Minutes minutes) {
         auditLog.record(of(minutes, CouncilAuditEvents.MINUTES_SIGNATURE_REFUSED));
     }
 

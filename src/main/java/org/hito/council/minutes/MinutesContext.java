@@ -17,17 +17,17 @@ import org.springframework.stereotype.Component;
  */
 public record MinutesContext(Minutes minutes, MinutesSignerRoles standing, Target target) {
 
-    int pointNumber() {
+    public int pointNumber() {
         return target.number("number", "problem.point-not-found");
     }
 
     /** Only the people who will sign the minutes edit their draft. */
-    Permission editor() {
+    public Permission editor() {
         return Permission.granted()
                 .unless(standing.signs().isEmpty(), () -> new NotAllowed("problem.minutes-not-worded-by"));
     }
 
-    Permission statusIs(MinutesStatus required) {
+    public Permission statusIs(MinutesStatus required) {
         return Permission.granted()
                 .unless(
                         minutes.status() != required,

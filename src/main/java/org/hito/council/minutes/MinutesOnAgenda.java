@@ -11,7 +11,7 @@ import org.springframework.stereotype.Component;
  * alone, and nobody may edit them during the vote.
  */
 @Component
-class MinutesOnAgenda {
+public class MinutesOnAgenda {
 
     private final MinutesApprovalTable approvalTable;
     private final DateFormatter dateFormatter;
@@ -22,12 +22,12 @@ class MinutesOnAgenda {
     }
 
     /** Whether the minutes are on the agenda of a session that has not reached them. */
-    boolean isAhead(Minutes minutes) {
+    public boolean isAhead(Minutes minutes) {
         return ahead(minutes).isPresent();
     }
 
     /** Whether the person who chaired may approve the minutes alone. */
-    Permission alone(Minutes minutes) {
+    public Permission alone(Minutes minutes) {
         return Permission.granted()
                 .unless(
                         ahead(minutes),
@@ -35,7 +35,7 @@ class MinutesOnAgenda {
     }
 
     /** Whether the text may be changed. It may not while the body votes on it. */
-    Permission wording(Minutes minutes) {
+    public Permission wording(Minutes minutes) {
         return Permission.granted()
                 .unless(
                         ahead(minutes).filter(MinutesApprovalTable.ScheduledApproval::voting),

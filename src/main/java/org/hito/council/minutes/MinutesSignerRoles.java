@@ -16,7 +16,7 @@ public record MinutesSignerRoles(UUID person, Set<SignsAs> signs) {
     }
 
     /** Returns the role in which the user has yet to sign; nobody signs in both. */
-    Optional<SignsAs> unsignedRole(Minutes minutes) {
+    public Optional<SignsAs> unsignedRole(Minutes minutes) {
         return minutes.signedBy(person)
                 ? Optional.empty()
                 : signs.stream()

@@ -18,7 +18,7 @@ import org.springframework.stereotype.Component;
 
 /** Reads and writes minutes. Lock them before changing them. */
 @Component
-class MinutesTable {
+public class MinutesTable {
 
     private static final Rows<Minutes.Signature> SIGNATURE = Rows.of(Minutes.Signature.class);
     private static final Rows<Minutes.Link> LINK = Rows.of(Minutes.Link.class);
@@ -57,7 +57,7 @@ class MinutesTable {
     }
 
     /** Returns the body's next number. Concurrent callers wait until this transaction ends. */
-    int nextNumber(UUID body) {
+    public int nextNumber(UUID body) {
         return jdbc.sql(
                         """
                         INSERT INTO council_minutes_series AS series (body, last) VALUES (?, 1)
@@ -68,7 +68,7 @@ class MinutesTable {
                 .single();
     }
 
-    void add(Minutes minutes) {
+    public void add(Minutes minutes) {
         Minutes.Link corrects = minutes.corrects();
         jdbc.sql(
                         """
@@ -97,19 +97,19 @@ class MinutesTable {
                 .update();
     }
 
-    void changeSigners(UUID id, UUID chair, UUID secretary) {
+    public void changeSigners(UUID id, UUID chair, UUID secretary) {
         jdbc.sql("UPDATE council_minutes SET chair = ?, secretary = ? WHERE id = ?")
                 .params(chair, secretary, id)
                 .update();
     }
 
-    void approve(UUID id, Minutes.Approval approval) {
+    public void approve(UUID id, Minutes.Approval approval) {
         jdbc.sql("UPDATE council_minutes SET status = 'APPROVED', approved_by = ?, approved_at = ? WHERE id = ?")
                 .params(approval.by(), Timestamp.from(approval.at()), id)
                 .update();
     }
 
-    void sign(UUID id, Minutes.Signature signature) {
+    public void sign(UUID id, Minutes.Signature signature) {
         jdbc.sql(
                         """
                         INSERT INTO council_minutes_signature (minutes, signs_as, person, statement, signed_at, method, provider)
@@ -127,7 +127,7 @@ class MinutesTable {
     }
 
     /** Stores the PDFs and marks the minutes as signed; they cannot change afterwards. */
-    void close(UUID id, String checkpoint, Map<String, byte[]> pdfs) {
+    public void close(UUID id, String checkpoint, Map<String, byte[]> pdfs) {
         pdfs.forEach((language, paper) -> jdbc.sql(
                         "INSERT INTO council_minutes_file (minutes, language, content) VALUES (?, ?, ?)")
                 .params(id, language, paper)
@@ -138,19 +138,19 @@ class MinutesTable {
                 .update();
     }
 
-    Optional<byte[]> pdf(UUID id, String language) {
+    public Optional<byte[]> pdf(UUID id, String language) {
         return jdbc.sql("SELECT content FROM council_minutes_file WHERE minutes = ? AND language = ?")
                 .params(id, language)
                 .query((row, n) -> row.getBytes(1))
                 .optional();
     }
 
-    Optional<Minutes> find(UUID id) {
+    public Optional<Minutes> find(UUID id) {
         return all(List.of(id)).stream().findFirst();
     }
 
     /** Returns the original minutes of a written vote, not their corrections. */
-    Optional<Minutes> ofRound(UUID round) {
+    public Optional<Minutes> ofRound(UUID round) {
         return jdbc.sql("SELECT id FROM council_minutes WHERE round = ? AND corrects IS NULL")
                 .param(round)
                 .query(UUID.class)
@@ -158,7 +158,8 @@ class MinutesTable {
                 .flatMap(this::find);
     }
 
-    @SuppressWarnings("ReturnValueIgnored") // only checks and locks the row; it is read next
+    @SuppressWarnings("ReturnValueIgnored")
+    public // only checks and locks the row; it is read next
     Minutes lock(UUID id) {
         jdbc.sql("SELECT id FROM council_minutes WHERE id = ? FOR UPDATE")
                 .param(id)
@@ -169,7 +170,7 @@ class MinutesTable {
     }
 
     /** In the order of the ids; unknown ones are left out. */
-    List<Minutes> all(List<UUID> ids) {
+    public List<Minutes> all(List<UUID> ids) {
         if (ids.isEmpty()) {
             return List.of();
         }
@@ -249,7 +250,7 @@ class MinutesTable {
     }
 
     /** The path of the extract of the signed minutes that record a round, if the person is on its initiative's team. */
-    Optional<String> extractPath(UUID round, UUID person) {
+    public Optional<String> extractPath(UUID round, UUID person) {
         return jdbc.sql(
                         """
                         SELECT '/minutes/' || m.id || '/extracts/' || i.initiative
@@ -266,7 +267,7 @@ class MinutesTable {
     }
 
     /** Oldest first. */
-    List<Minutes> unsigned() {
+    public List<Minutes> unsigned() {
         return all(jdbc.sql("SELECT id FROM council_minutes WHERE status <> 'SIGNED' ORDER BY drafted_at")
                 .query((row, n) -> row.getObject(1, UUID.class))
                 .list());

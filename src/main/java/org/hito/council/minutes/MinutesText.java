@@ -56,11 +56,11 @@ public record MinutesText(
             this(level, heading, facts, sentences, table, null);
         }
 
-        Part as(Section marked) {
+        public Part as(Section marked) {
             return new Part(level, heading, facts, sentences, table, point, marked);
         }
 
-        Part of(int number) {
+        public Part of(int number) {
             return new Part(level, heading, facts, sentences, table, number);
         }
 

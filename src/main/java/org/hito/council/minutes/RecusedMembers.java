@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
  * minutes, so the edit page names them.
  */
 @Component
-class RecusedMembers {
+public class RecusedMembers {
 
     private final SessionReader sessions;
     private final RoundList rounds;
@@ -29,7 +29,7 @@ class RecusedMembers {
         this.people = people;
     }
 
-    List<String> names(Minutes minutes, int point) {
+    public List<String> names(Minutes minutes, int point) {
         Stream<UUID> items = minutes.session() == null
                 ? Stream.ofNullable(minutes.round())
                         .filter(it -> point == 1)

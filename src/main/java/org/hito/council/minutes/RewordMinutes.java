@@ -12,7 +12,7 @@ import org.springframework.transaction.annotation.Transactional;
  * audit log.
  */
 @Component
-class RewordMinutes {
+public class RewordMinutes {
 
     private final MinutesTable table;
     private final CanonicalMinutesText canonical;
@@ -52,7 +52,7 @@ class RewordMinutes {
             this.event = event;
         }
 
-        String event() {
+        public String event() {
             return event;
         }
     }

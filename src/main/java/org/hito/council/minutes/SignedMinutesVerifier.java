@@ -10,7 +10,7 @@ import org.springframework.stereotype.Component;
 
 /** Checks the stored PDF of signed minutes against the hash that was logged at the second signature. */
 @Component
-class SignedMinutesVerifier {
+public class SignedMinutesVerifier {
 
     private static final String MINUTES = "minutes";
     /** The audit entry's field with the hash, by the language of the PDF. */
@@ -23,7 +23,7 @@ class SignedMinutesVerifier {
     }
 
     /** Returns true if the hash matches, or if no hash was logged. */
-    boolean intact(Minutes minutes, String language, byte[] pdfBytes) {
+    public boolean intact(Minutes minutes, String language, byte[] pdfBytes) {
         return history.find(
                         AuditStream.body(minutes.body()),
                         CouncilAuditEvents.MINUTES_CLOSED,

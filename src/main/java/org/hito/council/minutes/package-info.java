@@ -1,7 +1,7 @@
 /**
- * Generates minutes from the data of a session and its rounds, numbered without gaps in each body. The chair approves them,
- * and the chair and secretary sign them. After that they never change: a correction creates additional minutes, linked both
- * ways.
+ * Minutes of sessions and written votes, numbered without gaps in each body: their record, storage and access rule. The
+ * subpackages follow their life: {@code text} generates them, {@code draft} edits them, {@code approval} and
+ * {@code signing} make them final.
  */
 @NamedInterface("minutes")
 @ApiTag(ApiSubject.SESSIONS)

@@ -24,7 +24,7 @@ public record Condition(String text, LocalDate due) {
     }
 
     /** The text by which conditions are compared. */
-    String plainText() {
+    public String plainText() {
         return text.strip().replaceAll("\\s+", " ");
     }
 }

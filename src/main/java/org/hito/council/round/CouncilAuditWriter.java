@@ -15,7 +15,7 @@ import org.hito.council.CouncilAuditEvents;
 import org.hito.council.item.Item;
 import org.hito.council.item.LapseConsequence;
 import org.hito.council.item.SubmittedDocuments;
-import org.hito.council.round.CastBallot.BallotContent;
+import org.hito.council.round.ballot.CastBallot.BallotContent;
 import org.hito.council.rule.Choice;
 import org.hito.council.rule.ChoiceCount;
 import org.hito.council.rule.Dependence;
@@ -62,7 +62,7 @@ public class CouncilAuditWriter {
     }
 
     /** @param onlyInSession whether it may be decided only in a session */
-    void submitted(Item item, boolean onlyInSession) {
+    public void submitted(Item item, boolean onlyInSession) {
         Map<String, String> evidence = new LinkedHashMap<>();
         item.papers().forEach(itemDocument -> evidence.put(itemDocument.name(), itemDocument.sha256()));
         AuditEntry entry = of(item, CouncilAuditEvents.ITEM_SUBMITTED)
@@ -84,13 +84,13 @@ public class CouncilAuditWriter {
         auditLog.record(item.secret() ? entry.with("secret", true) : entry);
     }
 
-    void madeSecret(Item item, boolean secret) {
+    public void madeSecret(Item item, boolean secret) {
         auditLog.record(of(item, secret ? CouncilAuditEvents.SECRET_VOTE_ASKED : CouncilAuditEvents.OPEN_VOTE_ASKED)
                 .with("item", item.id().toString())
                 .with("title", item.title()));
     }
 
-    void opened(Round round) {
+    public void opened(Round round) {
         AuditEntry entry = of(round, CouncilAuditEvents.ROUND_OPENED)
                 .with(
                         "roll",
@@ -113,7 +113,7 @@ public class CouncilAuditWriter {
     }
 
     /** Records that the seat has voted, but not how. */
-    void castInSecret(Round round, RollSeat seat, Instant at) {
+    public void castInSecret(Round round, RollSeat seat, Instant at) {
         auditLog.record(seat(round, seat, CouncilAuditEvents.SECRET_BALLOT_CAST)
                 .with("person", text(seat.voter()))
                 .with("voter", name(seat.voter()))
@@ -122,11 +122,11 @@ public class CouncilAuditWriter {
     }
 
     /** Records that the key of a secret vote is lost or that its encrypted ballots were altered. */
-    void unreadable(Round round) {
+    public void unreadable(Round round) {
         auditLog.record(of(round, CouncilAuditEvents.SECRET_VOTES_UNREADABLE));
     }
 
-    void cast(Round round, Round.Cast cast, Ballot ballot) {
+    public void cast(Round round, Round.Cast cast, Ballot ballot) {
         RollSeat seat = cast.seat();
         Choice choice = round.item().choice();
         if (choice != null) {
@@ -198,13 +198,13 @@ public class CouncilAuditWriter {
         auditLog.record(withdrawn(round, seat, entry).with("grounds", recusal.grounds()));
     }
 
-    void rollChanged(Round round, RollSeat seat) {
+    public void rollChanged(Round round, RollSeat seat) {
         auditLog.record(withHolder(round, seat, CouncilAuditEvents.ROLL_CHANGED)
                 .with("substitute", text(seat.substitute()))
                 .with("vacated", seat.vacated()));
     }
 
-    void candidatesWithdrawn(Round round, List<Integer> options) {
+    public void candidatesWithdrawn(Round round, List<Integer> options) {
         auditLog.record(of(round, CouncilAuditEvents.CANDIDATE_WITHDRAWN)
                 .with(
                         "withdrawnCandidates",
@@ -212,7 +212,7 @@ public class CouncilAuditWriter {
                 .with("withdrawnOptions", round.withdrawnOptions()));
     }
 
-    void attended(Round round) {
+    public void attended(Round round) {
         auditLog.record(of(round, CouncilAuditEvents.ATTENDANCE_NOTED)
                 .with(
                         "attending",
@@ -245,7 +245,7 @@ public class CouncilAuditWriter {
                         .with("dependence", dispute.dependence().name());
     }
 
-    void objectedLate(Round round, RollSeat seat, Objection objection, Dispute dispute) {
+    public void objectedLate(Round round, RollSeat seat, Objection objection, Dispute dispute) {
         auditLog.record(seat(round, seat, CouncilAuditEvents.VOTE_OBJECTED_LATE)
                 .with("objection", objection.grounds())
                 .with("objectedAt", objection.at().toString())
@@ -284,7 +284,7 @@ public class CouncilAuditWriter {
         return seat.ballot() == null ? extendedEntry : extendedEntry.with("withdrawn", ballot(seat.ballot()));
     }
 
-    void ended(Round round, Tally tally) {
+    public void ended(Round round, Tally tally) {
         Round.End end = round.end();
         Outcome outcome = end.outcome();
         AuditEntry entry = of(round, ended(round))
@@ -343,7 +343,7 @@ public class CouncilAuditWriter {
     }
 
     /** Records a ballot by show of hands, which another person entered. */
-    void castByHand(Round round, Round.Cast cast, Ballot ballot) {
+    public void castByHand(Round round, Round.Cast cast, Ballot ballot) {
         Choice choice = round.item().choice();
         if (choice == null) {
             recordOralBallot(round, cast, ballot, CouncilAuditEvents.BALLOT_BY_HAND);
@@ -353,7 +353,7 @@ public class CouncilAuditWriter {
     }
 
     /** Records a vote by phone, which a secretary entered and which counts when the round closes. */
-    void phoned(Round round, Round.Cast cast, Ballot ballot) {
+    public void phoned(Round round, Round.Cast cast, Ballot ballot) {
         recordOralBallot(round, cast, ballot, CouncilAuditEvents.BALLOT_BY_PHONE);
     }
 
@@ -368,16 +368,16 @@ public class CouncilAuditWriter {
                 withStepsAndChange(entry, cast.before(), ballot).with("possible", sentences(round.sentences())));
     }
 
-    void consentAsked(Round round, Instant until) {
+    public void consentAsked(Round round, Instant until) {
         auditLog.record(of(round, CouncilAuditEvents.CONSENT_ASKED).with("until", until.toString()));
     }
 
-    void consentRefused(Round round, RollSeat seat) {
+    public void consentRefused(Round round, RollSeat seat) {
         auditLog.record(seat(round, seat, CouncilAuditEvents.CONSENT_REFUSED));
     }
 
     /** Records that a present seat did not object in time. */
-    void castByConsent(Round round, RollSeat seat, Ballot ballot) {
+    public void castByConsent(Round round, RollSeat seat, Ballot ballot) {
         auditLog.record(withVoter(seat(round, seat, CouncilAuditEvents.BALLOT_BY_SILENCE), ballot)
                 .with("person", ballot.person().toString())
                 .with("vote", ballot.vote().name())
@@ -386,7 +386,7 @@ public class CouncilAuditWriter {
     }
 
     /** @param session that will take the matter up, or null if the body is called again without one */
-    void adjourned(Round round, @Nullable UUID session) {
+    public void adjourned(Round round, @Nullable UUID session) {
         Round.End end = round.end();
         auditLog.record(of(round, CouncilAuditEvents.ROUND_ADJOURNED)
                 .with("grounds", end.grounds())
@@ -397,7 +397,7 @@ public class CouncilAuditWriter {
     }
 
     /** Records the ballots carried over when a written vote resumes after being postponed to a session. */
-    void ballotsCarriedOver(Round round, Round before, List<UUID> seats) {
+    public void ballotsCarriedOver(Round round, Round before, List<UUID> seats) {
         auditLog.record(of(round, CouncilAuditEvents.BALLOTS_KEPT)
                 .with("ballots", seats.size())
                 .with("from", before.id().toString())
@@ -405,33 +405,33 @@ public class CouncilAuditWriter {
                 .with("possible", sentences(round.sentences())));
     }
 
-    void resumed(Round round, @Nullable String grounds) {
+    public void resumed(Round round, @Nullable String grounds) {
         auditLog.record(of(round, CouncilAuditEvents.ROUND_RESUMED)
                 .with("grounds", grounds)
                 .with("resumedAt", text(round.end().resumedAt())));
     }
 
-    void calledAgain(Round round, String situation, String grounds) {
+    public void calledAgain(Round round, String situation, String grounds) {
         auditLog.record(of(round, CouncilAuditEvents.ROUND_CALLED_AGAIN)
                 .with("situation", situation)
                 .with("grounds", grounds));
     }
 
-    void reopened(Round round, UUID again, String grounds) {
+    public void reopened(Round round, UUID again, String grounds) {
         auditLog.record(of(round, CouncilAuditEvents.DECISION_REOPENED)
                 .with("item", again.toString())
                 .with("supersedes", round.item().id().toString())
                 .with("grounds", grounds));
     }
 
-    void withdrawn(Round round) {
+    public void withdrawn(Round round) {
         auditLog.record(of(round, CouncilAuditEvents.ROUND_WITHDRAWN)
                 .with("closedAt", text(round.end().at()))
                 .with("tally", counts(round.tally())));
     }
 
     /** Records that the submitter withdrew the matter because it contained an error. */
-    void takenBack(Round round) {
+    public void takenBack(Round round) {
         auditLog.record(of(round, CouncilAuditEvents.QUESTION_TAKEN_BACK)
                 .with("grounds", round.end().grounds())
                 .with("closedAt", text(round.end().at()))
@@ -439,13 +439,13 @@ public class CouncilAuditWriter {
     }
 
     /** Records a deadline that the chair set within the limits of the rule. */
-    void deadlineSet(Round round, Instant deadline, @Nullable String grounds) {
+    public void deadlineSet(Round round, Instant deadline, @Nullable String grounds) {
         auditLog.record(of(round, CouncilAuditEvents.DEADLINE_SET)
                 .with("grounds", grounds)
                 .changed("deadline", round.deadline().toString(), deadline.toString()));
     }
 
-    void deadlineMoved(Round round, Instant deadline) {
+    public void deadlineMoved(Round round, Instant deadline) {
         auditLog.record(of(round, CouncilAuditEvents.DEADLINE_MOVED)
                 .changed("deadline", round.deadline().toString(), deadline.toString()));
     }

@@ -6,8 +6,8 @@ import java.util.UUID;
 import org.hito.council.item.Item;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.workflow.task.AnswerDifference;
-import org.hito.workflow.task.DoneStep;
+import org.hito.workflow.task.answer.AnswerDifference;
+import org.hito.workflow.task.answer.DoneStep;
 
 /** What the council needs to know about a request that it votes on. Implemented by the module that owns requests. */
 public interface RequestOfItem {

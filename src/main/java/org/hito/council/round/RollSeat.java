@@ -141,13 +141,12 @@ public record RollSeat(
         return person.equals(holderToday());
     }
 
-    @Nullable
-    UUID holderToday() {
+    public @Nullable UUID holderToday() {
         return today == null ? holder : today.holder();
     }
 
     /** The chair's powers belong to today's chair. The ballot that breaks a tie stays with {@link #position}. */
-    boolean chairsToday() {
+    public boolean chairsToday() {
         return (today == null ? position : today.position()) == Position.CHAIR;
     }
 
@@ -156,7 +155,7 @@ public record RollSeat(
      *
      * @param excluded people who may not take over a vote in this round
      */
-    RollSeat following(boolean substitutesAllowed, Set<UUID> excluded) {
+    public RollSeat following(boolean substitutesAllowed, Set<UUID> excluded) {
         if (today == null || !mayVote() || hasCast()) {
             return this;
         }
@@ -221,7 +220,7 @@ public record RollSeat(
                 .map(it -> new ChoicePolicy.Marks(Set.copyOf(it.chosen()), position == Position.CHAIR));
     }
 
-    RollSeat with(@Nullable Ballot cast) {
+    public RollSeat with(@Nullable Ballot cast) {
         return changed(attending, recusal, cast, claims);
     }
 

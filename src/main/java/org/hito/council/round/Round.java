@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.hito.council.item.Item;
 import org.hito.council.round.Ballot.Way;
-import org.hito.council.round.CastBallot.BallotContent;
+import org.hito.council.round.ballot.CastBallot.BallotContent;
 import org.hito.council.rule.BallotsShown;
 import org.hito.council.rule.Choice;
 import org.hito.council.rule.ChoiceCount;
@@ -58,7 +58,8 @@ public final class Round {
      * @param secretVotes the anonymous votes; null before the end, and if the vote is not secret
      * @param stillOpen it is read as of a past date and is still open today
      */
-    Round(Start start, List<RollSeat> roll, End end, Ballot.@Nullable SecretVotes secretVotes, boolean stillOpen) {
+    public Round(
+            Start start, List<RollSeat> roll, End end, Ballot.@Nullable SecretVotes secretVotes, boolean stillOpen) {
         this.stillOpen = stillOpen;
         this.start = start;
         this.roll = new ArrayList<>(roll);
@@ -103,7 +104,7 @@ public final class Round {
             @Nullable Instant resumedAt,
             @Nullable UUID putOffTo) {
 
-        static final End OPEN = new End(RoundStatus.OPEN, null, null, null, null, null, null, null);
+        public static final End OPEN = new End(RoundStatus.OPEN, null, null, null, null, null, null, null);
 
         /** The message key of the status. A written vote that was moved to a session is not called adjourned. */
         public String label() {
@@ -125,7 +126,7 @@ public final class Round {
     public record Cast(RollSeat seat, boolean first, @Nullable Ballot before, boolean changed) {}
 
     /** Casts the ballot of the seat of which this person is the holder or substitute. */
-    Cast cast(UUID person, BallotContent ballotContent, Way way, Instant now) {
+    public Cast cast(UUID person, BallotContent ballotContent, Way way, Instant now) {
         votingPermission(person, now).require();
         ballotContent.mustAnswer(item().choice());
         if (ballotContent.chosen().stream().anyMatch(withdrawnOptions::contains)) {
@@ -156,7 +157,7 @@ public final class Round {
     }
 
     /** Permission to vote. Of holder and substitute, only the one who voted first may change the ballot. */
-    Permission votingPermission(UUID person, Instant now) {
+    public Permission votingPermission(UUID person, Instant now) {
         return actingPermission(person, now)
                 .unless(
                         seatFor(person)
@@ -172,7 +173,7 @@ public final class Round {
     }
 
     /** Whether the person is the holder or substitute of a seat that may vote. */
-    Permission seatPermission(UUID person) {
+    public Permission seatPermission(UUID person) {
         Optional<RollSeat> seat = seatFor(person);
         return Permission.granted()
                 .unless(
@@ -219,7 +220,7 @@ public final class Round {
      *
      * @param sitting the person now present for each seat
      */
-    void attend(Map<UUID, UUID> sitting) {
+    public void attend(Map<UUID, UUID> sitting) {
         mustBeOpen();
         if (!call().inSession()) {
             throw new StateConflict("problem.not-in-session");
@@ -230,7 +231,7 @@ public final class Round {
     }
 
     /** Stores the unsealed votes, in random order, when a secret vote ends with a quorum. */
-    void revealSecretVotes(List<BallotContent> votes) {
+    public void revealSecretVotes(List<BallotContent> votes) {
         mustBeOpen();
         Ballot.SecretVotes revealed = Ballot.SecretVotes.of(votes, List.of(), List.of());
         secretVotes = revealed;
@@ -241,7 +242,7 @@ public final class Round {
     }
 
     /** Treats secret ballots that can no longer be decrypted as not cast. */
-    void withoutSecretBallots() {
+    public void withoutSecretBallots() {
         mustBeOpen();
         roll.replaceAll(seat -> seat.withSecretVoter(null));
     }
@@ -250,7 +251,7 @@ public final class Round {
      * Closes the round with the current count: decided with a quorum, lapsed without one. A matter without a quorum in a
      * session stays pending until the body is called again.
      */
-    Tally close(EndedBy by, @Nullable String grounds, Instant now) {
+    public Tally close(EndedBy by, @Nullable String grounds, Instant now) {
         mustBeOpen();
         Tally tally = tally();
         if (tally.seats() == 0) {
@@ -269,7 +270,7 @@ public final class Round {
         return consentUntil() != null && (by == EndedBy.SESSION || by == EndedBy.DEADLINE);
     }
 
-    void adjourn(String grounds, @Nullable LocalDate until, Instant now) {
+    public void adjourn(String grounds, @Nullable LocalDate until, Instant now) {
         mustBeOpen();
         if (isOver(now)) {
             throw new StateConflict("problem.round-over");
@@ -278,7 +279,7 @@ public final class Round {
     }
 
     /** Makes an adjourned round wait for a session instead of a date. */
-    void holdForSession() {
+    public void holdForSession() {
         mustBeAdjourned();
         end = new End(end.status(), end.at(), end.by(), null, end.grounds(), null, null, end.putOffTo());
     }
@@ -313,19 +314,19 @@ public final class Round {
     }
 
     /** Records that an adjourned round was followed by a new one. */
-    void resumed(Instant now) {
+    public void resumed(Instant now) {
         mustBeAdjourned();
         end = new End(end.status(), end.at(), end.by(), null, end.grounds(), end.until(), now, end.putOffTo());
     }
 
     /** @param grounds why the matter was withdrawn, or null if the initiative ended */
-    void withdraw(@Nullable String grounds, Instant now) {
+    public void withdraw(@Nullable String grounds, Instant now) {
         mustBeOpen();
         end = new End(RoundStatus.WITHDRAWN, now, EndedBy.WITHDRAWN, null, grounds, null, null, null);
     }
 
     /** Like {@link #withdraw}, but the round may also be adjourned. The date of the adjournment stays on record. */
-    void recall(@Nullable String grounds, Instant now) {
+    public void recall(@Nullable String grounds, Instant now) {
         if (!held()) {
             mustBeOpen();
         }
@@ -341,7 +342,7 @@ public final class Round {
      * Whether the person may preside over this vote, even without a ballot of their own. A successor who was kept off the roll is an author
      * of the item or has a conflict of interest.
      */
-    boolean isImpartial(UUID person) {
+    public boolean isImpartial(UUID person) {
         return seatFor(person)
                 .map(seat -> !seat.recused())
                 .orElseGet(() -> !person.equals(item().submitter())
@@ -352,7 +353,7 @@ public final class Round {
         return RemainingVotes.missing(this) != null;
     }
 
-    boolean waitsForAllPresent() {
+    public boolean waitsForAllPresent() {
         return call().inSession() && rule().waitForAllPresent();
     }
 
@@ -361,7 +362,7 @@ public final class Round {
         return List.copyOf(withdrawnOptions);
     }
 
-    void withdrawOptions(List<Integer> options) {
+    public void withdrawOptions(List<Integer> options) {
         withdrawnOptions.addAll(options);
     }
 
@@ -370,7 +371,7 @@ public final class Round {
         return objections.stream().sorted(Comparator.comparing(Objection::at)).toList();
     }
 
-    void add(Objection objection) {
+    public void add(Objection objection) {
         objections.add(objection);
     }
 
@@ -398,7 +399,7 @@ public final class Round {
     }
 
     /** The conflicts of interest that carry over to the next round on the matter, by person. None does if nobody was left to vote. */
-    Map<UUID, RollSeat.Recusal> lastingConflicts() {
+    public Map<UUID, RollSeat.Recusal> lastingConflicts() {
         Map<UUID, RollSeat.Recusal> conflicts = new HashMap<>();
         for (RollSeat seat : roll) {
             RollSeat.Recusal recusal = seat.recusal();
@@ -410,7 +411,7 @@ public final class Round {
     }
 
     /** Whether the deadline has passed, even if the round has not been closed yet. */
-    boolean isOver(Instant now) {
+    public boolean isOver(Instant now) {
         return now.isAfter(deadline());
     }
 
@@ -437,7 +438,7 @@ public final class Round {
     }
 
     /** The seats that are present, may vote and have not voted. */
-    List<RollSeat> silent() {
+    public List<RollSeat> silent() {
         return roll.stream().filter(it -> it.votesInRoom() && !it.voted()).toList();
     }
 

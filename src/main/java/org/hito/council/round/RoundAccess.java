@@ -11,10 +11,10 @@ import org.hito.council.item.Item;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
-import org.hito.initiative.DossierRestrictions;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
+import org.hito.initiative.page.DossierRestrictions;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
@@ -198,7 +198,7 @@ public class RoundAccess implements DossierRestrictions {
     }
 
     /** @param initiative null for the matters of the whole community */
-    boolean seesMattersOf(@Nullable UUID initiative, UUID body) {
+    public boolean seesMattersOf(@Nullable UUID initiative, UUID body) {
         if (initiative == null) {
             PersonView person = people.current();
             return person.has(Role.AUDITOR) || access.bodiesOf(person.id()).contains(body);

@@ -17,27 +17,27 @@ public record RoundContext(Round round, RoundPermissions reader) {
     }
 
     /** The user chairs the body or, at a session, presides over it. */
-    Permission asChair() {
+    public Permission asChair() {
         return Permission.granted().unless(!reader.presides(round), () -> new NotAllowed("problem.not-the-chair"));
     }
 
     /** The user chairs the body today, which is what counts once the round is over. */
-    Permission asChairToday() {
+    public Permission asChairToday() {
         return reader.chairsToday(round);
     }
 
     /** The initiative, if there is one, is neither on hold nor ended. */
-    Permission whileActive() {
+    public Permission whileActive() {
         return reader.whileInitiativeActive(round, Permission.granted());
     }
 
-    Permission whileOpen() {
+    public Permission whileOpen() {
         return reader.whileInitiativeActive(
                 round, Permission.granted().unless(!round.open(), () -> new StateConflict("problem.round-closed")));
     }
 
     /** The round is open and its deadline has not passed. */
-    Permission whileRunning() {
+    public Permission whileRunning() {
         return reader.whileInitiativeActive(round, round.running(reader.now()));
     }
 

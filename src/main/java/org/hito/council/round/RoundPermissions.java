@@ -94,7 +94,7 @@ public final class RoundPermissions {
     }
 
     /** Who is in the room, while a session is voting on the round. */
-    Optional<SessionPresence> room(Round round) {
+    public Optional<SessionPresence> room(Round round) {
         return round.open() && round.call().inSession()
                 ? rooms.computeIfAbsent(round.id(), roomOfRound)
                 : Optional.empty();
@@ -108,7 +108,7 @@ public final class RoundPermissions {
     }
 
     /** Denies the permission if the round's initiative is on hold or has ended. */
-    Permission whileInitiativeActive(Round round, Permission permission) {
+    public Permission whileInitiativeActive(Round round, Permission permission) {
         UUID initiative = round.item().initiative();
         InitiativeStatus status = initiative == null || !permission.isGranted()
                 ? null

@@ -37,7 +37,7 @@ public class RoundProcess {
     }
 
     /** Starts the process for a matter's first round. */
-    void begin(UUID item, @Nullable UUID initiative) {
+    public void begin(UUID item, @Nullable UUID initiative) {
         Map<String, Object> facts = new HashMap<>();
         if (initiative != null) {
             facts.put("initiativeId", initiative.toString());
@@ -46,7 +46,7 @@ public class RoundProcess {
     }
 
     /** Suspends the timer that would call an adjourned matter again. */
-    void waitsForSession(UUID item) {
+    public void waitsForSession(UUID item) {
         processes.moveTimer(PROCESS, item.toString(), ADJOURNMENT, CommunityCalendar.NEVER);
     }
 
@@ -56,7 +56,7 @@ public class RoundProcess {
     }
 
     /** Gives the seat's voting task to those who may now cast its vote. */
-    void seatPassed(UUID item, RollSeat seat) {
+    public void seatPassed(UUID item, RollSeat seat) {
         tasks.reassignSeat(item.toString(), seat.seat(), seat.representatives());
     }
 
@@ -69,7 +69,7 @@ public class RoundProcess {
     }
 
     /** Ends the processes of these matters. For a milestone, annual plan or gate, the calling process ends instead. */
-    void withdrawn(List<UUID> items) {
+    public void withdrawn(List<UUID> items) {
         processes.end(PROCESS, items.stream().map(UUID::toString).toList());
     }
 
@@ -78,18 +78,18 @@ public class RoundProcess {
     }
 
     /** Returns false if no process is waiting for the round any more. */
-    boolean roundResumed(UUID item) {
+    public boolean roundResumed(UUID item) {
         return processes.sendMessage("council.round-resumed", PROCESS, item.toString(), Map.of());
     }
 
-    void deadlineMoved(UUID item, java.time.Instant deadline) {
+    public void deadlineMoved(UUID item, java.time.Instant deadline) {
         processes.moveTimer(PROCESS, item.toString(), DEADLINE, deadline);
         processes.moveTimer(PROCESS, item.toString(), DEADLINE_OF_CHOICE, deadline);
         tasks.due(PROCESS, item.toString(), deadline);
     }
 
     /** Ends the vote's process, and reopens the task with this form in the process that called it. False if there is none. */
-    boolean returnToTask(UUID item, String form) {
+    public boolean returnToTask(UUID item, String form) {
         return processes.returnToTask(form, PROCESS, item.toString());
     }
 }

@@ -13,7 +13,7 @@ import org.hito.council.body.BodyTable;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.ItemVisibilitySql;
-import org.hito.council.round.CastBallot.BallotContent;
+import org.hito.council.round.ballot.CastBallot.BallotContent;
 import org.hito.platform.AsOfTime;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotFound;
@@ -28,9 +28,9 @@ import org.springframework.stereotype.Component;
 
 /** Loads council voting rounds with their lists of voters and their ballots. Lock a round before changing it. */
 @Component
-class RoundTable {
+public class RoundTable {
 
-    static final Rows<Item> ITEM = Rows.of(Item.class);
+    public static final Rows<Item> ITEM = Rows.of(Item.class);
     private static final Rows<Round.Start> START = Rows.of(Round.Start.class);
     private static final Rows<Round.End> END = Rows.of(Round.End.class);
     private static final Rows<SecretVoteColumns> OPENED = Rows.of(SecretVoteColumns.class);
@@ -98,7 +98,7 @@ class RoundTable {
         this.locks = locks;
     }
 
-    Optional<Item> item(UUID id) {
+    public Optional<Item> item(UUID id) {
         return RequestCache.read(new ItemOf(id), () -> jdbc.sql("SELECT * FROM council_item WHERE id = ?")
                 .param(id)
                 .query(ITEM)
@@ -107,7 +107,7 @@ class RoundTable {
 
     private record ItemOf(UUID id) {}
 
-    Optional<Round> find(UUID id) {
+    public Optional<Round> find(UUID id) {
         return RequestCache.read(new One(id), () -> read(ROUNDS + " WHERE r.id = ?", id));
     }
 
@@ -116,27 +116,27 @@ class RoundTable {
     private record Last(UUID item) {}
 
     /** The row lock serves the matters of a body, which have no initiative. */
-    Round lock(UUID id) {
+    public Round lock(UUID id) {
         locks.lockOwner(RoundAccess.INITIATIVE, id);
         return read(ROUNDS + " WHERE r.id = ? FOR UPDATE OF r", id)
                 .orElseThrow(() -> new NotFound("problem.round-not-found"));
     }
 
     /** The vote on the item is open and secret. */
-    boolean isSecret(UUID item) {
+    public boolean isSecret(UUID item) {
         return jdbc.sql("SELECT EXISTS (SELECT 1 FROM council_round WHERE item = ? AND status = 'OPEN' AND secret)")
                 .param(item)
                 .query(Boolean.class)
                 .single();
     }
 
-    Optional<Round> last(UUID item) {
+    public Optional<Round> last(UUID item) {
         return RequestCache.read(
                 new Last(item), () -> read(ROUNDS + " WHERE r.item = ? ORDER BY r.number DESC LIMIT 1", item));
     }
 
     /** The last round on an earlier submission of the same milestone or revision. */
-    Optional<Round> lastOnMatter(Item item) {
+    public Optional<Round> lastOnMatter(Item item) {
         if (item.aboutRequest() || revisions.isRevision(item)) {
             return (item.aboutRequest() ? requests.earlierItems(item) : revisions.earlierItems(item))
                     .stream().reduce((earlier, later) -> later).flatMap(this::last);
@@ -160,19 +160,19 @@ class RoundTable {
     }
 
     /** Whether the round is a written vote that was postponed to a session. */
-    boolean isPutOffToSession(UUID round) {
+    public boolean isPutOffToSession(UUID round) {
         return jdbc.sql("SELECT put_off_to IS NOT NULL FROM council_round WHERE id = ?")
                 .param(round)
                 .query(Boolean.class)
                 .single();
     }
 
-    Optional<Round> lockLast(UUID item) {
+    public Optional<Round> lockLast(UUID item) {
         locks.lockOwner("SELECT initiative FROM council_item WHERE id = :id", item);
         return read(ROUNDS + " WHERE r.item = ? ORDER BY r.number DESC LIMIT 1 FOR UPDATE OF r", item);
     }
 
-    List<Round> of(UUID item) {
+    public List<Round> of(UUID item) {
         return rounds(jdbc.sql(ROUNDS + " WHERE r.item = ? ORDER BY r.number").param(item));
     }
 
@@ -303,12 +303,12 @@ class RoundTable {
     }
 
     /** The open rounds of a body, in the order in which they must be locked. */
-    List<Round> openIn(UUID body) {
+    public List<Round> openIn(UUID body) {
         return rounds(jdbc.sql(ROUNDS + " WHERE i.body = ? AND r.status = 'OPEN' ORDER BY r.id")
                 .param(body));
     }
 
-    List<UUID> bodiesWithOpenRounds() {
+    public List<UUID> bodiesWithOpenRounds() {
         return jdbc.sql(
                         "SELECT DISTINCT i.body FROM council_round r JOIN council_item i ON i.id = r.item WHERE r.status = 'OPEN'")
                 .query(UUID.class)
@@ -316,7 +316,7 @@ class RoundTable {
     }
 
     /** Rounds about a project that are open. */
-    List<Round> openAbout(UUID project) {
+    public List<Round> openAbout(UUID project) {
         return rounds(jdbc.sql(ROUNDS + " WHERE i.project = ? AND r.status = 'OPEN' ORDER BY r.id")
                 .param(project));
     }
@@ -334,14 +334,14 @@ class RoundTable {
     }
 
     /** Returns all matters about an initiative, postponed ones included. */
-    List<UUID> itemsOf(UUID initiative) {
+    public List<UUID> itemsOf(UUID initiative) {
         return jdbc.sql("SELECT id FROM council_item WHERE initiative = ?")
                 .param(initiative)
                 .query(UUID.class)
                 .list();
     }
 
-    boolean isAskedAbout(UUID initiative, ItemKind kind) {
+    public boolean isAskedAbout(UUID initiative, ItemKind kind) {
         return jdbc.sql("SELECT EXISTS (SELECT 1 FROM council_item WHERE initiative = ? AND kind = ?)")
                 .params(initiative, kind.name())
                 .query(Boolean.class)

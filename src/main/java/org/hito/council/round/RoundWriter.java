@@ -5,7 +5,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.item.Item;
-import org.hito.council.round.CastBallot.BallotContent;
+import org.hito.council.round.ballot.CastBallot.BallotContent;
+import org.hito.council.round.secrecy.SealedVotes;
 import org.hito.platform.Rows;
 import org.hito.platform.lock.InitiativeLocks;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +16,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Writes changes to matters, rounds and ballots, updating only what changed. */
 @Component
-class RoundWriter {
+public class RoundWriter {
 
     private final JdbcTemplate jdbc;
     private final JsonMapper json;
@@ -30,7 +31,7 @@ class RoundWriter {
     }
 
     /** @param onlyInSession whether it may be decided only in a session */
-    void add(Item item, boolean onlyInSession) {
+    public void add(Item item, boolean onlyInSession) {
         locks.rememberOwner(item.id(), item.initiative());
         jdbc.update(
                 """
@@ -107,7 +108,7 @@ class RoundWriter {
                         .toList());
     }
 
-    void put(Round round, RollSeat seat, Ballot ballot) {
+    public void put(Round round, RollSeat seat, Ballot ballot) {
         jdbc.update(
                 """
                 INSERT INTO council_ballot
@@ -133,7 +134,7 @@ class RoundWriter {
     }
 
     /** Stores a secret ballot. Only the seat and the voter are stored in clear text; changing the vote leaves no trace. */
-    void putInSecret(Round round, RollSeat seat, BallotContent ballotContent, Instant now) {
+    public void putInSecret(Round round, RollSeat seat, BallotContent ballotContent, Instant now) {
         jdbc.update(
                 """
                 INSERT INTO council_ballot (round, seat, person, conditions, cast_at) VALUES (?, ?, ?, '[]', ?)
@@ -147,14 +148,14 @@ class RoundWriter {
     }
 
     /** Decrypts the secret ballots and returns them in random order, without the unreadable ones. */
-    List<BallotContent> open(Round round) {
+    public List<BallotContent> open(Round round) {
         return sealed.open(round.id()).stream()
                 .map(it -> json.readValue(it, BallotContent.class))
                 .toList();
     }
 
     /** Withdraws the ballots of a secret vote that can no longer be decrypted. */
-    void withdrawSecretBallots(Round round, Instant now) {
+    public void withdrawSecretBallots(Round round, Instant now) {
         jdbc.update(
                 "UPDATE council_ballot SET withdrawn_at = ? WHERE round = ? AND vote IS NULL",
                 Timestamp.from(now),
@@ -190,7 +191,7 @@ class RoundWriter {
                 person);
     }
 
-    void pass(Round round, RollSeat seat) {
+    public void pass(Round round, RollSeat seat) {
         jdbc.update(
                 "UPDATE council_round_seat SET holder = ?, substitute = ?, first_holder = ?, vacated = ? WHERE round = ? AND seat = ?",
                 seat.holder(),
@@ -201,14 +202,14 @@ class RoundWriter {
                 seat.seat());
     }
 
-    void withdrawOptions(Round round) {
+    public void withdrawOptions(Round round) {
         jdbc.update(
                 "UPDATE council_round SET withdrawn_options = ? WHERE id = ?",
                 json.writeValueAsString(round.withdrawnOptions()),
                 round.id());
     }
 
-    void attend(Round round) {
+    public void attend(Round round) {
         jdbc.batchUpdate(
                 "UPDATE council_round_seat SET attending = ? WHERE round = ? AND seat = ?",
                 round.roll().stream()
@@ -244,7 +245,7 @@ class RoundWriter {
      * Stores how the round ended, with its count at that time. For a secret vote it stores nothing that would reveal who
      * voted what.
      */
-    void end(Round round) {
+    public void end(Round round) {
         Round.End end = round.end();
         jdbc.update(
                 """
@@ -268,11 +269,11 @@ class RoundWriter {
         }
     }
 
-    void consent(UUID round, @Nullable Instant until) {
+    public void consent(UUID round, @Nullable Instant until) {
         jdbc.update("UPDATE council_round SET consent_until = ? WHERE id = ?", timestamp(until), round);
     }
 
-    void moveDeadline(UUID round, Instant deadline) {
+    public void moveDeadline(UUID round, Instant deadline) {
         jdbc.update("UPDATE council_round SET deadline = ? WHERE id = ?", Timestamp.from(deadline), round);
     }
 

@@ -86,7 +86,7 @@ public record AgendaPoint(
     }
 
     /** Returns a copy at another position on the agenda. */
-    AgendaPoint at(int place, @Nullable String presenter, @Nullable Integer minutes) {
+    public AgendaPoint at(int place, @Nullable String presenter, @Nullable Integer minutes) {
         return with(number, new Slot(place, slot.heard(), slot.last(), presenter, minutes));
     }
 
@@ -112,7 +112,7 @@ public record AgendaPoint(
                 taken);
     }
 
-    boolean open() {
+    public boolean open() {
         return status == AgendaStatus.OPEN;
     }
 }

@@ -20,7 +20,7 @@ public record AttendancePeriod(
         @Nullable Boolean remoteSubstitute) {
 
     /** @param holder the holder of the seat */
-    static AttendancePeriod of(
+    public static AttendancePeriod of(
             AttendanceChoice choice, UUID person, Instant from, @Nullable Instant until, @Nullable UUID holder) {
         return new AttendancePeriod(
                 choice.mode(),

@@ -38,12 +38,12 @@ public record Officers(List<OfficerTerm> terms) {
                 .findFirst();
     }
 
-    boolean include(UUID person) {
+    public boolean include(UUID person) {
         return terms.stream().anyMatch(it -> it.until() == null && person.equals(it.person()));
     }
 
     /** Hands the office to a person, or leaves it vacant. */
-    Officers with(Office office, @Nullable UUID person, boolean acting, Instant at) {
+    public Officers with(Office office, @Nullable UUID person, boolean acting, Instant at) {
         if (Objects.equals(current(office).orElse(null), person)) {
             return this;
         }
@@ -54,7 +54,7 @@ public record Officers(List<OfficerTerm> terms) {
     }
 
     /** Gives the current term of an office to another person, as if they had held it from its start. */
-    Officers replacing(Office office, UUID person, boolean acting) {
+    public Officers replacing(Office office, UUID person, boolean acting) {
         return new Officers(terms.stream()
                 .map(it -> it.office() == office && it.until() == null
                         ? new OfficerTerm(office, person, acting, it.from(), null)

@@ -22,27 +22,27 @@ public record PointContext(SessionContext parent, AgendaPoint point) {
     }
 
     /** The point has not been taken up yet. */
-    Permission waiting() {
+    public Permission waiting() {
         return Permission.granted().unless(point.status() != AgendaStatus.WAITING, this::wrongStatus);
     }
 
     /** The session has begun and is dealing with this point. */
-    Permission open() {
+    public Permission open() {
         return parent.statusIn(SessionStatus.OPEN).unless(!point.open(), this::wrongStatus);
     }
 
     /** Voting pauses while the point's initiative is on hold, and stops when the initiative ends. */
-    Permission initiativeActive() {
+    public Permission initiativeActive() {
         InitiativeStatus status =
                 point.initiative() == null ? null : standing().initiatives().get(point.initiative());
         return status == null ? Permission.granted() : status.work();
     }
 
-    StateConflict wrongStatus() {
+    public StateConflict wrongStatus() {
         return new StateConflict("problem.point-is." + point.status());
     }
 
-    static int number(Target target) {
+    public static int number(Target target) {
         return target.number("number", "problem.point-not-found");
     }
 

@@ -10,7 +10,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.platform.NotFound;
-import org.hito.workflow.task.InAppNotifications;
+import org.hito.workflow.task.pending.InAppNotifications;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -166,7 +166,7 @@ public record Session(
         return sitting(seats);
     }
 
-    static Map<UUID, UUID> sitting(List<SessionSeat> seats) {
+    public static Map<UUID, UUID> sitting(List<SessionSeat> seats) {
         return seats.stream()
                 .filter(SessionSeat::present)
                 .collect(Collectors.toUnmodifiableMap(SessionSeat::seat, it -> Objects.requireNonNull(it.person())));

@@ -79,7 +79,7 @@ public class SessionAccess {
     }
 
     /** Locks and returns the session if the current user may see it. */
-    Session lock(UUID id) {
+    public Session lock(UUID id) {
         return requireVisible(table.lock(id));
     }
 
@@ -87,7 +87,7 @@ public class SessionAccess {
         return new SessionContext(session, standing(session));
     }
 
-    SessionContext lockContext(UUID id) {
+    public SessionContext lockContext(UUID id) {
         return context(lock(id));
     }
 
@@ -178,13 +178,13 @@ public class SessionAccess {
     }
 
     /** The secretaries of the initiatives that the body decides on, or the team that it advises. */
-    Stream<UUID> ownSecretaries(UUID id) {
+    public Stream<UUID> ownSecretaries(UUID id) {
         Body body = bodies.get(id);
         return body.advisory() ? advisedTeam(body).stream() : table.secretariesOf(id).stream();
     }
 
     /** Whether a person without a seat can be the secretary. */
-    boolean takesMinutes(PersonView person, Session session) {
+    public boolean takesMinutes(PersonView person, Session session) {
         boolean able = person.has(Role.SECRETARY)
                 || advisedTeam(bodies.get(session.body())).contains(person.id());
         boolean left = person.id().equals(session.secretary()) && hasSecretaryLeft(session.id());

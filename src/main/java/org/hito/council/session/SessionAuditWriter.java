@@ -18,7 +18,7 @@ import org.springframework.stereotype.Component;
  * separately, by {@code CouncilAuditWriter}.
  */
 @Component
-class SessionAuditWriter {
+public class SessionAuditWriter {
 
     private final AuditLog auditLog;
 
@@ -26,7 +26,7 @@ class SessionAuditWriter {
         this.auditLog = auditLog;
     }
 
-    void convened(Session session) {
+    public void convened(Session session) {
         auditLog.record(of(session, CouncilAuditEvents.SESSION_CONVENED)
                 .with("mode", session.mode().name())
                 .with("place", session.place())
@@ -40,13 +40,13 @@ class SessionAuditWriter {
                         session.agenda().stream().map(SessionAuditWriter::point).toList()));
     }
 
-    void moved(Session before, Session after, @Nullable String urgency) {
+    public void moved(Session before, Session after, @Nullable String urgency) {
         auditLog.record(of(after, CouncilAuditEvents.SESSION_MOVED)
                 .with("from", before.planned().toString())
                 .with("grounds", urgency));
     }
 
-    void opened(Session session, List<SessionSeat> seats, Instant at) {
+    public void opened(Session session, List<SessionSeat> seats, Instant at) {
         auditLog.record(of(session, CouncilAuditEvents.SESSION_OPENED)
                 .with("present", seats.stream().filter(SessionSeat::present).count())
                 .with("seats", seats.size())
@@ -55,7 +55,7 @@ class SessionAuditWriter {
                 .with("startedAt", at.toString()));
     }
 
-    void seatsChanged(Session session, List<SessionSeat> seats) {
+    public void seatsChanged(Session session, List<SessionSeat> seats) {
         auditLog.record(of(session, CouncilAuditEvents.SESSION_SEATS_CHANGED)
                 .with("roll", seats.stream().map(SessionAuditWriter::seat).toList())
                 .with("holders", holders(seats)));
@@ -65,7 +65,7 @@ class SessionAuditWriter {
         return seats.stream().map(it -> it.seat() + " " + it.holder()).sorted().toList();
     }
 
-    void attendanceCorrected(
+    public void attendanceCorrected(
             Session session, SessionSeat before, SessionSeat after, List<SessionSeat> seats, String grounds) {
         auditLog.record(of(session, CouncilAuditEvents.ATTENDANCE_CORRECTED)
                 .with("seat", after.seat().toString())
@@ -81,14 +81,14 @@ class SessionAuditWriter {
         return !stays.isEmpty() && stays.get(stays.size() - 1).remote();
     }
 
-    void relocated(Session session, SessionMode mode, String place) {
+    public void relocated(Session session, SessionMode mode, String place) {
         auditLog.record(of(session, CouncilAuditEvents.SESSION_RELOCATED)
                 .with("mode", mode.name())
                 .with("place", place));
     }
 
     /** Records that a member arrived, left or is now represented by a substitute. */
-    void attended(Session session, SessionSeat before, SessionSeat after) {
+    public void attended(Session session, SessionSeat before, SessionSeat after) {
         auditLog.record(of(session, event(after))
                 .with("seat", after.seat().toString())
                 .with("institution", after.institution())
@@ -97,7 +97,7 @@ class SessionAuditWriter {
                 .changed("mode", before.now().name(), after.now().name()));
     }
 
-    void officeChanged(Session session, Office office, Officers officers) {
+    public void officeChanged(Session session, Office office, Officers officers) {
         UUID person = officers.current(office).orElse(null);
         String event = office == Office.CHAIR
                 ? CouncilAuditEvents.SESSION_CHAIR_NAMED
@@ -129,7 +129,7 @@ class SessionAuditWriter {
         };
     }
 
-    void pointOpened(Session session, AgendaPoint point, UUID round, int present, int needed, boolean quorum) {
+    public void pointOpened(Session session, AgendaPoint point, UUID round, int present, int needed, boolean quorum) {
         auditLog.record(
                 of(session, point, quorum ? CouncilAuditEvents.POINT_OPENED : CouncilAuditEvents.POINT_WITHOUT_QUORUM)
                         .with("round", round.toString())
@@ -138,30 +138,30 @@ class SessionAuditWriter {
     }
 
     /** Records that an information-only item was opened, without a round. */
-    void takenUp(Session session, AgendaPoint point, int present) {
+    public void takenUp(Session session, AgendaPoint point, int present) {
         auditLog.record(of(session, point, CouncilAuditEvents.POINT_TAKEN_UP).with("present", present));
     }
 
-    void noted(Session session, AgendaPoint point) {
+    public void noted(Session session, AgendaPoint point) {
         auditLog.record(of(session, point, CouncilAuditEvents.POINT_HEARD));
     }
 
-    void arranged(Session session, List<AgendaPoint> agenda) {
+    public void arranged(Session session, List<AgendaPoint> agenda) {
         auditLog.record(of(session, CouncilAuditEvents.AGENDA_ARRANGED)
                 .with("agenda", agenda.stream().map(SessionAuditWriter::slot).toList()));
     }
 
-    void document(Session session, AgendaPoint point, AgendaDocument document, String event) {
+    public void document(Session session, AgendaPoint point, AgendaDocument document, String event) {
         auditLog.record(of(session, point, event)
                 .with("name", document.name())
                 .evidence(Map.of(document.id().toString(), document.sha256())));
     }
 
-    void guest(Session session, AgendaPoint point, String name, String event) {
+    public void guest(Session session, AgendaPoint point, String name, String event) {
         auditLog.record(of(session, point, event).with("name", name));
     }
 
-    void apologies(Session session, Seat seat, boolean comes, @Nullable String grounds) {
+    public void apologies(Session session, Seat seat, boolean comes, @Nullable String grounds) {
         auditLog.record(of(session, comes ? CouncilAuditEvents.APOLOGIES_TAKEN_BACK : CouncilAuditEvents.APOLOGIES_SENT)
                 .with("seat", seat.id().toString())
                 .with("institution", seat.institution())
@@ -177,34 +177,34 @@ class SessionAuditWriter {
         return values;
     }
 
-    void pointEnded(Session session, AgendaPoint point, AgendaStatus status) {
+    public void pointEnded(Session session, AgendaPoint point, AgendaStatus status) {
         auditLog.record(of(session, point, CouncilAuditEvents.POINT_ENDED).with("status", status.name()));
     }
 
-    void added(Session session, AgendaPoint point, @Nullable String urgency) {
+    public void added(Session session, AgendaPoint point, @Nullable String urgency) {
         auditLog.record(of(session, point, CouncilAuditEvents.POINT_ADDED).with("grounds", urgency));
     }
 
-    void leftOut(Session session, AgendaPoint point, @Nullable String grounds, boolean writtenVote) {
+    public void leftOut(Session session, AgendaPoint point, @Nullable String grounds, boolean writtenVote) {
         auditLog.record(of(session, point, CouncilAuditEvents.POINT_LEFT_OUT)
                 .with("grounds", grounds)
                 .with("writtenVote", writtenVote));
     }
 
-    void objected(Session session, AgendaPoint point, SessionSeat seat, String objection) {
+    public void objected(Session session, AgendaPoint point, SessionSeat seat, String objection) {
         auditLog.record(of(session, point, CouncilAuditEvents.HAND_OBJECTED)
                 .with("seat", seat.seat().toString())
                 .with("institution", seat.institution())
                 .with("grounds", objection));
     }
 
-    void formalities(Session session, Formalities formalities, String event) {
+    public void formalities(Session session, Formalities formalities, String event) {
         auditLog.record(of(session, event)
                 .with("sessionType", formalities.typeName())
                 .with("agendaApproved", formalities.agendaApproved()));
     }
 
-    void remarked(Session session, SessionRemark remark) {
+    public void remarked(Session session, SessionRemark remark) {
         UUID member = remark.member();
         AuditEntry entry = member == null
                 ? of(session, CouncilAuditEvents.SESSION_REMARKED)
@@ -212,13 +212,13 @@ class SessionAuditWriter {
         auditLog.record(entry.with("text", remark.text()));
     }
 
-    void cancelled(Session session, String grounds, Instant at) {
+    public void cancelled(Session session, String grounds, Instant at) {
         auditLog.record(of(session, CouncilAuditEvents.SESSION_CANCELLED)
                 .with("grounds", grounds)
                 .with("endedAt", at.toString()));
     }
 
-    void closed(Session session) {
+    public void closed(Session session) {
         auditLog.record(of(session, CouncilAuditEvents.SESSION_CLOSED)
                 .with(
                         "agenda",

@@ -31,18 +31,18 @@ public record SessionContext(Session session, SessionRoles standing) {
         return standing.responsible() ? Permission.granted() : organiser();
     }
 
-    Permission statusIn(SessionStatus... allowed) {
+    public Permission statusIn(SessionStatus... allowed) {
         return Permission.granted()
                 .unless(
                         !List.of(allowed).contains(session.status()),
                         () -> new StateConflict("problem.session-is." + session.status()));
     }
 
-    Permission notEnded() {
+    public Permission notEnded() {
         return statusIn(SessionStatus.CONVENED, SessionStatus.OPEN);
     }
 
-    Permission noPointOpen() {
+    public Permission noPointOpen() {
         return Permission.granted()
                 .unless(session.openPoint(), it -> new StateConflict("problem.point-open", it.place()));
     }

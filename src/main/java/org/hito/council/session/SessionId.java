@@ -6,7 +6,7 @@ import org.hito.command.Target;
 /** The id of a council session. When a command returns it, the REST API responds with that session. */
 public record SessionId(UUID id) {
 
-    static SessionId of(Target target) {
+    public static SessionId of(Target target) {
         return new SessionId(target.id("problem.not-found"));
     }
 }

@@ -3,14 +3,14 @@ package org.hito.council.session;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.workflow.task.InAppNotifications;
+import org.hito.workflow.task.pending.InAppNotifications;
 
 /** Sends and withdraws the in-app notifications about a session to its body's members. */
-final class SessionNotifications {
+public final class SessionNotifications {
 
     private SessionNotifications() {}
 
-    static void put(InAppNotifications inAppNotifications, Session session, String body, String event) {
+    public static void put(InAppNotifications inAppNotifications, Session session, String body, String event) {
         inAppNotifications.putLatest(
                 List.of(
                         InAppNotifications.key("chair", session.body()),
@@ -23,7 +23,7 @@ final class SessionNotifications {
     }
 
     /** Withdraws the notifications of a session that ends before its scheduled time. */
-    static void withdraw(InAppNotifications inAppNotifications, UUID session) {
+    public static void withdraw(InAppNotifications inAppNotifications, UUID session) {
         inAppNotifications.withdraw(path(session));
     }
 

@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.workflow.engine.Processes;
-import org.hito.workflow.task.InAppNotifications;
 import org.hito.workflow.task.TaskOperations;
+import org.hito.workflow.task.pending.InAppNotifications;
 import org.springframework.stereotype.Component;
 
 /** Advances the {@code council-session} process and its tasks after a session has changed. */
 @Component
-class SessionProcess {
+public class SessionProcess {
 
     static final String PROCESS = "council-session";
 
@@ -27,29 +27,29 @@ class SessionProcess {
         this.table = table;
     }
 
-    void convened(UUID session) {
+    public void convened(UUID session) {
         processes.start(PROCESS, session.toString(), Map.of());
     }
 
     /** Moves the task's due date to the session's new time. */
-    void moved(UUID session, Instant planned) {
+    public void moved(UUID session, Instant planned) {
         tasks.due(PROCESS, session.toString(), planned);
     }
 
-    void attended(UUID session) {
+    public void attended(UUID session) {
         tasks.completeElsewhere(session.toString(), "UserTask_RecordAttendance", facts(session));
     }
 
     /** A point was opened or left out. */
-    void pointTaken(UUID session) {
+    public void pointTaken(UUID session) {
         tasks.completeElsewhere(session.toString(), "UserTask_OpenSessionItem", facts(session));
     }
 
-    void officersChanged(UUID session) {
+    public void officersChanged(UUID session) {
         address(session, SessionOfTask.OFFICER_TASKS, table.get(session).taskAudience());
     }
 
-    void secretaryLeft(Session session) {
+    public void secretaryLeft(Session session) {
         address(
                 session.id(),
                 Set.of("UserTask_RecordAttendance"),
@@ -62,23 +62,23 @@ class SessionProcess {
                 .forEach(it -> tasks.changeAudience(it, audience));
     }
 
-    void itemSettled(UUID session) {
+    public void itemSettled(UUID session) {
         processes.sendMessage("council.item-settled", PROCESS, session.toString(), facts(session));
     }
 
-    void cancelled(UUID session) {
+    public void cancelled(UUID session) {
         processes.sendMessage("council.session-cancelled", PROCESS, session.toString(), Map.of());
     }
 
     /** Completes the closing task or, if the process waits elsewhere, sends it the closing message. */
-    void closed(UUID session) {
+    public void closed(UUID session) {
         if (!tasks.completeElsewhere(session.toString(), "UserTask_CloseSession", Map.of())) {
             processes.sendMessage("council.session-closed", PROCESS, session.toString(), Map.of());
         }
     }
 
     /** The process variables that the gateway reads. */
-    Map<String, Object> facts(UUID session) {
+    public Map<String, Object> facts(UUID session) {
         return Map.of("outcome", table.get(session).next().name());
     }
 }

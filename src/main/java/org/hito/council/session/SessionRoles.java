@@ -31,12 +31,12 @@ public record SessionRoles(
     }
 
     /** Whether the vote on the open agenda item is secret. */
-    boolean secret() {
+    public boolean secret() {
         return voting != null && voting.secret();
     }
 
     /** Refused while the open agenda item is a request that the user wrote. */
-    Permission conductOfVote(RequestOfItem requests) {
+    public Permission conductOfVote(RequestOfItem requests) {
         return voting == null ? Permission.granted() : requests.conductOfVote(voting.item(), person);
     }
 }

@@ -36,7 +36,7 @@ public record SessionSeat(
             .thenComparing(SessionSeat::ordinal);
 
     /** Creates a seat for which nobody has arrived yet. */
-    static SessionSeat expected(Seat seat, @Nullable UUID substitute) {
+    public static SessionSeat expected(Seat seat, @Nullable UUID substitute) {
         return new SessionSeat(
                 seat.id(),
                 seat.ordinal(),
@@ -79,7 +79,7 @@ public record SessionSeat(
     }
 
     /** Returns a copy with the attendance from this moment on. A person who leaves stays on record with the time of leaving. */
-    SessionSeat attending(AttendanceChoice next, Instant at) {
+    public SessionSeat attending(AttendanceChoice next, Instant at) {
         if (next == choice()) {
             return this;
         }
@@ -99,7 +99,7 @@ public record SessionSeat(
     }
 
     /** The seat with its current holder and substitute. Anybody else who was attending for it stops doing so. */
-    SessionSeat heldBy(@Nullable UUID newHolder, @Nullable UUID newSubstitute, Instant at) {
+    public SessionSeat heldBy(@Nullable UUID newHolder, @Nullable UUID newSubstitute, Instant at) {
         SessionSeat held = new SessionSeat(
                 seat, ordinal, position, institution, newHolder, newSubstitute, mode, person, arrived, gone, stays);
         boolean entitled = Objects.equals(person, mode == AttendanceMode.SUBSTITUTE ? newSubstitute : newHolder);
@@ -107,7 +107,7 @@ public record SessionSeat(
     }
 
     /** @param corrected in order of time */
-    SessionSeat withStays(List<AttendancePeriod> corrected) {
+    public SessionSeat withStays(List<AttendancePeriod> corrected) {
         if (corrected.isEmpty()) {
             return with(AttendanceMode.ABSENT, null, null, null, List.of());
         }
@@ -116,7 +116,7 @@ public record SessionSeat(
     }
 
     /** Whether the person was attending for this seat at that moment. */
-    boolean wasAttendedBy(UUID someone, Instant at) {
+    public boolean wasAttendedBy(UUID someone, Instant at) {
         return attendancePeriods().stream().anyMatch(it -> it.person().equals(someone) && it.covers(at));
     }
 

@@ -21,7 +21,7 @@ import org.springframework.stereotype.Component;
 
 /** Loads sessions with their seats, agendas and remarks. Lock a session before changing it. */
 @Component
-class SessionTable {
+public class SessionTable {
 
     private static final Rows<SessionSeat> SEAT = Rows.of(SessionSeat.class);
     private static final Rows<ShownHand> HAND = Rows.of(ShownHand.class);
@@ -38,11 +38,12 @@ class SessionTable {
         return all(List.of(id)).stream().findFirst();
     }
 
-    Session get(UUID id) {
+    public Session get(UUID id) {
         return find(id).orElseThrow(() -> new NotFound("problem.session-not-found"));
     }
 
-    @SuppressWarnings("ReturnValueIgnored") // only checks and locks the row; it is read next
+    @SuppressWarnings("ReturnValueIgnored")
+    public // only checks and locks the row; it is read next
     Session lock(UUID id) {
         jdbc.sql("SELECT id FROM council_session WHERE id = ? FOR UPDATE")
                 .param(id)
@@ -64,16 +65,16 @@ class SessionTable {
                 .list();
     }
 
-    List<Session> lockOpenOf(UUID body) {
+    public List<Session> lockOpenOf(UUID body) {
         return lockOpen("body = ?", body);
     }
 
     /** The open sessions in which the person holds or held an office. */
-    List<Session> lockOpenRunBy(UUID person) {
+    public List<Session> lockOpenRunBy(UUID person) {
         return lockOpen("strpos(officers, ?) > 0", person.toString());
     }
 
-    List<Session> lockConvenedWithSecretary(UUID person) {
+    public List<Session> lockConvenedWithSecretary(UUID person) {
         return all(jdbc.sql(
                         "SELECT id FROM council_session WHERE status = 'CONVENED' AND secretary = ? AND secretary_left IS NOT TRUE ORDER BY id FOR UPDATE")
                 .param(person)
@@ -81,7 +82,7 @@ class SessionTable {
                 .list());
     }
 
-    void markSecretaryLeft(UUID session) {
+    public void markSecretaryLeft(UUID session) {
         jdbc.sql("UPDATE council_session SET secretary_left = true WHERE id = ?")
                 .param(session)
                 .update();
@@ -97,7 +98,7 @@ class SessionTable {
 
     private record SecretaryLeft(UUID session) {}
 
-    List<UUID> bodiesInSession() {
+    public List<UUID> bodiesInSession() {
         return jdbc.sql("SELECT DISTINCT body FROM council_session WHERE status = 'OPEN'")
                 .query((row, n) -> row.getObject(1, UUID.class))
                 .list();

@@ -31,7 +31,7 @@ public record SessionTextRequest(
     public static final SessionTextRequest NONE = new SessionTextRequest(null, null, null, null, null, null, null);
 
     /** Returns the fields from wherever they were sent, and reports unknown keys at both levels. */
-    SessionTextRequest unwrap(InputCheck check) {
+    public SessionTextRequest unwrap(InputCheck check) {
         Map<String, @Nullable Object> rest = data == null ? new HashMap<>() : new HashMap<>(data);
         SessionTextRequest fields = data == null
                 ? this

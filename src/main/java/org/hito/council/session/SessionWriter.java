@@ -11,7 +11,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Writes changes to sessions, updating only what changed. */
 @Component
-class SessionWriter {
+public class SessionWriter {
 
     private final JdbcTemplate jdbc;
     private final JsonMapper json;
@@ -21,7 +21,7 @@ class SessionWriter {
         this.json = json;
     }
 
-    void add(Session session) {
+    public void add(Session session) {
         jdbc.update(
                 """
                 INSERT INTO council_session (id, body, secretary, mode, place, notice, second_call, convened_by, convened_at,
@@ -43,7 +43,7 @@ class SessionWriter {
         add(session.id(), session.agenda());
     }
 
-    void add(UUID session, List<AgendaPoint> points) {
+    public void add(UUID session, List<AgendaPoint> points) {
         jdbc.batchUpdate(
                 """
                 INSERT INTO council_session_point (session, number, item, status, last, presenter, minutes)
@@ -63,7 +63,7 @@ class SessionWriter {
     }
 
     /** Stores the order of the agenda, and each item's presenter and duration. */
-    void arrange(UUID session, List<AgendaPoint> agenda) {
+    public void arrange(UUID session, List<AgendaPoint> agenda) {
         jdbc.batchUpdate(
                 "UPDATE council_session_point SET place = ?, presenter = ?, minutes = ? WHERE session = ? AND number = ?",
                 agenda.stream()
@@ -74,7 +74,7 @@ class SessionWriter {
     }
 
     /** Opens an information-only item and stores how many seats are present. */
-    void openWithoutVote(UUID session, int number, int present) {
+    public void openWithoutVote(UUID session, int number, int present) {
         jdbc.update(
                 "UPDATE council_session_point SET status = 'OPEN', present = ? WHERE session = ? AND number = ?",
                 present,
@@ -82,16 +82,16 @@ class SessionWriter {
                 number);
     }
 
-    void officers(UUID session, Officers officers) {
+    public void officers(UUID session, Officers officers) {
         jdbc.update("UPDATE council_session SET officers = ? WHERE id = ?", officers.json(), session);
     }
 
-    void revised(UUID session) {
+    public void revised(UUID session) {
         jdbc.update("UPDATE council_session SET revision = revision + 1 WHERE id = ?", session);
     }
 
     /** @param notice the description of how it was convened, including the note on rescheduling */
-    void moved(UUID session, Instant planned, String notice) {
+    public void moved(UUID session, Instant planned, String notice) {
         jdbc.update(
                 "UPDATE council_session SET planned = ?, notice = ? WHERE id = ?",
                 Timestamp.from(planned),
@@ -99,16 +99,16 @@ class SessionWriter {
                 session);
     }
 
-    void relocated(UUID session, SessionMode mode, String place) {
+    public void relocated(UUID session, SessionMode mode, String place) {
         jdbc.update("UPDATE council_session SET mode = ?, place = ? WHERE id = ?", mode.name(), place, session);
     }
 
-    void start(UUID session, Instant at) {
+    public void start(UUID session, Instant at) {
         jdbc.update(
                 "UPDATE council_session SET status = 'OPEN', started = ? WHERE id = ?", Timestamp.from(at), session);
     }
 
-    void attend(UUID session, Iterable<SessionSeat> seats) {
+    public void attend(UUID session, Iterable<SessionSeat> seats) {
         for (SessionSeat seat : seats) {
             jdbc.update(
                     """
@@ -134,7 +134,7 @@ class SessionWriter {
         }
     }
 
-    void point(UUID session, int number, AgendaStatus status) {
+    public void point(UUID session, int number, AgendaStatus status) {
         jdbc.update(
                 "UPDATE council_session_point SET status = ? WHERE session = ? AND number = ?",
                 status.name(),
@@ -143,12 +143,12 @@ class SessionWriter {
     }
 
     /** Sets the status of the open agenda item whose round ended; other items are unchanged. */
-    void ended(UUID item, AgendaStatus status) {
+    public void ended(UUID item, AgendaStatus status) {
         jdbc.update(
                 "UPDATE council_session_point SET status = ? WHERE item = ? AND status = 'OPEN'", status.name(), item);
     }
 
-    void leftOut(UUID session, int number, @Nullable String grounds) {
+    public void leftOut(UUID session, int number, @Nullable String grounds) {
         jdbc.update(
                 "UPDATE council_session_point SET status = 'LEFT_OUT', grounds = ? WHERE session = ? AND number = ?",
                 grounds,
@@ -156,7 +156,7 @@ class SessionWriter {
                 number);
     }
 
-    void voted(UUID session, int number, UUID round, int present, int needed) {
+    public void voted(UUID session, int number, UUID round, int present, int needed) {
         jdbc.update(
                 "UPDATE council_session_point SET round = ?, present = ?, needed = ? WHERE session = ? AND number = ?",
                 round,
@@ -167,7 +167,7 @@ class SessionWriter {
     }
 
     /** Recording a hand again clears any objection to the earlier one. */
-    void hand(UUID session, int number, ShownHand hand) {
+    public void hand(UUID session, int number, ShownHand hand) {
         jdbc.update(
                 """
                 INSERT INTO council_session_hand (session, number, seat, vote, option, recorded_by, at) VALUES (?, ?, ?, ?, ?, ?, ?)
@@ -183,7 +183,7 @@ class SessionWriter {
                 Timestamp.from(hand.at()));
     }
 
-    void objected(UUID session, int number, UUID seat, String objection, Instant at) {
+    public void objected(UUID session, int number, UUID seat, String objection, Instant at) {
         jdbc.update(
                 "UPDATE council_session_hand SET objection = ?, objected_at = ? WHERE session = ? AND number = ? AND seat = ?",
                 objection,
@@ -193,7 +193,7 @@ class SessionWriter {
                 seat);
     }
 
-    void formalities(UUID session, Formalities formalities) {
+    public void formalities(UUID session, Formalities formalities) {
         jdbc.update(
                 "UPDATE council_session SET type = ?, agenda_approved = ? WHERE id = ?",
                 formalities.typeName(),
@@ -201,7 +201,7 @@ class SessionWriter {
                 session);
     }
 
-    void remark(UUID session, SessionRemark remark) {
+    public void remark(UUID session, SessionRemark remark) {
         jdbc.update(
                 "INSERT INTO council_session_remark (id, session, person, at, text, member, correction)"
                         + " VALUES (?, ?, ?, ?, ?, ?, ?)",
@@ -214,7 +214,7 @@ class SessionWriter {
                 remark.correction() == null ? null : remark.correction().name());
     }
 
-    void end(UUID session, SessionStatus status, UUID by, @Nullable String grounds, Instant at) {
+    public void end(UUID session, SessionStatus status, UUID by, @Nullable String grounds, Instant at) {
         jdbc.update(
                 "UPDATE council_session SET status = ?, ended = ?, ended_by = ?, grounds = ? WHERE id = ?",
                 status.name(),

@@ -1,7 +1,7 @@
 /**
- * Sessions of a body: convening with an agenda, attendance in person, online or by substitutes, voting and closing. A
- * session stores its attendance and shows of hands; votes, recusals and conditions belong to their round and are never
- * copied. This package owns the process model {@code council-session}.
+ * A session of a body: its aggregate, storage and access rule. A session stores its attendance and shows of hands;
+ * votes, recusals and conditions belong to their round and are never copied. The subpackages hold the commands, by
+ * subject. This package owns the process model {@code council-session}.
  */
 @NamedInterface("session")
 @ApiTag(ApiSubject.SESSIONS)

@@ -3,7 +3,7 @@ package org.hito.creation.check;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.rule.RuleMessage;
-import org.hito.initiative.MissingBodiesAndPosts;
+import org.hito.initiative.lookup.MissingBodiesAndPosts;
 import org.springframework.stereotype.Component;
 
 /**

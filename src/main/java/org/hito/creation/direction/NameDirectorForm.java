@@ -1,7 +1,7 @@
 package org.hito.creation.direction;
 
 import java.time.LocalDate;
-import org.hito.initiative.DirectorChangeKind;
+import org.hito.initiative.team.DirectorChangeKind;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,9 +6,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.hito.identity.People;
 import org.hito.identity.Role;
-import org.hito.initiative.TeamGaps;
-import org.hito.workflow.task.PendingAction;
-import org.hito.workflow.task.PendingActions;
+import org.hito.initiative.team.TeamGaps;
+import org.hito.workflow.task.pending.PendingAction;
+import org.hito.workflow.task.pending.PendingActions;
 import org.springframework.stereotype.Component;
 
 /** Alerts administrators on their start page to initiative teams that they must fix, such as a team without a director. */

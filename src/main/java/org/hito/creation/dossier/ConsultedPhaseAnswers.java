@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import org.hito.council.advisory.ConsultedAnswers;
 import org.hito.council.advisory.OpinionRequest;
 import org.hito.initiative.Phase;
-import org.hito.workflow.task.FormEntry;
+import org.hito.workflow.task.answer.FormEntry;
 import org.springframework.stereotype.Component;
 
 /** Of a phase, the advisers read the action plan and the chamber's own steps. */

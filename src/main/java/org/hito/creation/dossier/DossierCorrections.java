@@ -14,7 +14,7 @@ import org.hito.initiative.Phase;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.ProblemException;
-import org.hito.workflow.task.TaskForms;
+import org.hito.workflow.task.form.TaskForms;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;

@@ -7,7 +7,7 @@ import org.hito.audit.History;
 import org.hito.audit.SharedAuditEvents;
 import org.hito.document.FileIntegrityCheck;
 import org.hito.platform.Sha256;
-import org.hito.workflow.task.FormEntry;
+import org.hito.workflow.task.answer.FormEntry;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;

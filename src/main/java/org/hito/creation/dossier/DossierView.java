@@ -8,7 +8,7 @@ import org.hito.creation.check.PhaseCheck;
 import org.hito.creation.map.ClusterMap;
 import org.hito.form.FormValue;
 import org.hito.initiative.Phase;
-import org.hito.workflow.task.AnswerDifference;
+import org.hito.workflow.task.answer.AnswerDifference;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 

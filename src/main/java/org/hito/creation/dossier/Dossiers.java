@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.initiative.Phase;
-import org.hito.workflow.task.FormEntries;
-import org.hito.workflow.task.FormEntry;
+import org.hito.workflow.task.answer.FormEntries;
+import org.hito.workflow.task.answer.FormEntry;
 import org.springframework.stereotype.Component;
 
 /**

@@ -10,8 +10,8 @@ import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.correction.Correctable;
-import org.hito.workflow.task.FormInput;
-import org.hito.workflow.task.TaskForms;
+import org.hito.workflow.task.command.FormInput;
+import org.hito.workflow.task.form.TaskForms;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -28,7 +28,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
 import org.hito.organisation.register.FormerNames;
 import org.hito.platform.NameNormaliser;
-import org.hito.workflow.task.AnswerDifferences;
+import org.hito.workflow.task.answer.AnswerDifferences;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;

@@ -10,7 +10,7 @@ import org.hito.creation.phase.Registrations;
 import org.hito.creation.revision.RevisedStep;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
-import org.hito.workflow.task.FormEntries;
+import org.hito.workflow.task.answer.FormEntries;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;

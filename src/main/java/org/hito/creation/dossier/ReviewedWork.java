@@ -8,10 +8,10 @@ import org.hito.council.advisory.Consultations;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
-import org.hito.workflow.task.FormEntry;
-import org.hito.workflow.task.Reviews;
-import org.hito.workflow.task.StepRuns;
 import org.hito.workflow.task.TaskRow;
+import org.hito.workflow.task.answer.FormEntry;
+import org.hito.workflow.task.answer.Reviews;
+import org.hito.workflow.task.step.StepRuns;
 import org.springframework.stereotype.Component;
 
 /** Tells whether a council, an adviser or a reviewer has had a step before them. Only then does its correction need a reason. */

@@ -5,8 +5,8 @@ import java.util.UUID;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
 import org.hito.platform.CurrentUser;
-import org.hito.workflow.task.TaskCorrections;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.page.TaskCorrections;
 import org.springframework.stereotype.Component;
 
 /** Leads from a completed step of a phase to its correction, while the user may correct it. */

@@ -7,7 +7,7 @@ import org.hito.creation.check.CheckedGaps;
 import org.hito.creation.check.PhaseChecks;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.initiative.Phase;
-import org.hito.workflow.task.FormEntry;
+import org.hito.workflow.task.answer.FormEntry;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;

@@ -4,10 +4,10 @@ import java.util.UUID;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.initiative.Phase;
 import org.hito.workflow.engine.ShippedModels;
-import org.hito.workflow.task.StepRuns;
 import org.hito.workflow.task.TaskCompleted;
 import org.hito.workflow.task.TaskOpened;
 import org.hito.workflow.task.TaskRow;
+import org.hito.workflow.task.step.StepRuns;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 

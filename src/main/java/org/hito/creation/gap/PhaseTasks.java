@@ -6,8 +6,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.initiative.Phase;
-import org.hito.workflow.task.StepRuns;
 import org.hito.workflow.task.TaskRow;
+import org.hito.workflow.task.step.StepRuns;
 
 /** The tasks of a phase's own process, in any state, oldest first */
 record PhaseTasks(List<TaskRow> all) {

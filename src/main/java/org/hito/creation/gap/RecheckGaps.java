@@ -12,9 +12,9 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
 import org.hito.platform.CurrentUser;
 import org.hito.workflow.migration.StepMoves;
-import org.hito.workflow.task.FormEntries;
-import org.hito.workflow.task.StepRuns;
 import org.hito.workflow.task.TaskRow;
+import org.hito.workflow.task.answer.FormEntries;
+import org.hito.workflow.task.step.StepRuns;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 

@@ -18,7 +18,7 @@ import org.hito.platform.CurrentUser;
 import org.hito.platform.NameNormaliser;
 import org.hito.platform.TaxId;
 import org.hito.workflow.engine.DeployedForms;
-import org.hito.workflow.task.FormEntries;
+import org.hito.workflow.task.answer.FormEntries;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.hito.form.FieldError;
 import org.hito.platform.CommunityCalendar;
-import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.form.Answers;
 import org.springframework.stereotype.Component;
 
 /** Validates and converts the decision dates of the milestones that an initiative passed before it was imported into Hito. */

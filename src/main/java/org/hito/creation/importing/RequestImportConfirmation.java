@@ -15,7 +15,7 @@ import org.hito.council.item.ItemKind;
 import org.hito.council.item.MessageLineTemplates;
 import org.hito.council.item.Question;
 import org.hito.council.item.TitleTemplates;
-import org.hito.council.round.PutToVote;
+import org.hito.council.round.matter.PutToVote;
 import org.hito.creation.registration.InitiativeDefaults;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;

@@ -2,7 +2,7 @@ package org.hito.creation.importing;
 
 import java.util.List;
 import org.hito.initiative.Initiative;
-import org.hito.initiative.OverviewFollowUps;
+import org.hito.initiative.page.OverviewFollowUps;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.annulment.batch.ImportApproval;
 import org.hito.annulment.batch.ImportBatch;
-import org.hito.council.session.WithdrawUndecidedMatters;
+import org.hito.council.session.recall.WithdrawUndecidedMatters;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.StateConflict;

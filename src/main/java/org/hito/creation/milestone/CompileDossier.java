@@ -11,7 +11,7 @@ import org.hito.audit.SharedAuditEvents;
 import org.hito.council.item.ItemDocument;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
-import org.hito.council.round.OpenItem;
+import org.hito.council.round.matter.OpenItem;
 import org.hito.creation.dossier.DossierContent;
 import org.hito.creation.dossier.FrozenDossier;
 import org.hito.creation.dossier.FrozenDossiers;

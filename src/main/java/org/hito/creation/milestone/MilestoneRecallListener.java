@@ -5,7 +5,7 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
-import org.hito.council.round.Recallable;
+import org.hito.council.round.matter.Recallable;
 import org.hito.creation.CreationAuditEvents;
 import org.hito.creation.dossier.FrozenDossier;
 import org.hito.creation.dossier.FrozenDossiers;

@@ -10,7 +10,7 @@ import org.hito.form.FormOption;
 import org.hito.initiative.Phase;
 import org.hito.platform.RequestCache;
 import org.hito.workflow.engine.Models;
-import org.hito.workflow.task.RepeatableSteps;
+import org.hito.workflow.task.step.RepeatableSteps;
 import org.springframework.stereotype.Component;
 
 /** Lists the steps of a submitted phase for the ballots on its milestone. */

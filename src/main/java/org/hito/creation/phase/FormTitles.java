@@ -2,8 +2,8 @@ package org.hito.creation.phase;
 
 import org.hito.form.FormSchema;
 import org.hito.workflow.engine.DeployedForms;
-import org.hito.workflow.task.FormEntry;
 import org.hito.workflow.task.FormTextSource;
+import org.hito.workflow.task.answer.FormEntry;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 

@@ -15,9 +15,9 @@ import org.hito.command.None;
 import org.hito.command.ReasonAndDateRequest;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.InitiativeHeld;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
+import org.hito.initiative.event.InitiativeHeld;
 import org.hito.platform.Permission;
 
 /** The director puts an initiative on hold, until a given day or until it is resumed by hand. */

@@ -11,9 +11,9 @@ import org.hito.audit.AuditStream;
 import org.hito.creation.CreationAuditEvents;
 import org.hito.initiative.Exclusion;
 import org.hito.initiative.Initiative;
-import org.hito.initiative.InitiativeAnnulled;
-import org.hito.initiative.InitiativeDependents;
 import org.hito.initiative.Initiatives;
+import org.hito.initiative.closure.InitiativeDependents;
+import org.hito.initiative.event.InitiativeAnnulled;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.hito.form.FieldError;
-import org.hito.initiative.MilestonePlan;
 import org.hito.initiative.Phase;
+import org.hito.initiative.schedule.MilestonePlan;
 import org.hito.platform.CommunityCalendar;
 import org.springframework.stereotype.Component;
 

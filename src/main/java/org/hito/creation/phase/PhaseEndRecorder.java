@@ -7,10 +7,10 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.audit.SharedAuditEvents;
 import org.hito.creation.CreationAuditEvents;
-import org.hito.initiative.InitiativeClosed;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
-import org.hito.workflow.task.InAppNotifications;
+import org.hito.initiative.event.InitiativeClosed;
+import org.hito.workflow.task.pending.InAppNotifications;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 

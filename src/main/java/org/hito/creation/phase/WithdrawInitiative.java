@@ -15,10 +15,10 @@ import org.hito.command.None;
 import org.hito.command.ReasonAndDateRequest;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.InitiativeWithdrawn;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
 import org.hito.initiative.TeamRole;
+import org.hito.initiative.event.InitiativeWithdrawn;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 

@@ -4,9 +4,9 @@ import java.util.List;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.initiative.Initiatives;
 import org.hito.organisation.register.OrganisationProfileSource.Section;
-import org.hito.workflow.task.FormEntries;
-import org.hito.workflow.task.TaskAside;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.answer.FormEntries;
+import org.hito.workflow.task.page.TaskAside;
 import org.springframework.stereotype.Component;
 
 /** Tells whoever opens a repeated step which answer has sent the phase back. */

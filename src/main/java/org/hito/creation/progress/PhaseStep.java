@@ -3,8 +3,8 @@ package org.hito.creation.progress;
 import java.util.List;
 import java.util.UUID;
 import org.hito.workflow.step.StepDraftTable;
-import org.hito.workflow.task.PlannedTask;
 import org.hito.workflow.task.TaskRow;
+import org.hito.workflow.task.step.PlannedTask;
 import org.jspecify.annotations.Nullable;
 
 /**

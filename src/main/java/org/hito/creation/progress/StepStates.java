@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.initiative.Milestone;
 import org.hito.workflow.step.ModelStep;
-import org.hito.workflow.task.PlannedTask;
 import org.hito.workflow.task.TaskRow;
+import org.hito.workflow.task.step.PlannedTask;
 
 /** The rule that derives the steps of a phase from its model, its tasks and its waivers. */
 final class StepStates {

@@ -24,9 +24,9 @@ import org.hito.workflow.draft.DraftLocks;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.step.StepDraftTable;
 import org.hito.workflow.task.MyTasks;
-import org.hito.workflow.task.PlannedTask;
-import org.hito.workflow.task.PlannedTasks;
 import org.hito.workflow.task.TaskRow;
+import org.hito.workflow.task.step.PlannedTask;
+import org.hito.workflow.task.step.PlannedTasks;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 

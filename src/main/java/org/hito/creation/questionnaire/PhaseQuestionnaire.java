@@ -22,7 +22,7 @@ import org.hito.platform.CommunityProfile;
 import org.hito.platform.print.Block;
 import org.hito.platform.print.PrintDocument;
 import org.hito.platform.web.DateFormatter;
-import org.hito.workflow.task.FormEntry;
+import org.hito.workflow.task.answer.FormEntry;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;

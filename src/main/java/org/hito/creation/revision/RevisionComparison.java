@@ -18,7 +18,7 @@ import org.hito.creation.phase.FormTitles;
 import org.hito.form.FormValue;
 import org.hito.form.FormValues;
 import org.hito.platform.print.Drawing;
-import org.hito.workflow.task.TaskBrowserForm;
+import org.hito.workflow.task.form.TaskBrowserForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;

@@ -7,7 +7,7 @@ import org.hito.audit.AuditLog;
 import org.hito.creation.CreationAuditEvents;
 import org.hito.initiative.Initiative;
 import org.hito.workflow.step.StepDraftTable;
-import org.hito.workflow.task.InAppNotifications;
+import org.hito.workflow.task.pending.InAppNotifications;
 import org.hito.workflow.teamwork.DirectorTodos;
 import org.springframework.stereotype.Component;
 

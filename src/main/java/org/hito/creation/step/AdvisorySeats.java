@@ -9,8 +9,8 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import org.hito.form.FieldError;
 import org.hito.form.SeatPlaceholders;
-import org.hito.initiative.FirmsOfCluster;
-import org.hito.initiative.KnownFirms;
+import org.hito.initiative.lookup.FirmsOfCluster;
+import org.hito.initiative.lookup.KnownFirms;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 

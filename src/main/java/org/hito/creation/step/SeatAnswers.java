@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.form.SeatPlaceholders;
-import org.hito.initiative.FirmsOfCluster;
+import org.hito.initiative.lookup.FirmsOfCluster;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;

@@ -4,7 +4,7 @@ import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
 import org.hito.command.None;
-import org.hito.identity.CalendarFeedTokens;
+import org.hito.identity.token.CalendarFeedTokens;
 import org.hito.platform.Permission;
 import org.springframework.http.HttpStatus;
 

@@ -9,7 +9,7 @@ import org.hito.council.body.Seat;
 import org.hito.council.round.Round;
 import org.hito.finance.contribution.Contribution;
 import org.hito.initiative.Initiative;
-import org.hito.initiative.InitiativeYears.OwnedAction;
+import org.hito.initiative.lookup.InitiativeYears.OwnedAction;
 import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.project.register.Project;
 

@@ -3,7 +3,7 @@ package org.hito.dashboard.departure;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.council.body.Seat;
-import org.hito.initiative.KnownFirms;
+import org.hito.initiative.lookup.KnownFirms;
 import org.hito.organisation.register.ClusterParticipant;
 import org.jspecify.annotations.Nullable;
 

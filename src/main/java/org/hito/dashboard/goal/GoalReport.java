@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.hito.dashboard.status.DatedFacts;
 import org.hito.dashboard.status.RecordStatus;
 import org.hito.dashboard.status.RecordStatuses;
-import org.hito.initiative.InitiativeList;
+import org.hito.initiative.list.InitiativeList;
 import org.hito.operation.goal.Goal;
 import org.hito.operation.goal.GoalLinks;
 import org.hito.operation.goal.Goals;

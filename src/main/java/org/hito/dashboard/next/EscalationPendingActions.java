@@ -6,13 +6,13 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.council.body.Bodies;
 import org.hito.council.item.ItemTitles;
-import org.hito.council.session.NoticePeriod;
+import org.hito.council.session.agenda.NoticePeriod;
 import org.hito.dashboard.next.Escalations.Escalation;
 import org.hito.dashboard.next.Escalations.EscalationLevel;
 import org.hito.dashboard.next.OpenItemFinder.OpenItem;
 import org.hito.platform.CommunityCalendar;
-import org.hito.workflow.task.PendingAction;
-import org.hito.workflow.task.PendingActions;
+import org.hito.workflow.task.pending.PendingAction;
+import org.hito.workflow.task.pending.PendingActions;
 import org.springframework.stereotype.Component;
 
 /**

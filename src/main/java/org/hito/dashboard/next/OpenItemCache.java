@@ -3,7 +3,7 @@ package org.hito.dashboard.next;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
-import org.hito.council.round.RoundAdjourned;
+import org.hito.council.round.lifecycle.RoundAdjourned;
 import org.hito.dashboard.next.OpenItemFinder.OpenItem;
 import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.hito.dashboard.Achievements;
 import org.hito.dashboard.report.ReportAchievements.Item;
 import org.hito.dashboard.report.ReportAchievements.Numbers;
-import org.hito.initiative.InitiativeList;
+import org.hito.initiative.list.InitiativeList;
 import org.hito.operation.commentary.ReportComment;
 import org.hito.operation.commentary.ReportComments;
 import org.hito.platform.PageLimit;

@@ -6,7 +6,7 @@ import org.hito.council.decision.Decision;
 import org.hito.dashboard.report.PendingDecisions.PendingDecision;
 import org.hito.dashboard.timeline.Timeline;
 import org.hito.operation.year.RunningYear;
-import org.hito.operation.year.YearBudget;
+import org.hito.operation.year.budget.YearBudget;
 import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.project.register.ProjectSummary;
 import org.hito.results.reading.RatedIndicator;

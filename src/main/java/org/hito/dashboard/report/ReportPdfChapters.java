@@ -14,7 +14,7 @@ import org.hito.dashboard.report.ReportPdfPart.Block;
 import org.hito.dashboard.report.ReportPdfPart.Chart;
 import org.hito.dashboard.report.ReportPdfPart.Quote;
 import org.hito.dashboard.timeline.Timeline;
-import org.hito.initiative.InitiativeList;
+import org.hito.initiative.list.InitiativeList;
 import org.hito.operation.commentary.ReportComment;
 import org.hito.operation.year.RunningYear;
 import org.hito.platform.CommunityProfile;

@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.hito.operation.year.ReadYear;
 import org.hito.operation.year.RunningYear;
-import org.hito.operation.year.YearBudget;
-import org.hito.operation.year.YearBudgets;
-import org.hito.operation.year.YearView;
+import org.hito.operation.year.budget.YearBudget;
+import org.hito.operation.year.document.YearView;
+import org.hito.operation.year.query.ReadYear;
+import org.hito.operation.year.query.YearBudgets;
 import org.springframework.stereotype.Component;
 
 /** The tables of the report's PDF that give a board the year's goal and evaluation, and the cost of each action. */

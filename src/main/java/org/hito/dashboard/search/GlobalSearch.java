@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.round.Round;
 import org.hito.initiative.Initiative;
-import org.hito.initiative.InitiativeList;
+import org.hito.initiative.list.InitiativeList;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NameNormaliser;
 import org.hito.platform.SearchPatterns;

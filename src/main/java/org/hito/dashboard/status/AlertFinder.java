@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.hito.council.round.StalledVotes.StalledVote;
+import org.hito.council.round.matter.StalledVotes.StalledVote;
 import org.hito.dashboard.status.StatusFacts.Vote;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.totals.CurrencyTotals;

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.finance.totals.FundingSummary;
-import org.hito.initiative.DateMoves;
+import org.hito.initiative.schedule.DateMoves;
 import org.hito.operation.year.RunningYear;
 import org.hito.results.reading.RatedIndicator;
 

@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.hito.initiative.DateMove;
+import org.hito.initiative.schedule.DateMove;
 import org.hito.operation.plan.YearAction;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSourceResolvable;

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
 import org.hito.council.item.ItemTitles;
-import org.hito.council.round.StalledVotes.StalledVote;
+import org.hito.council.round.matter.StalledVotes.StalledVote;
 import org.hito.initiative.Phase;
 import org.hito.platform.web.Amounts;
 import org.hito.platform.web.DateFormatter;

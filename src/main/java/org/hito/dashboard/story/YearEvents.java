@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.hito.finance.totals.FundingPeriods;
 import org.hito.finance.totals.PeriodCash;
 import org.hito.history.InitiativeHistory.DescribedEntry;
-import org.hito.initiative.InitiativeYears;
+import org.hito.initiative.lookup.InitiativeYears;
 import org.hito.operation.OperationAuditEvents;
 import org.hito.platform.CommunityCalendar;
 import org.springframework.stereotype.Component;

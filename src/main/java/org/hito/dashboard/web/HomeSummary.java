@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import org.hito.dashboard.Achievements;
 import org.hito.dashboard.status.Level;
 import org.hito.dashboard.web.InitiativeRows.Line;
-import org.hito.initiative.InitiativeList;
 import org.hito.initiative.Phase;
+import org.hito.initiative.list.InitiativeList;
 import org.jspecify.annotations.Nullable;
 
 /**

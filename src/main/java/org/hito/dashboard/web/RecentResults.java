@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.dashboard.Achievements;
-import org.hito.initiative.InitiativeList.Row;
+import org.hito.initiative.list.InitiativeList.Row;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.web.Amounts;
 import org.hito.results.reading.RateIndicators;

@@ -19,7 +19,7 @@ import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.ProblemException;
 import org.hito.platform.Savepoints;
 import org.hito.spreadsheet.mapping.Message;
-import org.hito.workflow.task.FormCommands;
+import org.hito.workflow.task.command.FormCommands;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.form.RowIds;
-import org.hito.workflow.task.FormEntries;
+import org.hito.workflow.task.answer.FormEntries;
 
 /**
  * Says which cash rows of phase III were carried from which pledges of phase I, however they were reworded since.

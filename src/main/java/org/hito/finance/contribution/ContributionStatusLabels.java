@@ -2,7 +2,7 @@ package org.hito.finance.contribution;
 
 import java.math.BigDecimal;
 import java.util.UUID;
-import org.hito.initiative.ClosureOutcomes;
+import org.hito.initiative.closure.ClosureOutcomes;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;

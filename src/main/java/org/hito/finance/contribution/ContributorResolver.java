@@ -7,7 +7,7 @@ import org.hito.form.FieldError;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.TaxId;
-import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.form.Answers;
 import org.springframework.stereotype.Component;
 
 /**

@@ -12,8 +12,8 @@ import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
 import org.hito.platform.lock.InitiativeLocks;
 import org.hito.workflow.correction.Correctable;
-import org.hito.workflow.task.FormInput;
-import org.hito.workflow.task.TaskForms;
+import org.hito.workflow.task.command.FormInput;
+import org.hito.workflow.task.form.TaskForms;
 import org.springframework.stereotype.Component;
 
 /**

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.initiative.FirmsOfCluster;
+import org.hito.initiative.lookup.FirmsOfCluster;
 import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;

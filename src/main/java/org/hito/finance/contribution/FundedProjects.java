@@ -10,7 +10,7 @@ import org.hito.audit.record.SearchScope;
 import org.hito.finance.ledger.Movement;
 import org.hito.form.FieldError;
 import org.hito.platform.Permission;
-import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.form.Answers;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 

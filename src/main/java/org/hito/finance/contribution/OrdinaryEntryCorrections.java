@@ -14,8 +14,8 @@ import org.hito.finance.ledger.Spending;
 import org.hito.finance.period.ClosedYearGuard;
 import org.hito.form.FieldError;
 import org.hito.platform.StateConflict;
-import org.hito.workflow.task.Answers;
-import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.command.FormInput;
+import org.hito.workflow.task.form.Answers;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -19,7 +19,7 @@ import org.hito.organisation.register.CommitmentKind;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.ParticipantCommitments;
 import org.hito.organisation.register.ParticipantCommitments.StoredCommitment;
-import org.hito.workflow.task.FormEntries;
+import org.hito.workflow.task.answer.FormEntries;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

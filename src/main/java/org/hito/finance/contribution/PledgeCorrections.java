@@ -25,8 +25,8 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.correction.Correctable;
-import org.hito.workflow.task.FormInput;
-import org.hito.workflow.task.TaskForms;
+import org.hito.workflow.task.command.FormInput;
+import org.hito.workflow.task.form.TaskForms;
 import org.springframework.stereotype.Component;
 
 /** Corrects and annuls pledges. A corrected pledge keeps its id, because its movements refer to it. */

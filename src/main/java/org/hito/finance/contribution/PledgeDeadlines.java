@@ -1,6 +1,6 @@
 package org.hito.finance.contribution;
 
-import org.hito.initiative.InitiativeProjects;
+import org.hito.initiative.lookup.InitiativeProjects;
 import org.hito.workflow.deadline.DeadlineSource;
 import org.springframework.stereotype.Component;
 

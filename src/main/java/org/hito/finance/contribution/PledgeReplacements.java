@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.finance.contribution.Contributions.Unmatched;
 import org.hito.finance.contribution.PledgeMatcher.Match;
-import org.hito.workflow.task.FormEntries;
+import org.hito.workflow.task.answer.FormEntries;
 import org.springframework.stereotype.Component;
 
 /**

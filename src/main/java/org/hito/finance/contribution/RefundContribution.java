@@ -2,11 +2,11 @@ package org.hito.finance.contribution;
 
 import org.hito.command.CommandRoute;
 import org.hito.platform.Permission;
-import org.hito.workflow.task.CommandForm;
-import org.hito.workflow.task.FormCommand;
-import org.hito.workflow.task.FormInput;
-import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.TaskForms;
+import org.hito.workflow.task.command.CommandForm;
+import org.hito.workflow.task.command.FormCommand;
+import org.hito.workflow.task.command.FormInput;
+import org.hito.workflow.task.form.FormPrefill;
+import org.hito.workflow.task.form.TaskForms;
 import org.springframework.core.annotation.Order;
 
 /** Returns unspent cash of a contribution to its funder. */

@@ -11,7 +11,7 @@ import org.hito.finance.ledger.LedgerEntries;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.period.ClosedYearGuard;
 import org.hito.platform.StateConflict;
-import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.command.FormInput;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

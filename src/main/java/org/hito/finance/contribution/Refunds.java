@@ -15,10 +15,10 @@ import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
-import org.hito.workflow.task.Answers;
-import org.hito.workflow.task.FormInput;
-import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.TaskForms;
+import org.hito.workflow.task.command.FormInput;
+import org.hito.workflow.task.form.Answers;
+import org.hito.workflow.task.form.FormPrefill;
+import org.hito.workflow.task.form.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -22,8 +22,8 @@ import org.hito.platform.NameNormaliser;
 import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.RequestCache;
 import org.hito.platform.StateConflict;
-import org.hito.workflow.task.Answers;
-import org.hito.workflow.task.TaskForms;
+import org.hito.workflow.task.form.Answers;
+import org.hito.workflow.task.form.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -7,11 +7,11 @@ import org.hito.command.CommandRoute;
 import org.hito.form.FormOption;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
-import org.hito.workflow.task.CommandForm;
-import org.hito.workflow.task.FormCommand;
-import org.hito.workflow.task.FormInput;
-import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.TaskForms;
+import org.hito.workflow.task.command.CommandForm;
+import org.hito.workflow.task.command.FormCommand;
+import org.hito.workflow.task.command.FormInput;
+import org.hito.workflow.task.form.FormPrefill;
+import org.hito.workflow.task.form.TaskForms;
 import org.springframework.core.annotation.Order;
 
 /** Moves unspent cash to another contribution of the same funder, initiative and currency. */

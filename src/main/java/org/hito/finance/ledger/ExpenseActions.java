@@ -13,7 +13,7 @@ import org.hito.platform.NameNormaliser;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.hito.platform.StateConflict;
-import org.hito.workflow.task.TaskForms;
+import org.hito.workflow.task.form.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

@@ -7,7 +7,7 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
-import org.hito.workflow.task.InAppNotifications;
+import org.hito.workflow.task.pending.InAppNotifications;
 import org.springframework.stereotype.Component;
 
 /** Notifies the director when another user annuls or corrects a financial record. */

@@ -15,7 +15,7 @@ import org.hito.finance.FinanceAuditEvents;
 import org.hito.finance.ledger.Spendings;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Rows;
-import org.hito.workflow.task.TaskForms;
+import org.hito.workflow.task.form.TaskForms;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.jdbc.core.simple.JdbcClient;

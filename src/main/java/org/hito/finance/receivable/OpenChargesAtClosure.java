@@ -2,10 +2,10 @@ package org.hito.finance.receivable;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.initiative.ClosureOutcome;
-import org.hito.initiative.ClosureOutcomes;
-import org.hito.initiative.InitiativeWoundUp;
-import org.hito.initiative.OpenItemsAtClosure;
+import org.hito.initiative.closure.ClosureOutcome;
+import org.hito.initiative.closure.ClosureOutcomes;
+import org.hito.initiative.closure.OpenItemsAtClosure;
+import org.hito.initiative.event.InitiativeWoundUp;
 import org.hito.platform.web.Amounts;
 import org.springframework.context.MessageSource;
 import org.springframework.context.event.EventListener;

@@ -11,7 +11,7 @@ import org.hito.finance.period.MoneyChanged;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.Rows;
 import org.hito.platform.Sha256;
-import org.hito.workflow.task.InAppNotifications;
+import org.hito.workflow.task.pending.InAppNotifications;
 import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

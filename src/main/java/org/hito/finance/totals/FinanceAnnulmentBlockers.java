@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.annulment.DependentRecords;
 import org.hito.annulment.DependentRecords.Dependent;
-import org.hito.initiative.InitiativeDependents;
+import org.hito.initiative.closure.InitiativeDependents;
 import org.hito.platform.web.Amounts;
 import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.core.simple.JdbcClient;

@@ -2,7 +2,7 @@ package org.hito.firms.anchor;
 
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.initiative.ClusterMapLink;
+import org.hito.initiative.page.ClusterMapLink;
 import org.springframework.stereotype.Component;
 
 /** Adds a link to the page of anchor firms to the toolbar of an initiative's cluster map. */

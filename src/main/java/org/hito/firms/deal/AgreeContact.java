@@ -7,10 +7,10 @@ import org.hito.command.CommandRoute;
 import org.hito.firms.event.FirmEvent;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
-import org.hito.workflow.task.CommandForm;
-import org.hito.workflow.task.FormCommand;
-import org.hito.workflow.task.FormInput;
-import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.command.CommandForm;
+import org.hito.workflow.task.command.FormCommand;
+import org.hito.workflow.task.command.FormInput;
+import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.http.HttpStatus;
 
 /** Records that a firm agreed at a firm event to follow up with another party. */

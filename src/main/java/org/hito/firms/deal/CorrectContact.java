@@ -14,8 +14,8 @@ import org.hito.firms.event.FirmEventChange.About;
 import org.hito.firms.event.FirmEventChanges;
 import org.hito.firms.event.FirmEvents;
 import org.hito.form.FieldError;
-import org.hito.workflow.task.CommandForm;
-import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.command.CommandForm;
+import org.hito.workflow.task.form.FormPrefill;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -16,10 +16,10 @@ import org.hito.firms.event.FirmEventChanges;
 import org.hito.firms.event.FirmEvents;
 import org.hito.form.FieldError;
 import org.hito.platform.Permission;
-import org.hito.workflow.task.Answers;
-import org.hito.workflow.task.FormCommand;
-import org.hito.workflow.task.FormInput;
-import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.command.FormCommand;
+import org.hito.workflow.task.command.FormInput;
+import org.hito.workflow.task.form.Answers;
+import org.hito.workflow.task.form.FormPrefill;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -11,8 +11,8 @@ import org.hito.form.FieldError;
 import org.hito.organisation.enrolment.Participation;
 import org.hito.platform.Ids;
 import org.hito.register.StoredRow;
-import org.hito.workflow.task.Answers;
-import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.form.Answers;
+import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 

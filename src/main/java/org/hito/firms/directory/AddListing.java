@@ -11,10 +11,10 @@ import org.hito.organisation.enrolment.Participation;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.Permission;
-import org.hito.workflow.task.CommandForm;
-import org.hito.workflow.task.FormCommand;
-import org.hito.workflow.task.FormInput;
-import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.command.CommandForm;
+import org.hito.workflow.task.command.FormCommand;
+import org.hito.workflow.task.command.FormInput;
+import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.http.HttpStatus;
 
 /** Adds a firm's offers and requests to the business directory on its behalf, and records how and when the firm agreed. */

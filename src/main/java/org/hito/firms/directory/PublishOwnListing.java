@@ -5,11 +5,11 @@ import org.hito.command.Edit;
 import org.hito.firms.directory.FirmAccountDirectory.Participant;
 import org.hito.identity.OpenToFirms;
 import org.hito.platform.Permission;
-import org.hito.workflow.task.CommandForm;
-import org.hito.workflow.task.CommandFormPage;
-import org.hito.workflow.task.FormCommand;
-import org.hito.workflow.task.FormInput;
-import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.command.CommandForm;
+import org.hito.workflow.task.command.CommandFormPage;
+import org.hito.workflow.task.command.FormCommand;
+import org.hito.workflow.task.command.FormInput;
+import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.ui.Model;
 
 /** Lets a signed-in firm publish or change its own entry in the business directory. */

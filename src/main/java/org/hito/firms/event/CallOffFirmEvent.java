@@ -11,9 +11,9 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.platform.web.DateFormatter;
 import org.hito.workflow.engine.Processes;
-import org.hito.workflow.task.CommandForm;
-import org.hito.workflow.task.FormCommand;
-import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.command.CommandForm;
+import org.hito.workflow.task.command.FormCommand;
+import org.hito.workflow.task.command.FormInput;
 
 /** Calls off a firm event, up to its first day. The firms are notified and its tasks end. */
 @CommandRoute(

@@ -19,11 +19,11 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.workflow.engine.Processes;
-import org.hito.workflow.task.Answers;
-import org.hito.workflow.task.CommandForm;
-import org.hito.workflow.task.FormCommand;
-import org.hito.workflow.task.FormInput;
-import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.command.CommandForm;
+import org.hito.workflow.task.command.FormCommand;
+import org.hito.workflow.task.command.FormInput;
+import org.hito.workflow.task.form.Answers;
+import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.http.HttpStatus;
 
 /** Convenes a firm event and starts its process, which invites the firms and follows up for a year. */

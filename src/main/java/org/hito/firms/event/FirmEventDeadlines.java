@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.WorkingDays;
-import org.hito.workflow.task.FormEntries;
+import org.hito.workflow.task.answer.FormEntries;
 import org.springframework.stereotype.Component;
 
 /** Computes the due dates of a firm event's tasks. A due date is never before the task can be done. */

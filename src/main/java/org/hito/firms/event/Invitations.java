@@ -17,7 +17,7 @@ import org.hito.firms.question.FirmQuestionKind;
 import org.hito.firms.question.FirmQuestionType;
 import org.hito.firms.question.FirmReply;
 import org.hito.platform.CommunityCalendar;
-import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.form.FormPrefill;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;

@@ -12,10 +12,10 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageOf;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
-import org.hito.workflow.task.CommandForm;
-import org.hito.workflow.task.FormCommand;
-import org.hito.workflow.task.FormInput;
-import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.command.CommandForm;
+import org.hito.workflow.task.command.FormCommand;
+import org.hito.workflow.task.command.FormInput;
+import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.http.HttpStatus;
 
 /** Invites more firms to a firm event, and returns the whole guest list. */

@@ -13,10 +13,10 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageOf;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
-import org.hito.workflow.task.CommandForm;
-import org.hito.workflow.task.FormCommand;
-import org.hito.workflow.task.FormInput;
-import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.command.CommandForm;
+import org.hito.workflow.task.command.FormCommand;
+import org.hito.workflow.task.command.FormInput;
+import org.hito.workflow.task.form.FormPrefill;
 
 /**
  * Records a reply that a firm gave directly to the team, or removes a firm that was invited by mistake. Returns the

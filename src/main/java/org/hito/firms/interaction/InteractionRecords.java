@@ -19,8 +19,8 @@ import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.register.Register;
 import org.hito.register.Registers;
-import org.hito.workflow.task.Answers;
-import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.form.Answers;
+import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 

@@ -9,9 +9,9 @@ import org.hito.initiative.Initiative;
 import org.hito.platform.CommunityCalendar;
 import org.hito.register.AddRecord;
 import org.hito.register.Register;
-import org.hito.workflow.task.Answers;
-import org.hito.workflow.task.CommandForm;
-import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.command.CommandForm;
+import org.hito.workflow.task.command.FormInput;
+import org.hito.workflow.task.form.Answers;
 import org.hito.workflow.teamwork.TodoWriter;
 import org.springframework.http.HttpStatus;
 

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.firms.leaving.EngagementSignal.Kind;
-import org.hito.initiative.InitiativeProjects;
+import org.hito.initiative.lookup.InitiativeProjects;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.platform.CommunityCalendar;

@@ -14,7 +14,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.list.SortKey;
 import org.hito.register.Register;
 import org.hito.register.Registers;
-import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 

@@ -2,7 +2,7 @@ package org.hito.firms.market;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.initiative.InitiativeProjects;
+import org.hito.initiative.lookup.InitiativeProjects;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 

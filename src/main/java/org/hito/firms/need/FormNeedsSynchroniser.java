@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.firms.need.DismissedNeeds.Dismissed;
-import org.hito.initiative.NeedsReported;
+import org.hito.initiative.event.NeedsReported;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;

@@ -4,7 +4,7 @@ import java.sql.Timestamp;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.initiative.InitiativeProjects;
+import org.hito.initiative.lookup.InitiativeProjects;
 import org.hito.platform.Cursor;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;

@@ -13,7 +13,7 @@ import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
 import org.hito.platform.list.SqlSource;
 import org.hito.platform.past.AsOfReader;
-import org.hito.workflow.task.CommandFormPage;
+import org.hito.workflow.task.command.CommandFormPage;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -10,11 +10,11 @@ import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
-import org.hito.workflow.task.Answers;
-import org.hito.workflow.task.CommandForm;
-import org.hito.workflow.task.FormCommand;
-import org.hito.workflow.task.FormInput;
-import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.command.CommandForm;
+import org.hito.workflow.task.command.FormCommand;
+import org.hito.workflow.task.command.FormInput;
+import org.hito.workflow.task.form.Answers;
+import org.hito.workflow.task.form.FormPrefill;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 

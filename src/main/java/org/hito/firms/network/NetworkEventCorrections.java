@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.hito.form.FieldError;
 import org.hito.register.StoredRow;
-import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.form.Answers;
 import org.springframework.stereotype.Component;
 
 /** Keeps a network consistent when one of its meetings or joint activities is corrected or annulled. */

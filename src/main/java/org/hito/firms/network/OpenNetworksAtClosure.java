@@ -3,7 +3,7 @@ package org.hito.firms.network;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.initiative.OpenItemsAtClosure;
+import org.hito.initiative.closure.OpenItemsAtClosure;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;

@@ -12,7 +12,7 @@ import org.hito.firms.question.FirmAnswerLinks;
 import org.hito.firms.question.FirmQuestionTypes;
 import org.hito.identity.OpenToFirms;
 import org.hito.platform.Permission;
-import org.hito.workflow.task.FormSubmission;
+import org.hito.workflow.task.form.FormSubmission;
 import org.springframework.http.HttpStatus;
 
 /**

@@ -14,8 +14,8 @@ import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.NotFound;
 import org.hito.workflow.engine.DeployedForms;
-import org.hito.workflow.task.StartFormSubject;
-import org.hito.workflow.task.TaskForms;
+import org.hito.workflow.task.form.StartFormSubject;
+import org.hito.workflow.task.form.TaskForms;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 

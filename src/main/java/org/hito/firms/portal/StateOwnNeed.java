@@ -10,10 +10,10 @@ import org.hito.firms.need.RecordNeedForm;
 import org.hito.identity.OpenToFirms;
 import org.hito.initiative.Initiative;
 import org.hito.platform.Permission;
-import org.hito.workflow.task.CommandForm;
-import org.hito.workflow.task.FormCommand;
-import org.hito.workflow.task.FormInput;
-import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.command.CommandForm;
+import org.hito.workflow.task.command.FormCommand;
+import org.hito.workflow.task.command.FormInput;
+import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.http.HttpStatus;
 
 /** Lets a signed-in person of a firm state what the firm needs. */

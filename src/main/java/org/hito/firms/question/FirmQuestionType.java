@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.form.FormPrefill;
 import org.jspecify.annotations.Nullable;
 
 /** Defines one kind of question to firms: its form, the context shown with it, and how the reply is stored. */

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.InitiativeClosed;
+import org.hito.initiative.event.InitiativeClosed;
 import org.hito.platform.NotFound;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;

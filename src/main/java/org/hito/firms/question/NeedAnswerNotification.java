@@ -7,7 +7,7 @@ import org.hito.firms.need.Need;
 import org.hito.firms.need.NeedAnswered;
 import org.hito.firms.need.Needs;
 import org.hito.firms.need.RecordNeed;
-import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;

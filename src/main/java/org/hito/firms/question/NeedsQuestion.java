@@ -2,7 +2,7 @@ package org.hito.firms.question;
 
 import org.hito.firms.need.RecordNeed;
 import org.hito.firms.need.RecordNeedForm;
-import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.stereotype.Component;
 
 /** The question that asks a firm for its needs. */

@@ -6,7 +6,7 @@ import org.hito.firms.need.Need;
 import org.hito.firms.need.NeedAnswer;
 import org.hito.firms.need.Needs;
 import org.hito.initiative.Initiatives;
-import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;

@@ -14,7 +14,7 @@ import org.hito.initiative.TeamAccess;
 import org.hito.register.Register;
 import org.hito.register.Registers;
 import org.hito.register.StoredRow;
-import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.form.Answers;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 

@@ -6,7 +6,7 @@ import org.hito.firms.referral.Referral.ReferralOutcome;
 import org.hito.platform.CommunityCalendar;
 import org.hito.register.EditRecord;
 import org.hito.register.Register;
-import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.command.CommandForm;
 import tools.jackson.databind.node.ObjectNode;
 
 /**

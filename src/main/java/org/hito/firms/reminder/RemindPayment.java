@@ -31,7 +31,7 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.platform.web.Amounts;
 import org.hito.platform.web.DateFormatter;
-import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.context.MessageSource;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.i18n.LocaleContextHolder;

@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.command.Redirect;
-import org.hito.initiative.SelectableInitiatives;
 import org.hito.initiative.TeamAccess;
+import org.hito.initiative.list.SelectableInitiatives;
 import org.hito.platform.Permission;
-import org.hito.workflow.task.CommandForm;
-import org.hito.workflow.task.FormCommand;
-import org.hito.workflow.task.FormInput;
-import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.command.CommandForm;
+import org.hito.workflow.task.command.FormCommand;
+import org.hito.workflow.task.command.FormInput;
+import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.http.HttpStatus;
 import tools.jackson.databind.json.JsonMapper;
 

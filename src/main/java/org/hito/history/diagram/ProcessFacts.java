@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.workflow.engine.Processes.ProcessNode;
 import org.hito.workflow.engine.Processes.StepRun;
-import org.hito.workflow.task.TasksOfProcess.Performer;
+import org.hito.workflow.task.step.TasksOfProcess.Performer;
 
 /** What happened at the steps of one process instance. */
 public final class ProcessFacts {

@@ -8,8 +8,8 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.project.register.Project;
 import org.hito.workflow.engine.Processes.ProcessNode;
-import org.hito.workflow.task.TasksOfProcess;
-import org.hito.workflow.task.TasksOfProcess.Performer;
+import org.hito.workflow.task.step.TasksOfProcess;
+import org.hito.workflow.task.step.TasksOfProcess.Performer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.hito.history.ActivityFeed;
 import org.hito.history.ActivityFeed.Activity;
 import org.hito.history.ActivityFeed.Filter;
-import org.hito.initiative.InitiativeChoice;
+import org.hito.initiative.list.InitiativeChoice;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageOf;
 import org.hito.platform.web.ListExport;

@@ -11,7 +11,7 @@ import org.hito.annulment.Annulments;
 import org.hito.command.Target;
 import org.hito.history.RecordDetails;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.InitiativeFrames;
+import org.hito.initiative.page.InitiativeFrames;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.past.TodayOnly;

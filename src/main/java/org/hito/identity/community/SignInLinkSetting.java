@@ -1,8 +1,8 @@
 package org.hito.identity.community;
 
 import java.util.List;
-import org.hito.identity.SignInLinkRule;
 import org.hito.identity.community.CommunitySetting.SettingChoice;
+import org.hito.identity.password.SignInLinkRule;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 

@@ -1,9 +1,9 @@
 package org.hito.identity.invitation;
 
 import java.util.Optional;
-import org.hito.identity.PasswordChange;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
+import org.hito.identity.account.PasswordChange;
 import org.hito.identity.provider.AccountLinked;
 import org.hito.platform.NotFound;
 import org.springframework.context.event.EventListener;

@@ -16,7 +16,7 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.identity.SeatsOfPerson;
-import org.hito.identity.SecondFactor;
+import org.hito.identity.signin.SecondFactor;
 import org.hito.platform.ActingUser;
 import org.hito.platform.BadInput;
 import org.hito.platform.CurrentUser;

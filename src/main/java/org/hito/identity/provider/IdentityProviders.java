@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.hito.identity.ExternalSignIns;
+import org.hito.identity.signin.ExternalSignIns;
 import org.hito.platform.NotFound;
 import org.hito.platform.startup.StartupRefused;
 import org.jspecify.annotations.Nullable;

@@ -2,14 +2,14 @@ package org.hito.identity.web;
 
 import jakarta.servlet.http.HttpSession;
 import org.hito.command.Commands;
-import org.hito.identity.ChangeOwnPassword;
-import org.hito.identity.ExternalSignIns;
-import org.hito.identity.FirmOfPerson;
 import org.hito.identity.InvalidAccountData;
 import org.hito.identity.OpenToFirms;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.SeatsOfPerson;
+import org.hito.identity.password.ChangeOwnPassword;
+import org.hito.identity.person.FirmOfPerson;
+import org.hito.identity.signin.ExternalSignIns;
 import org.hito.platform.Secret;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Controller;

@@ -1,8 +1,8 @@
 package org.hito.identity.web;
 
 import org.hito.identity.People;
-import org.hito.identity.SignInLinks;
-import org.hito.identity.Tokens;
+import org.hito.identity.password.SignInLinks;
+import org.hito.identity.token.Tokens;
 import org.hito.platform.NotFound;
 import org.hito.platform.NotSignedIn;
 import org.hito.platform.web.ProblemRenderer;

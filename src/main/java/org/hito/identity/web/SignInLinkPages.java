@@ -7,7 +7,7 @@ import org.hito.command.NotACommand;
 import org.hito.identity.OpenToFirms;
 import org.hito.identity.PersonView;
 import org.hito.identity.SecretToken;
-import org.hito.identity.SignInLinks;
+import org.hito.identity.password.SignInLinks;
 import org.hito.platform.TooManyRequests;
 import org.hito.platform.Verbatim;
 import org.jspecify.annotations.Nullable;

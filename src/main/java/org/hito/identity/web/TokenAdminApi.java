@@ -2,10 +2,10 @@ package org.hito.identity.web;
 
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.UUID;
-import org.hito.identity.PeopleDirectory;
-import org.hito.identity.ServiceAccount;
-import org.hito.identity.ServiceAccounts;
-import org.hito.identity.Tokens;
+import org.hito.identity.account.PeopleDirectory;
+import org.hito.identity.account.ServiceAccount;
+import org.hito.identity.account.ServiceAccounts;
+import org.hito.identity.token.Tokens;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.web.ApiSubject;

@@ -11,7 +11,7 @@ import java.util.Set;
 import org.hito.identity.TokenArea;
 import org.hito.identity.TokenHolder;
 import org.hito.identity.TokenScope;
-import org.hito.identity.Tokens;
+import org.hito.identity.token.Tokens;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.ProblemException;

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 import org.hito.command.InputChecks;
-import org.hito.identity.TokenRequest;
+import org.hito.identity.token.TokenRequest;
 import org.hito.platform.BadInput;
 import org.springframework.http.converter.HttpMessageNotReadableException;
 import org.springframework.http.server.ServletServerHttpRequest;

@@ -12,8 +12,8 @@ import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.integration.webhook.WebhookDeliveryTable.Backlog;
 import org.hito.integration.webhook.WebhookView.PauseReason;
-import org.hito.workflow.task.PendingAction;
-import org.hito.workflow.task.PendingActions;
+import org.hito.workflow.task.pending.PendingAction;
+import org.hito.workflow.task.pending.PendingActions;
 import org.springframework.stereotype.Component;
 
 /** Reports webhooks that fail, or that Hito has paused, on the administrators' start page, on the incidents page and as metrics. */

@@ -11,7 +11,7 @@ import org.hito.council.item.FrozenDocumentRenderer;
 import org.hito.council.item.FrozenDocuments;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemDocument;
-import org.hito.council.round.FinalDecisions;
+import org.hito.council.round.matter.FinalDecisions;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.modelling.release.ReleaseFiles;

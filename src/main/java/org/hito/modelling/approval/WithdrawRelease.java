@@ -9,7 +9,7 @@ import org.hito.command.Irreversible;
 import org.hito.command.ReasonRequest;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
-import org.hito.council.round.InitiativeRoundUpdater;
+import org.hito.council.round.lifecycle.InitiativeRoundUpdater;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.modelling.release.ModelRelease;

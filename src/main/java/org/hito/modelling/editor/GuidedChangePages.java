@@ -19,7 +19,7 @@ import org.hito.modelling.release.ModelReleases;
 import org.hito.platform.NotFound;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.region.ModelFault;
-import org.hito.workflow.task.TypedForm;
+import org.hito.workflow.task.form.TypedForm;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.HttpStatus;

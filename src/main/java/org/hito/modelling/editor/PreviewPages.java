@@ -16,7 +16,7 @@ import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.platform.NotFound;
 import org.hito.workflow.region.TaskAssignment;
-import org.hito.workflow.task.TypedForm;
+import org.hito.workflow.task.form.TypedForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Controller;

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.hito.council.body.Bodies;
 import org.hito.identity.community.SettingChanged;
-import org.hito.workflow.task.InAppNotifications;
+import org.hito.workflow.task.pending.InAppNotifications;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 

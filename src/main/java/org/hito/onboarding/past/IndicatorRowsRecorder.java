@@ -26,7 +26,7 @@ import org.hito.results.indicator.Responsible;
 import org.hito.results.indicator.ResultArea;
 import org.hito.results.indicator.ResultLevel;
 import org.hito.spreadsheet.mapping.Message;
-import org.hito.workflow.task.FormCommands;
+import org.hito.workflow.task.command.FormCommands;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;

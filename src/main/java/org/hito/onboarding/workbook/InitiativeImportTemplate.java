@@ -17,7 +17,7 @@ import org.hito.onboarding.past.HistoricalSheetColumn;
 import org.hito.onboarding.past.PastSheet;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.table.NamedCurrency;
-import org.hito.workflow.task.FormCommands;
+import org.hito.workflow.task.command.FormCommands;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;

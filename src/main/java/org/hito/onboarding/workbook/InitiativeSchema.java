@@ -20,7 +20,7 @@ import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.mapping.Vocabulary;
 import org.hito.spreadsheet.table.Grid;
 import org.hito.spreadsheet.table.Sheet;
-import org.hito.workflow.task.TaskForms;
+import org.hito.workflow.task.form.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 

@@ -3,7 +3,7 @@ package org.hito.operation.agreement;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.initiative.Initiatives;
-import org.hito.workflow.task.InAppNotifications;
+import org.hito.workflow.task.pending.InAppNotifications;
 import org.springframework.stereotype.Component;
 
 /**

@@ -1,11 +1,11 @@
 package org.hito.operation.closing;
 
 import java.util.Optional;
-import org.hito.initiative.ClosureSummaries;
 import org.hito.initiative.Initiative;
+import org.hito.initiative.closure.ClosureSummaries;
 import org.hito.operation.year.OperatingYearRepository;
 import org.hito.platform.CommunityCalendar;
-import org.hito.workflow.task.FormEntries;
+import org.hito.workflow.task.answer.FormEntries;
 import org.springframework.stereotype.Component;
 
 /**

@@ -2,8 +2,8 @@ package org.hito.operation.closing;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.council.round.InitiativeRoundUpdater;
 import org.hito.council.round.RoundProcess;
+import org.hito.council.round.lifecycle.InitiativeRoundUpdater;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.scheduling.JobItem;

@@ -9,7 +9,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.Permission;
 import org.hito.register.StoredRow;
-import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.form.Answers;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.identity.People;
-import org.hito.initiative.InitiativeList;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
+import org.hito.initiative.list.InitiativeList;
 import org.hito.register.Register;
 import org.springframework.stereotype.Component;
 

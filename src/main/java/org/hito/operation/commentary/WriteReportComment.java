@@ -8,9 +8,9 @@ import org.hito.initiative.Initiative;
 import org.hito.platform.CommunityCalendar;
 import org.hito.register.AddRecord;
 import org.hito.register.Register;
-import org.hito.workflow.task.CommandForm;
-import org.hito.workflow.task.FormInput;
-import org.hito.workflow.task.TaskForms;
+import org.hito.workflow.task.command.CommandForm;
+import org.hito.workflow.task.command.FormInput;
+import org.hito.workflow.task.form.TaskForms;
 import org.springframework.http.HttpStatus;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -4,7 +4,7 @@ import org.hito.command.CommandRoute;
 import org.hito.operation.OperationAuditEvents;
 import org.hito.register.EditRecord;
 import org.hito.register.Register;
-import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.command.CommandForm;
 import tools.jackson.databind.node.ObjectNode;
 
 /**

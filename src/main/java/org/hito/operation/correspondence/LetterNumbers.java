@@ -10,7 +10,7 @@ import org.hito.form.FieldError;
 import org.hito.form.FormSchema;
 import org.hito.platform.lock.InitiativeLocks;
 import org.hito.register.StoredRow;
-import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.form.Answers;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.jdbc.core.simple.JdbcClient;

@@ -3,8 +3,8 @@ package org.hito.operation.founding;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.workflow.task.FormEntries;
-import org.hito.workflow.task.FormEntry;
+import org.hito.workflow.task.answer.FormEntries;
+import org.hito.workflow.task.answer.FormEntry;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 

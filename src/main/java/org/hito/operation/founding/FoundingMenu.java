@@ -1,7 +1,7 @@
 package org.hito.operation.founding;
 
-import org.hito.initiative.InitiativeSection;
-import org.hito.initiative.SectionPage;
+import org.hito.initiative.page.InitiativeSection;
+import org.hito.initiative.page.SectionPage;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 

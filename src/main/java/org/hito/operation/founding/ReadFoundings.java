@@ -11,7 +11,7 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.OverviewFollowUps;
+import org.hito.initiative.page.OverviewFollowUps;
 import org.hito.platform.PageLimit;
 import org.hito.platform.web.DateFormatter;
 import org.hito.project.register.WorkingGroup;

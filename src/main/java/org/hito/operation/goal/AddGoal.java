@@ -6,7 +6,7 @@ import org.hito.command.None;
 import org.hito.platform.Permission;
 import org.hito.register.AddRecord;
 import org.hito.register.Register;
-import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.command.CommandForm;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpStatus;
 

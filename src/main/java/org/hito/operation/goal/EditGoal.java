@@ -4,7 +4,7 @@ import org.hito.command.CommandRoute;
 import org.hito.operation.OperationAuditEvents;
 import org.hito.register.EditRecord;
 import org.hito.register.Register;
-import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.command.CommandForm;
 import org.springframework.core.annotation.Order;
 
 /** Changes a regional goal. The actions, projects and indicators that are linked to it stay linked. */

@@ -10,7 +10,7 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.operation.OperationAuditEvents;
 import org.hito.operation.goal.GoalLinks.GoalLink;
-import org.hito.operation.year.YearRecords;
+import org.hito.operation.year.lifecycle.YearRecords;
 import org.hito.project.register.ProjectAccess;
 import org.hito.register.Register;
 import org.hito.register.Registers;

@@ -6,7 +6,7 @@ import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.initiative.TeamAccess;
-import org.hito.operation.year.VisibleYears;
+import org.hito.operation.year.query.VisibleYears;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
 import org.hito.platform.Rows;

@@ -20,7 +20,7 @@ import org.hito.platform.StateConflict;
 import org.hito.platform.past.AsOfReader;
 import org.hito.register.RecordStore;
 import org.hito.register.Registers;
-import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.form.Answers;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

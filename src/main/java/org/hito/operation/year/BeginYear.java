@@ -21,7 +21,7 @@ import org.springframework.transaction.annotation.Transactional;
  * imported late in a year already has a plan for it, so it begins with the next.
  */
 @Component
-class BeginYear {
+public class BeginYear {
 
     private static final Month LATE = Month.OCTOBER;
 
@@ -49,7 +49,7 @@ class BeginYear {
 
     /** Does nothing while a year is open. */
     @Transactional(propagation = Propagation.MANDATORY)
-    void execute(UUID initiative) {
+    public void execute(UUID initiative) {
         if (operatingYearRepository.open(initiative).isEmpty()) {
             next(initiative);
         }
@@ -57,7 +57,7 @@ class BeginYear {
 
     /** Begins the year after the newest one, whether or not that is still open. */
     @Transactional(propagation = Propagation.MANDATORY)
-    void next(UUID initiative) {
+    public void next(UUID initiative) {
         LocalDate today = calendar.today();
         Optional<OperatingYear> before =
                 operatingYearRepository.of(initiative).stream().findFirst();
@@ -83,7 +83,7 @@ class BeginYear {
         return broughtIn && today.getMonth().compareTo(LATE) >= 0 ? today.getYear() + 1 : today.getYear();
     }
 
-    void begun(OperatingYear operatingYear) {
+    public void begun(OperatingYear operatingYear) {
         auditLog.record(YearAuditWriter.withState(operatingYear, OperationAuditEvents.YEAR_BEGUN)
                 .with("firstQuarter", operatingYear.firstQuarter()));
         processes.start(

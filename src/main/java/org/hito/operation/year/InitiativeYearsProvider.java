@@ -2,7 +2,7 @@ package org.hito.operation.year;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.initiative.InitiativeYears;
+import org.hito.initiative.lookup.InitiativeYears;
 import org.hito.operation.plan.YearActions;
 import org.springframework.stereotype.Component;
 

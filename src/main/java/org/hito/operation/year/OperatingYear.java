@@ -43,7 +43,7 @@ public record OperatingYear(
     private static final int MONTHS = 3;
 
     /** @param today its quarter is the first to report on, unless the year is in the future */
-    static OperatingYear begun(UUID initiative, int number, LocalDate today, Instant at) {
+    public static OperatingYear begun(UUID initiative, int number, LocalDate today, Instant at) {
         int quarter = today.getYear() < number ? 1 : (today.getMonthValue() - 1) / MONTHS + 1;
         return new OperatingYear(
                 UUID.randomUUID(),
@@ -62,13 +62,13 @@ public record OperatingYear(
                 null);
     }
 
-    OperatingYear planned(String whatFor) {
+    public OperatingYear planned(String whatFor) {
         mustBe(YearStatus.PLANNING);
         return with(status, reported, rests, whatFor, outcome, remarks, approvedAt, closedAt);
     }
 
     /** Records the council's decision on the plan or the report, whichever was submitted. */
-    OperatingYear decided(Outcome decision, @Nullable String newRemarks, Instant at) {
+    public OperatingYear decided(Outcome decision, @Nullable String newRemarks, Instant at) {
         if (status == YearStatus.PLANNING) {
             boolean approved = decision == Outcome.APPROVED || decision == Outcome.APPROVED_WITH_CONDITIONS;
             return approved
@@ -80,27 +80,27 @@ public record OperatingYear(
     }
 
     /** Throws unless the plan is approved and being carried out. */
-    OperatingYear requireUnderWay() {
+    public OperatingYear requireUnderWay() {
         mustBe(YearStatus.APPROVED);
         return this;
     }
 
-    OperatingYear quarterReported() {
+    public OperatingYear quarterReported() {
         mustBe(YearStatus.APPROVED);
         return with(status, reported + 1, rests, goal, outcome, remarks, approvedAt, closedAt);
     }
 
-    OperatingYear reportSubmitted() {
+    public OperatingYear reportSubmitted() {
         mustBe(YearStatus.APPROVED);
         return with(YearStatus.REPORTED, reported, rests, goal, outcome, remarks, approvedAt, closedAt);
     }
 
-    OperatingYear reportRecalled() {
+    public OperatingYear reportRecalled() {
         mustBe(YearStatus.REPORTED);
         return with(YearStatus.APPROVED, reported, rests, goal, outcome, remarks, approvedAt, closedAt);
     }
 
-    OperatingYear closed(Instant at) {
+    public OperatingYear closed(Instant at) {
         return with(YearStatus.CLOSED, reported, false, goal, outcome, remarks, approvedAt, at);
     }
 
@@ -125,7 +125,7 @@ public record OperatingYear(
     }
 
     /** The year that runs among an initiative's open ones: the newest that has begun and has an approved plan, or else the oldest. */
-    static Optional<OperatingYear> running(List<OperatingYear> open, LocalDate today) {
+    public static Optional<OperatingYear> running(List<OperatingYear> open, LocalDate today) {
         Comparator<OperatingYear> byNumber = Comparator.comparingInt(OperatingYear::number);
         return open.stream()
                 .filter(it -> it.approvedAt != null && it.hasBegun(today))
@@ -133,20 +133,20 @@ public record OperatingYear(
                 .or(() -> open.stream().min(byNumber));
     }
 
-    boolean hasBegun(LocalDate today) {
+    public boolean hasBegun(LocalDate today) {
         return number <= today.getYear();
     }
 
-    OperatingYear amended(String newGoal) {
+    public OperatingYear amended(String newGoal) {
         return with(status, reported, rests, newGoal, outcome, remarks, approvedAt, closedAt);
     }
 
     /** Whether it was closed without an approved plan. */
-    boolean endedUnplanned() {
+    public boolean endedUnplanned() {
         return status == YearStatus.CLOSED && approvedAt == null;
     }
 
-    OperatingYear withPaused(boolean now) {
+    public OperatingYear withPaused(boolean now) {
         return with(status, reported, now, goal, outcome, remarks, approvedAt, closedAt);
     }
 
@@ -169,7 +169,7 @@ public record OperatingYear(
         return status == YearStatus.REPORTED && outcome == Outcome.REJECTED;
     }
 
-    OperatingYear withPeriods(int perYear) {
+    public OperatingYear withPeriods(int perYear) {
         mustBe(YearStatus.PLANNING);
         return new OperatingYear(
                 id,
@@ -210,7 +210,7 @@ public record OperatingYear(
         return LocalDate.of(number, Month.JANUARY, 1);
     }
 
-    LocalDate last() {
+    public LocalDate last() {
         return first().plusYears(1).minusDays(1);
     }
 

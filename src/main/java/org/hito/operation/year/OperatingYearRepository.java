@@ -82,7 +82,7 @@ public class OperatingYearRepository {
     }
 
     /** Those that are not closed, newest first. There are two while next year is planned ahead. */
-    List<OperatingYear> open(UUID initiative) {
+    public List<OperatingYear> open(UUID initiative) {
         return of(initiative).stream().filter(OperatingYear::open).toList();
     }
 
@@ -98,7 +98,7 @@ public class OperatingYearRepository {
     }
 
     /** The open years with this number, of all initiatives. */
-    List<OperatingYear> openIn(int number) {
+    public List<OperatingYear> openIn(int number) {
         return jdbc.sql(SELECT + "WHERE year = ? AND status <> 'CLOSED' ORDER BY id")
                 .param(number)
                 .query(ROW)
@@ -106,7 +106,7 @@ public class OperatingYearRepository {
     }
 
     /** The initiatives that have any year, in any status. */
-    Set<UUID> initiatives() {
+    public Set<UUID> initiatives() {
         return jdbc.sql("SELECT DISTINCT initiative FROM operation_year")
                 .query(UUID.class)
                 .set();
@@ -131,14 +131,14 @@ public class OperatingYearRepository {
 
     /** Keeps out other changes of the year and its plan until the transaction ends. */
     @Transactional(propagation = Propagation.MANDATORY)
-    OperatingYear lock(UUID id) {
+    public OperatingYear lock(UUID id) {
         locks.lockOwner("SELECT initiative FROM operation_year WHERE id = :id", id);
         return get(id);
     }
 
     /** Changes and stores the year under its initiative's lock. */
     @Transactional(propagation = Propagation.MANDATORY)
-    OperatingYear change(UUID id, UnaryOperator<OperatingYear> change) {
+    public OperatingYear change(UUID id, UnaryOperator<OperatingYear> change) {
         OperatingYear operatingYear = change.apply(lock(id));
         jdbc.sql(
                         """

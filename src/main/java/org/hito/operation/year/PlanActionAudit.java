@@ -28,15 +28,15 @@ import org.springframework.stereotype.Component;
  * look right.
  */
 @Component
-class PlanActionAudit {
+public class PlanActionAudit {
 
-    static final String KIND = "plan-action";
+    public static final String KIND = "plan-action";
 
-    static final String OWNER = "actionOwner";
-    static final String ID = "planAction";
-    static final String COST = "actionCost";
-    static final String DROPPED_ON = "actionDroppedOn";
-    static final Amendable AMENDABLE = new Amendable(
+    public static final String OWNER = "actionOwner";
+    public static final String ID = "planAction";
+    public static final String COST = "actionCost";
+    public static final String DROPPED_ON = "actionDroppedOn";
+    public static final Amendable AMENDABLE = new Amendable(
             "action", "operation_action", SharedAuditEvents.ACTION_CORRECTED, OperationAuditEvents.ACTION_ANNULLED);
     private static final Set<String> EVENTS = Set.of(
             SharedAuditEvents.ACTION_PLANNED,
@@ -93,7 +93,7 @@ class PlanActionAudit {
     }
 
     /** The entry for an action that is added to a plan, with all its values. */
-    static AuditEntry added(OperatingYear operatingYear, String event, YearAction action) {
+    public static AuditEntry added(OperatingYear operatingYear, String event, YearAction action) {
         AuditEntry entry = about(operatingYear, event, action).with(YEAR, operatingYear.number());
         for (Field field : FIELDS) {
             entry = entry.with(field.name(), field.value().apply(action));
@@ -102,7 +102,7 @@ class PlanActionAudit {
     }
 
     /** The entry for a change, with the values that differ. */
-    static AuditEntry changed(OperatingYear operatingYear, String event, YearAction before, YearAction after) {
+    public static AuditEntry changed(OperatingYear operatingYear, String event, YearAction before, YearAction after) {
         AuditEntry entry = about(operatingYear, event, after);
         for (Field field : FIELDS) {
             Object value = field.value().apply(after);
@@ -114,7 +114,7 @@ class PlanActionAudit {
     }
 
     /** The entry for a report of an action's progress. */
-    static AuditEntry told(
+    public static AuditEntry told(
             OperatingYear year, String event, YearAction before, YearAction after, @Nullable String note) {
         return changed(year, event, before, after)
                 .with("owner", before.owner())
@@ -122,14 +122,14 @@ class PlanActionAudit {
                 .with("note", note);
     }
 
-    static AuditEntry about(OperatingYear operatingYear, String event, YearAction action) {
+    public static AuditEntry about(OperatingYear operatingYear, String event, YearAction action) {
         return YearAuditWriter.of(operatingYear, event)
                 .with("action", action.name())
                 .with(ID, action.id().toString());
     }
 
     /** Earlier releases logged neither the id of an action nor all changes of its progress. */
-    List<AuditEntry> baseline() {
+    public List<AuditEntry> baseline() {
         return stored().all().stream().map(PlanActionAudit::carriedOver).toList();
     }
 
@@ -142,7 +142,7 @@ class PlanActionAudit {
     }
 
     /** Before the baseline, an action without an entry is no difference. */
-    List<Comparison> comparisons() {
+    public List<Comparison> comparisons() {
         Comparison actions = new Comparison(
                         KIND,
                         EVENTS,

@@ -6,13 +6,14 @@ import java.util.UUID;
 import org.hito.council.round.RestrictedDocuments;
 import org.hito.council.round.RoundAccess;
 import org.hito.initiative.InitiativeAccess;
+import org.hito.operation.year.query.VisibleYears;
 import org.hito.platform.CurrentUser;
 import org.hito.workflow.deadline.Deadline;
 import org.springframework.stereotype.Component;
 
 /** Hides the due dates of an annual plan from council members who are recused from its initiative, as {@link VisibleYears} does. */
 @Component
-class ReadableYearDeadlines {
+public class ReadableYearDeadlines {
 
     private final InitiativeAccess access;
     private final RoundAccess rounds;
@@ -24,7 +25,7 @@ class ReadableYearDeadlines {
         this.currentUser = currentUser;
     }
 
-    List<Deadline> of(List<Deadline> found) {
+    public List<Deadline> of(List<Deadline> found) {
         if (found.stream().allMatch(Deadline::mine)
                 || access.bodiesOf(currentUser.person()).isEmpty()) {
             return found;

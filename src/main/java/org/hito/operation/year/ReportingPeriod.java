@@ -11,7 +11,7 @@ import java.time.YearMonth;
  */
 public record ReportingPeriod(int number, int perYear) {
 
-    static final int QUARTERS = 4;
+    public static final int QUARTERS = 4;
 
     /** The period in which a quarter ends. */
     static ReportingPeriod ofQuarter(int quarter, int perYear) {
@@ -28,7 +28,7 @@ public record ReportingPeriod(int number, int perYear) {
     }
 
     /** The model's variable {@code quartersLeft} after this period's report: 3 after the first, 2 after the second, and 0 after the last. */
-    int countdown() {
+    public int countdown() {
         return number == perYear ? 0 : QUARTERS - number;
     }
 

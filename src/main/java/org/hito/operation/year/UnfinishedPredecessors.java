@@ -47,7 +47,7 @@ public class UnfinishedPredecessors {
     }
 
     /** @param begun all actions that one report started; a predecessor that the same report finished counts as done */
-    void logEarlyStarts(OperatingYear operatingYear, Collection<UUID> begun) {
+    public void logEarlyStarts(OperatingYear operatingYear, Collection<UUID> begun) {
         if (begun.isEmpty()) {
             return;
         }

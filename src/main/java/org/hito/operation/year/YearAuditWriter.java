@@ -7,17 +7,17 @@ import org.hito.audit.AuditStream;
 /**
  * Builds the audit entries about an operating year. They carry the year's number and go to its initiative's audit log.
  */
-final class YearAuditWriter {
+public final class YearAuditWriter {
 
     private YearAuditWriter() {}
 
-    static AuditEntry of(OperatingYear operatingYear, String event) {
+    public static AuditEntry of(OperatingYear operatingYear, String event) {
         return AuditEntry.of(AuditStream.initiative(operatingYear.initiative()), event)
                 .with("year", String.valueOf(operatingYear.number()));
     }
 
     /** An entry for a change of the year, with its new state. */
-    static AuditEntry withState(OperatingYear operatingYear, String event) {
+    public static AuditEntry withState(OperatingYear operatingYear, String event) {
         return of(operatingYear, event)
                 .with("goal", operatingYear.goal())
                 .with(

@@ -46,7 +46,7 @@ public class YearDueDates {
     }
 
     /** The last day for the annual report of a calendar year. */
-    LocalDate reportDay(int year) {
+    public LocalDate reportDay(int year) {
         return days.plus(LocalDate.of(year, 12, 31), AFTER_THE_YEAR);
     }
 }

@@ -5,7 +5,7 @@ public final class YearModel {
 
     public static final String ID = "operating-year";
 
-    static final String INITIATIVE = "initiativeId";
+    public static final String INITIATIVE = "initiativeId";
 
     private YearModel() {}
 }

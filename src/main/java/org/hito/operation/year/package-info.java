@@ -1,6 +1,6 @@
 /**
- * An initiative's operating years: the annual plan, its approval, progress reports and closure, and the unchangeable
- * copies of the plans and reports that councils received.
+ * An initiative's operating years: the aggregate, its storage and its due dates. The subpackages hold the annual plan,
+ * its actions and amendments, the reports, and the copies that councils received.
  */
 @NamedInterface("year")
 @NullMarked

@@ -1,6 +1,6 @@
 package org.hito.organisation.contact;
 
-import org.hito.identity.FirmAccounts;
+import org.hito.identity.account.FirmAccounts;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;

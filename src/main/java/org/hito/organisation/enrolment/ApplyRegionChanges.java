@@ -12,7 +12,7 @@ import org.hito.initiative.TeamRole;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.Permission;
-import org.hito.workflow.task.InAppNotifications;
+import org.hito.workflow.task.pending.InAppNotifications;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
 import org.hito.platform.CurrentUser;
-import org.hito.workflow.task.InAppNotifications;
+import org.hito.workflow.task.pending.InAppNotifications;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;

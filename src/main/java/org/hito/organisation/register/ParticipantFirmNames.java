@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.initiative.FirmsOfCluster;
-import org.hito.initiative.KnownFirms;
+import org.hito.initiative.lookup.FirmsOfCluster;
+import org.hito.initiative.lookup.KnownFirms;
 import org.springframework.stereotype.Component;
 
 /** Gives other modules the names and ids of the firms among an initiative's participants. */

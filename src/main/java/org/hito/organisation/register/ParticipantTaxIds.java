@@ -10,7 +10,7 @@ import java.util.UUID;
 import org.hito.form.FieldError;
 import org.hito.platform.NameNormaliser;
 import org.hito.platform.TaxId;
-import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.form.Answers;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;

@@ -4,10 +4,10 @@ import org.hito.command.CommandRoute;
 import org.hito.command.Versioned;
 import org.hito.form.FormField;
 import org.hito.platform.Permission;
-import org.hito.workflow.task.CommandForm;
-import org.hito.workflow.task.FormCommand;
-import org.hito.workflow.task.FormInput;
-import org.hito.workflow.task.TaskForms;
+import org.hito.workflow.task.command.CommandForm;
+import org.hito.workflow.task.command.FormCommand;
+import org.hito.workflow.task.command.FormInput;
+import org.hito.workflow.task.form.TaskForms;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Changes some fields of an organisation. It completes the request with the stored values and then replaces the record. */

@@ -17,7 +17,7 @@ import org.hito.project.assessment.ScopeFlags;
 import org.hito.project.register.Gate;
 import org.hito.project.register.Project;
 import org.hito.project.register.Projects;
-import org.hito.workflow.task.AnswerDifference;
+import org.hito.workflow.task.answer.AnswerDifference;
 import org.springframework.stereotype.Component;
 
 /**

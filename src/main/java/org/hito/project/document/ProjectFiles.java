@@ -16,9 +16,9 @@ import org.hito.form.FormDataValidator;
 import org.hito.form.FormValidationResult;
 import org.hito.project.register.Project;
 import org.hito.workflow.engine.DeployedForms;
-import org.hito.workflow.task.FormEntries;
-import org.hito.workflow.task.FormEntry;
 import org.hito.workflow.task.FormTextSource;
+import org.hito.workflow.task.answer.FormEntries;
+import org.hito.workflow.task.answer.FormEntry;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 

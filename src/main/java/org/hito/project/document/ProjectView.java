@@ -29,7 +29,7 @@ import org.hito.project.register.ProjectStatus;
 import org.hito.project.register.ProjectSummary.Money;
 import org.hito.project.register.PromisedContribution;
 import org.hito.project.register.SpendingStop;
-import org.hito.workflow.task.DoneStep;
+import org.hito.workflow.task.answer.DoneStep;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -11,7 +11,7 @@ import org.hito.command.None;
 import org.hito.command.ReasonRequest;
 import org.hito.command.Target;
 import org.hito.council.advisory.CloseConsultation;
-import org.hito.council.session.WithdrawUndecidedMatters;
+import org.hito.council.session.recall.WithdrawUndecidedMatters;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.platform.web.Amounts;

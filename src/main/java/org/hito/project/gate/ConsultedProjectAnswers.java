@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.hito.council.advisory.ConsultedAnswers;
 import org.hito.council.advisory.OpinionRequest;
-import org.hito.workflow.task.FormEntry;
+import org.hito.workflow.task.answer.FormEntry;
 import org.springframework.stereotype.Component;
 
 /** The advisers read a project's sheet, which is made from all its forms. */

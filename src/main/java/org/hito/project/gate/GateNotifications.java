@@ -10,7 +10,7 @@ import org.hito.project.register.GateOutcome;
 import org.hito.project.register.GateRule;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectSheets;
-import org.hito.workflow.task.InAppNotifications;
+import org.hito.workflow.task.pending.InAppNotifications;
 import org.springframework.stereotype.Component;
 
 /** Tells others about a decision that one person has taken on a project. Council decisions appear on the start page instead. */

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.hito.audit.AuditLog;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
-import org.hito.council.round.Recallable;
+import org.hito.council.round.matter.Recallable;
 import org.hito.project.ProjectAuditEvents;
 import org.hito.project.register.ProjectAuditWriter;
 import org.hito.project.register.ProjectSheets;

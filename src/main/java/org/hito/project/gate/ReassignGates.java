@@ -5,7 +5,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.audit.AuditLog;
 import org.hito.identity.community.SettingChanged;
-import org.hito.initiative.DirectorChanged;
+import org.hito.initiative.team.DirectorChanged;
 import org.hito.platform.lock.InitiativeLocks;
 import org.hito.platform.scheduling.JobItem;
 import org.hito.platform.scheduling.JobItems;

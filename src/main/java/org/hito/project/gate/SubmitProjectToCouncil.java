@@ -7,7 +7,7 @@ import org.hito.audit.AuditLog;
 import org.hito.council.item.ItemDocument;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
-import org.hito.council.round.OpenItem;
+import org.hito.council.round.matter.OpenItem;
 import org.hito.initiative.Initiative;
 import org.hito.organisation.register.ActorKind;
 import org.hito.platform.StateConflict;

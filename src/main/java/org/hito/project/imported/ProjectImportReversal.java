@@ -23,7 +23,7 @@ import org.hito.project.register.ProjectAuditWriter;
 import org.hito.project.register.ProjectRemoval;
 import org.hito.project.register.Projects;
 import org.hito.register.RowRemoval;
-import org.hito.workflow.task.FormEntries;
+import org.hito.workflow.task.answer.FormEntries;
 import org.springframework.stereotype.Component;
 
 /**

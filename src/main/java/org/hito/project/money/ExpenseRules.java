@@ -5,7 +5,7 @@ import java.util.List;
 import org.hito.form.FieldError;
 import org.hito.platform.CommunityCalendar;
 import org.hito.project.register.Project;
-import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.form.Answers;
 import org.springframework.stereotype.Component;
 
 /** Validates the payee, purpose and date of a project's expense. */

@@ -3,11 +3,11 @@ package org.hito.project.money;
 import java.util.ArrayList;
 import java.util.List;
 import org.hito.form.FieldError;
-import org.hito.initiative.FirmsOfCluster;
+import org.hito.initiative.lookup.FirmsOfCluster;
 import org.hito.organisation.register.ActorKind;
 import org.hito.project.money.RecordSpendingForm.Destination;
 import org.hito.project.register.Project;
-import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.form.Answers;
 import org.springframework.stereotype.Component;
 
 /**

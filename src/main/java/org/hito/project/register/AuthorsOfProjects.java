@@ -3,9 +3,9 @@ package org.hito.project.register;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.council.round.AuthorsOfProject;
-import org.hito.workflow.task.FormEntries;
-import org.hito.workflow.task.FormEntry;
+import org.hito.council.round.roll.AuthorsOfProject;
+import org.hito.workflow.task.answer.FormEntries;
+import org.hito.workflow.task.answer.FormEntry;
 import org.springframework.stereotype.Component;
 
 /** Finds a project's authors: its proposer, the members of its working group, and the people who submitted work for it. */

@@ -20,7 +20,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.workflow.task.InAppNotifications;
+import org.hito.workflow.task.pending.InAppNotifications;
 import org.springframework.stereotype.Component;
 
 /**

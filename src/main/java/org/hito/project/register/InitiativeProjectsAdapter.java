@@ -2,7 +2,7 @@ package org.hito.project.register;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.initiative.InitiativeProjects;
+import org.hito.initiative.lookup.InitiativeProjects;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.springframework.stereotype.Component;

@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.finance.contribution.AnnulledProjectMoney;
 import org.hito.workflow.engine.Processes;
-import org.hito.workflow.task.InAppNotifications;
+import org.hito.workflow.task.pending.InAppNotifications;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;

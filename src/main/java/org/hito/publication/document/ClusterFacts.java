@@ -7,7 +7,7 @@ import java.util.Map;
 import org.hito.finance.totals.PledgedTotal;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
-import org.hito.operation.year.ApprovedPlan;
+import org.hito.operation.year.query.ApprovedPlan;
 import org.hito.publication.page.PublicMetrics;
 import org.hito.publication.page.PublicPage;
 import org.jspecify.annotations.Nullable;

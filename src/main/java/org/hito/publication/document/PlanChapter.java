@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.hito.operation.year.ApprovedPlan;
+import org.hito.operation.year.query.ApprovedPlan;
 import org.hito.platform.print.Block;
 
 /** The actions, their schedule and indicators, and the total resources. An approved annual plan replaces the plan of the phases. */

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.hito.finance.totals.Funding;
 import org.hito.finance.totals.FundingOfInitiative;
 import org.hito.operation.year.OperatingYear;
-import org.hito.operation.year.VisibleYears;
+import org.hito.operation.year.query.VisibleYears;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.RegisteredParticipant;

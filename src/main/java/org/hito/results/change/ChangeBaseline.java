@@ -10,7 +10,7 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.command.CommandRoute;
 import org.hito.command.None;
-import org.hito.council.round.PutToVote;
+import org.hito.council.round.matter.PutToVote;
 import org.hito.form.FieldError;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamAccess;
@@ -22,11 +22,11 @@ import org.hito.results.ResultAuditEvents;
 import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.TargetDateValidator;
-import org.hito.workflow.task.Answers;
-import org.hito.workflow.task.CommandForm;
-import org.hito.workflow.task.FormCommand;
-import org.hito.workflow.task.FormInput;
-import org.hito.workflow.task.TaskForms;
+import org.hito.workflow.task.command.CommandForm;
+import org.hito.workflow.task.command.FormCommand;
+import org.hito.workflow.task.command.FormInput;
+import org.hito.workflow.task.form.Answers;
+import org.hito.workflow.task.form.TaskForms;
 import org.springframework.core.annotation.Order;
 
 /** Asks the initiative's council to approve another baseline for an indicator. */

@@ -2,10 +2,10 @@ package org.hito.results.indicator;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.initiative.DirectorChanged;
-import org.hito.initiative.SuccessorFinder;
-import org.hito.initiative.TeamChanged;
 import org.hito.initiative.TeamRole;
+import org.hito.initiative.team.DirectorChanged;
+import org.hito.initiative.team.SuccessorFinder;
+import org.hito.initiative.team.TeamChanged;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;

@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.hito.form.FieldError;
-import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.form.Answers;
 
 /** Validates that targets are dated after a reference date, such as the baseline's. */
 public final class TargetDateValidator {

@@ -1,9 +1,9 @@
 package org.hito.statement.web;
 
 import org.hito.identity.Role;
-import org.hito.initiative.InitiativeSection;
-import org.hito.initiative.SectionPage;
-import org.hito.initiative.SectionPage.Reader;
+import org.hito.initiative.page.InitiativeSection;
+import org.hito.initiative.page.SectionPage;
+import org.hito.initiative.page.SectionPage.Reader;
 import org.hito.platform.MenuEntry;
 import org.hito.platform.MenuSection;
 import org.springframework.context.annotation.Bean;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.hito.form.FormSchema;
 import org.hito.form.ListIds;
-import org.hito.workflow.task.FormEntry;
+import org.hito.workflow.task.answer.FormEntry;
 import tools.jackson.databind.node.ObjectNode;
 
 /**

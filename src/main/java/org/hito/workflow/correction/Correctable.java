@@ -3,8 +3,8 @@ package org.hito.workflow.correction;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.annulment.Annullable;
-import org.hito.workflow.task.FormInput;
-import org.hito.workflow.task.TaskForms;
+import org.hito.workflow.task.command.FormInput;
+import org.hito.workflow.task.form.TaskForms;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package org.hito.workflow.correction;
 
 import org.hito.form.FormSchema.ExtraQuestion;
-import org.hito.workflow.task.TaskForms;
+import org.hito.workflow.task.form.TaskForms;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;

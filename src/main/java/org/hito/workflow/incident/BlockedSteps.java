@@ -14,8 +14,8 @@ import org.hito.workflow.external.ExternalTasks;
 import org.hito.workflow.migration.DuplicateSteps;
 import org.hito.workflow.migration.StepWaivers;
 import org.hito.workflow.task.TaskNames;
-import org.hito.workflow.task.TaskRepairs;
 import org.hito.workflow.task.TaskRow;
+import org.hito.workflow.task.routing.TaskRepairs;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 

@@ -26,11 +26,11 @@ import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.engine.Processes.ProcessNode;
 import org.hito.workflow.region.TaskAssignment;
-import org.hito.workflow.task.FormEntries;
-import org.hito.workflow.task.FormEntry;
-import org.hito.workflow.task.Reviews;
 import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskRow;
+import org.hito.workflow.task.answer.FormEntries;
+import org.hito.workflow.task.answer.FormEntry;
+import org.hito.workflow.task.answer.Reviews;
 import org.springframework.http.HttpStatus;
 
 /**

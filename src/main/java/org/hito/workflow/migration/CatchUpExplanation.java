@@ -2,11 +2,11 @@ package org.hito.workflow.migration;
 
 import java.util.List;
 import java.util.Optional;
-import org.hito.workflow.task.FormEntries;
-import org.hito.workflow.task.Reviews;
-import org.hito.workflow.task.TaskAside;
 import org.hito.workflow.task.TaskFacts;
-import org.hito.workflow.task.TaskRepairs;
+import org.hito.workflow.task.answer.FormEntries;
+import org.hito.workflow.task.answer.Reviews;
+import org.hito.workflow.task.page.TaskAside;
+import org.hito.workflow.task.routing.TaskRepairs;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;

@@ -16,7 +16,7 @@ import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.MultiInstanceLoopCharacteristics;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.workflow.engine.DeployedForms;
-import org.hito.workflow.task.TaskForms;
+import org.hito.workflow.task.form.TaskForms;
 import org.springframework.stereotype.Component;
 
 /**

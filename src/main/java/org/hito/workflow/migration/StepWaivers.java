@@ -12,7 +12,7 @@ import org.hito.audit.AuditLog;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.hito.workflow.WorkflowAuditEvents;
-import org.hito.workflow.task.WaivedSteps;
+import org.hito.workflow.task.answer.WaivedSteps;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

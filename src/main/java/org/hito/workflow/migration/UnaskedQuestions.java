@@ -13,9 +13,9 @@ import org.hito.workflow.engine.Models;
 import org.hito.workflow.logic.ProcessAnswers;
 import org.hito.workflow.region.CustomVariables;
 import org.hito.workflow.region.TaskAssignment;
-import org.hito.workflow.task.FormEntries;
-import org.hito.workflow.task.FormEntry;
 import org.hito.workflow.task.FormTextSource;
+import org.hito.workflow.task.answer.FormEntries;
+import org.hito.workflow.task.answer.FormEntry;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 

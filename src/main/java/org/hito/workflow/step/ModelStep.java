@@ -2,7 +2,7 @@ package org.hito.workflow.step;
 
 import java.util.Set;
 import java.util.UUID;
-import org.hito.workflow.task.PlannedTask;
+import org.hito.workflow.task.step.PlannedTask;
 
 /**
  * A user task of a model, or of a chamber's own process that the model calls.

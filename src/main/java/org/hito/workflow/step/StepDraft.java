@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import org.hito.workflow.draft.Draft;
 import org.hito.workflow.draft.StoredDraft;
-import org.hito.workflow.task.PlannedTask;
-import org.hito.workflow.task.TaskForms.PreparedForm;
+import org.hito.workflow.task.form.TaskForms.PreparedForm;
+import org.hito.workflow.task.step.PlannedTask;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -25,16 +25,16 @@ import org.springframework.util.function.SingletonSupplier;
  * {@code director@<initiative>}, or names a person, as in {@code owner@<person>}.
  */
 @Component
-class Audience {
+public class Audience {
 
     /** The prefix for a task that only one specific person may do. */
-    static final String PERSON = "person";
+    public static final String PERSON = "person";
 
     /** The prefix for a person's task that may be handed over. */
-    static final String OWNER = "owner";
+    public static final String OWNER = "owner";
 
     /** The prefix for a person whom a model names, directly or through one of the chamber's groups. */
-    static final String NAMED = "named";
+    public static final String NAMED = "named";
 
     /** The prefix for a task that any member of a working group may do. */
     private static final String GROUP = "group";
@@ -46,7 +46,7 @@ class Audience {
      * The SQL condition that {@code :person} has the team role or group membership that a key names. It is evaluated row by
      * row, so that a list query can stop early.
      */
-    static final String HELD =
+    public static final String HELD =
             """
             CASE WHEN split_part(%1$s, '@', 1) = 'group' THEN split_part(%1$s, '@', 2)::uuid = ANY (CAST((SELECT :groups) AS uuid[]))
               ELSE (SELECT true FROM hito_past.team_today m WHERE m.initiative = split_part(%1$s, '@', 2)::uuid AND m.person = :person
@@ -63,7 +63,7 @@ class Audience {
         this.groups = SingletonSupplier.of(() -> groups.stream().toList());
     }
 
-    static String key(String role, UUID holder) {
+    public static String key(String role, UUID holder) {
         return role + "@" + holder;
     }
 
@@ -74,17 +74,17 @@ class Audience {
      * @param roles the person's roles in those many teams or groups; otherwise empty
      * @param groups the groups if there are many; otherwise empty
      */
-    record PersonKeys(UUID person, String[] keys, String[] roles, UUID[] groups) {
+    public record PersonKeys(UUID person, String[] keys, String[] roles, UUID[] groups) {
 
         static PersonKeys toOne(UUID person, String key) {
             return new PersonKeys(person, new String[] {key}, new String[0], new UUID[0]);
         }
 
-        boolean inMany() {
+        public boolean inMany() {
             return roles.length > 0;
         }
 
-        StatementSpec bind(StatementSpec statement) {
+        public StatementSpec bind(StatementSpec statement) {
             return statement
                     .param("person", person)
                     .param("keys", keys)
@@ -93,14 +93,14 @@ class Audience {
         }
 
         /** Returns the SQL condition that a row's key matches the person. {@link #bind} sets its parameters. */
-        String to(String key) {
+        public String to(String key) {
             return inMany()
                     ? "(%1$s = ANY (:keys) OR %2$s)".formatted(key, HELD.formatted(key))
                     : key + " = ANY (:keys)";
         }
     }
 
-    PersonKeys of(UUID person) {
+    public PersonKeys of(UUID person) {
         Optional<List<Team.Member>> few = team.membershipsIfFew(person);
         Stream<String> inTeams =
                 few.stream().flatMap(List::stream).map(it -> key(it.role().modelName(), it.initiative()));
@@ -129,7 +129,7 @@ class Audience {
     }
 
     /** Whether any of the keys matches the person today. Only the tables that the keys refer to are queried. */
-    boolean includes(UUID person, Collection<String> keys) {
+    public boolean includes(UUID person, Collection<String> keys) {
         if (inPerson(keys)) {
             return keys.contains(key(PERSON, person));
         }
@@ -153,7 +153,7 @@ class Audience {
     }
 
     /** Whether the task is addressed to a specific person instead of a role. */
-    static boolean inPerson(Collection<String> keys) {
+    public static boolean inPerson(Collection<String> keys) {
         return keys.stream().anyMatch(it -> it.startsWith(PERSON + "@"));
     }
 

@@ -11,16 +11,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param entered what was submitted in this form before in the same phase, or null
  */
-record LoadedTask(
+public record LoadedTask(
         TaskRow row, List<String> audience, @Nullable String entered, ListIds enteredIds, @Nullable StoredDraft draft) {
 
-    @Nullable
-    String draftText() {
+    public @Nullable String draftText() {
         return draft == null ? null : draft.data();
     }
 
-    @Nullable
-    Instant draftSavedAt() {
+    public @Nullable Instant draftSavedAt() {
         return draft == null ? null : draft.savedAt();
     }
 }

@@ -235,7 +235,7 @@ public class MyTasks {
     /** @param withdrawn whether all of those tasks were cancelled */
     public record ProjectTasks(UUID project, boolean withdrawn) {}
 
-    LoadedTask load(String id) {
+    public LoadedTask load(String id) {
         UUID person = currentUser.person();
         LoadedTask task = table.find(id).orElseThrow(() -> new NotFound("problem.task-not-found"));
         boolean mine =

@@ -4,7 +4,7 @@ package org.hito.workflow.task;
  * Builds the SQL that lists a person's open tasks by due date. It reads about as many rows as it returns, because it starts
  * from the person's roles and seats (audience keys), their claimed tasks, or the tasks of the requested initiative.
  */
-final class TaskListSql {
+public final class TaskListSql {
 
     private static final String MINE = "t.assignee = :person";
     private static final String AVAILABLE = "t.assignee IS NULL";
@@ -121,7 +121,7 @@ final class TaskListSql {
     }
 
     /** Selects the ids of those due before {@code :dueBefore}: all of them, or at least as many as the cap. */
-    static String ids(Audience.PersonKeys personKeys, int cap) {
+    public static String ids(Audience.PersonKeys personKeys, int cap) {
         return atMost(
                 cap,
                 "SELECT DISTINCT task FROM ("

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.identity.PeopleRegister;
+import org.hito.identity.account.PeopleRegister;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.RequestCache;
 import org.hito.workflow.engine.Processes;

@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
 
 /** Declares the record type and audit events of process tasks. */
 @Component
-class TaskRecords implements RecordDeclaration {
+public class TaskRecords implements RecordDeclaration {
 
     /** The draft, and what was last submitted in the same form. */
     private static final String FILES =
@@ -78,7 +78,7 @@ class TaskRecords implements RecordDeclaration {
                 .visibleToTeam();
     }
 
-    static AuditEntry entry(TaskRow task, String event) {
+    public static AuditEntry entry(TaskRow task, String event) {
         AuditStream stream = AuditStream.initiativeOrSystem(task.initiative());
         return AuditEntry.of(stream, event)
                 .with("task", task.id())

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.workflow.task.pending.InAppNotifications;
 
 /** Supplies the {@link TaskScope} of a process's tasks. The module that owns the process implements it. */
 public interface TaskScopes {

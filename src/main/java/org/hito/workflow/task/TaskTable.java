@@ -30,7 +30,7 @@ import org.springframework.stereotype.Component;
 
 /** SQL access to Hito's own copy (projection) of the engine's tasks, with their audiences and drafts. */
 @Component
-class TaskTable {
+public class TaskTable {
 
     static final Instant NO_DUE = Instant.parse("9999-12-31T00:00:00Z");
 
@@ -63,7 +63,7 @@ class TaskTable {
 
     /** Inserts the task and its audience in one statement. */
     /** A task that opens while its initiative is on hold is on hold too. */
-    void insert(TaskRow task, Collection<String> audience) {
+    public void insert(TaskRow task, Collection<String> audience) {
         statement(
                         task,
                         """
@@ -84,7 +84,7 @@ class TaskTable {
     }
 
     /** Stores what a task's model determines. A draft of another form is deleted. */
-    void update(TaskRow task) {
+    public void update(TaskRow task) {
         statement(
                         task,
                         """
@@ -117,7 +117,7 @@ class TaskTable {
     }
 
     /** The open tasks whose holders depend on groups and accounts. */
-    List<TaskRow> routed() {
+    public List<TaskRow> routed() {
         return jdbc.sql("SELECT * FROM inbox_task WHERE state = 'OPEN' AND routing IS NOT NULL ORDER BY id")
                 .query(ROW)
                 .list();
@@ -130,14 +130,14 @@ class TaskTable {
                 .list();
     }
 
-    void markPerMember(String id) {
+    public void markPerMember(String id) {
         jdbc.sql("UPDATE inbox_task SET per_member = true WHERE id = ?")
                 .param(id)
                 .update();
     }
 
     /** Those who hold or have done another member's task in the same run of this step. */
-    Set<UUID> otherMembers(String id) {
+    public Set<UUID> otherMembers(String id) {
         return jdbc.sql(
                         """
         SELECT coalesce(other.done_by, other.reassigned_to) FROM inbox_task t
@@ -150,20 +150,20 @@ class TaskTable {
                 .set();
     }
 
-    void reassignTo(String id, UUID person) {
+    public void reassignTo(String id, UUID person) {
         jdbc.sql("UPDATE inbox_task SET reassigned_to = ? WHERE id = ?")
                 .params(person, id)
                 .update();
     }
 
-    Optional<UUID> reassignedTo(String id) {
+    public Optional<UUID> reassignedTo(String id) {
         return jdbc.sql("SELECT reassigned_to FROM inbox_task WHERE id = ? AND reassigned_to IS NOT NULL")
                 .param(id)
                 .query(UUID.class)
                 .optional();
     }
 
-    Optional<TaskRow> lockOpen(String id) {
+    public Optional<TaskRow> lockOpen(String id) {
         lockInitiative(id);
         return jdbc.sql("SELECT * FROM inbox_task WHERE id = ? AND state = 'OPEN' FOR UPDATE")
                 .param(id)
@@ -172,7 +172,7 @@ class TaskTable {
     }
 
     /** Loads the task with its audience, draft and previous answers in one statement. */
-    Optional<LoadedTask> find(String id) {
+    public Optional<LoadedTask> find(String id) {
         return RequestCache.read(new One(id), () -> jdbc.sql(
                         """
                         SELECT t.*, d.*, e.data AS entered, e.row_ids,
@@ -234,7 +234,7 @@ class TaskTable {
                 .list();
     }
 
-    List<TaskRow> openOf(String businessKey, @Nullable UUID seat) {
+    public List<TaskRow> openOf(String businessKey, @Nullable UUID seat) {
         return jdbc.sql(
                         "SELECT * FROM inbox_task WHERE state = 'OPEN' AND business_key = :key AND (:seat::uuid IS NULL OR seat = :seat::uuid)")
                 .param("key", businessKey)
@@ -268,7 +268,7 @@ class TaskTable {
     }
 
     /** Looks up the process per task: for a past date, PostgreSQL would otherwise read all processes. */
-    Set<String> runningPast(String element, Collection<String> businessKeys) {
+    public Set<String> runningPast(String element, Collection<String> businessKeys) {
         return jdbc.sql(
                         """
                         SELECT t.business_key FROM inbox_task t
@@ -281,7 +281,7 @@ class TaskTable {
                 .set();
     }
 
-    List<TaskRow> openIn(Collection<UUID> initiatives) {
+    public List<TaskRow> openIn(Collection<UUID> initiatives) {
         return jdbc.sql("SELECT * FROM inbox_task WHERE state = 'OPEN' AND initiative = ANY (?) ORDER BY due_order, id")
                 .param(initiatives.toArray(UUID[]::new))
                 .query(ROW)
@@ -295,7 +295,7 @@ class TaskTable {
                 .list();
     }
 
-    List<TaskRow> all(Collection<String> tasks) {
+    public List<TaskRow> all(Collection<String> tasks) {
         return jdbc.sql("SELECT * FROM inbox_task WHERE id = ANY (?)")
                 .param(tasks.toArray(String[]::new))
                 .query(ROW)
@@ -310,7 +310,7 @@ class TaskTable {
     }
 
     /** Returns the audience keys by task id. */
-    Map<String, List<String>> audiences(Collection<String> tasks) {
+    public Map<String, List<String>> audiences(Collection<String> tasks) {
         Map<String, List<String>> keys = new HashMap<>();
         jdbc.sql(
                         AsOfTime.read() == null
@@ -325,7 +325,7 @@ class TaskTable {
     }
 
     /** Returns the tasks opened since a time for the same business key, or for the same initiative and project. */
-    List<TaskRow> openedAfter(TaskRow done, Instant since) {
+    public List<TaskRow> openedAfter(TaskRow done, Instant since) {
         return jdbc.sql(
                         """
                         SELECT * FROM inbox_task WHERE state = 'OPEN' AND created >= :since AND (business_key = :key
@@ -354,7 +354,8 @@ class TaskTable {
      * Marks the task done, stores its answers and deletes its draft in one statement. Returns false if another user was
      * faster.
      */
-    boolean done(String id, UUID person, Instant at, UUID entry, DeployedForm form, String data, ListIds rowIds) {
+    public boolean done(
+            String id, UUID person, Instant at, UUID entry, DeployedForm form, String data, ListIds rowIds) {
         return jdbc.sql(
                                 """
                                 WITH done AS (
@@ -397,7 +398,7 @@ class TaskTable {
     }
 
     /** The task's own draft replaces the one that it started with. */
-    void draft(String id, UUID person, Instant at, String data, @Nullable String mergeState) {
+    public void draft(String id, UUID person, Instant at, String data, @Nullable String mergeState) {
         jdbc.sql(
                         """
                         WITH used AS (DELETE FROM inbox_step_draft s USING inbox_task t WHERE t.id = ? AND %s)
@@ -411,7 +412,7 @@ class TaskTable {
                 .update();
     }
 
-    Optional<TaskRow> cancelled(String id) {
+    public Optional<TaskRow> cancelled(String id) {
         return jdbc.sql("UPDATE inbox_task SET state = 'CANCELLED' WHERE id = ? AND state = 'OPEN' RETURNING *")
                 .param(id)
                 .query(ROW)
@@ -419,7 +420,7 @@ class TaskTable {
     }
 
     /** Returns false if the task is closed or another user has claimed it. */
-    boolean assign(String id, UUID person) {
+    public boolean assign(String id, UUID person) {
         return jdbc.sql(
                                 "UPDATE inbox_task SET assignee = :person WHERE id = :id AND state = 'OPEN' AND (assignee IS NULL OR assignee = :person)")
                         .param("person", person)
@@ -428,7 +429,7 @@ class TaskTable {
                 == 1;
     }
 
-    boolean release(String id, UUID person) {
+    public boolean release(String id, UUID person) {
         return jdbc.sql("UPDATE inbox_task SET assignee = NULL WHERE id = ? AND state = 'OPEN' AND assignee = ?")
                         .params(id, person)
                         .update()
@@ -463,7 +464,7 @@ class TaskTable {
     }
 
     /** @param remaining the people who keep their claim and their draft */
-    void changeAudience(String id, Collection<String> keys, Set<UUID> remaining) {
+    public void changeAudience(String id, Collection<String> keys, Set<UUID> remaining) {
         jdbc.sql(
                         """
                         WITH before AS (DELETE FROM inbox_audience WHERE task = :task AND key <> ALL (:keys)),
@@ -536,7 +537,7 @@ class TaskTable {
                 .update();
     }
 
-    static final RowMapper<TaskRow> ROW = (ResultSet row, int n) -> new TaskRow(
+    public static final RowMapper<TaskRow> ROW = (ResultSet row, int n) -> new TaskRow(
             row.getString("id"),
             row.getString("process"),
             row.getString("process_definition"),
@@ -558,7 +559,7 @@ class TaskTable {
             row.getObject("working_days", Integer.class),
             partOf(row));
 
-    static String partOf(ResultSet row) throws SQLException {
+    public static String partOf(ResultSet row) throws SQLException {
         return Objects.requireNonNullElse(row.getString("part_of"), row.getString("process"));
     }
 
@@ -568,7 +569,7 @@ class TaskTable {
     }
 
     /** Locks the task's initiative, if it has one. */
-    void lockInitiative(String task) {
+    public void lockInitiative(String task) {
         locks.lockOwner("SELECT initiative FROM inbox_task WHERE id = :id", task);
     }
 }

@@ -19,7 +19,7 @@ import org.springframework.web.context.request.RequestContextHolder;
 
 /** Reports an incident for an open task whose form is missing or cannot be prepared, so that other tasks keep working. */
 @Component
-class UnavailableTasks {
+public class UnavailableTasks {
 
     private static final Logger LOG = LoggerFactory.getLogger(UnavailableTasks.class);
 
@@ -35,12 +35,12 @@ class UnavailableTasks {
         this.items = items;
     }
 
-    boolean lacksForm(TaskRow task) {
+    public boolean lacksForm(TaskRow task) {
         return forms.find(task.processDefinition(), task.form()).isEmpty();
     }
 
     /** Reports a missing form in the current transaction. */
-    void check(TaskRow task) {
+    public void check(TaskRow task) {
         if (lacksForm(task)) {
             incidents.reportTask(task.id(), ModelFailure.missingForm(task.form()));
         }
@@ -57,7 +57,7 @@ class UnavailableTasks {
     }
 
     /** Prepares a task's form. Business errors and database failures pass through unchanged. */
-    <T> T prepare(TaskRow task, Supplier<T> form) {
+    public <T> T prepare(TaskRow task, Supplier<T> form) {
         if (lacksForm(task)) {
             throw report(task, ModelFailure.missingForm(task.form()));
         }

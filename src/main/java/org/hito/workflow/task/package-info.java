@@ -1,7 +1,6 @@
 /**
- * Users' tasks with their forms, drafts and submitted answers. Hito keeps its own copy of Camunda's tasks, updated in
- * the engine's transaction. This package contains no business rules: a form that needs them has a
- * {@link org.hito.workflow.task.FormHandler}.
+ * Users' tasks. Hito keeps its own copy of Camunda's tasks, updated in the engine's transaction. No package here
+ * contains business rules: a form that needs them has a {@link org.hito.workflow.task.form.FormHandler}.
  */
 @NamedInterface("task")
 @NullMarked

@@ -18,7 +18,7 @@ import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.Rows;
-import org.hito.workflow.task.InAppNotifications;
+import org.hito.workflow.task.pending.InAppNotifications;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

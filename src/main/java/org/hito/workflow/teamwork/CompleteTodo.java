@@ -7,7 +7,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.Redirect;
 import org.hito.platform.Permission;
 import org.hito.workflow.WorkflowAuditEvents;
-import org.hito.workflow.task.InAppNotifications;
+import org.hito.workflow.task.pending.InAppNotifications;
 
 /** Marks a to-do as done and notifies its creator. A repeating to-do is followed by its next occurrence. */
 @CommandRoute(

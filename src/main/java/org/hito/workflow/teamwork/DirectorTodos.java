@@ -11,7 +11,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Excerpts;
 import org.hito.platform.WorkingDays;
 import org.hito.workflow.WorkflowAuditEvents;
-import org.hito.workflow.task.InAppNotifications;
+import org.hito.workflow.task.pending.InAppNotifications;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;

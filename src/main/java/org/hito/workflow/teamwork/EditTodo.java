@@ -8,12 +8,12 @@ import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
 import org.hito.platform.Permission;
 import org.hito.workflow.WorkflowAuditEvents;
-import org.hito.workflow.task.CommandForm;
-import org.hito.workflow.task.FormCommand;
-import org.hito.workflow.task.FormInput;
-import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.InAppNotifications;
-import org.hito.workflow.task.TaskForms;
+import org.hito.workflow.task.command.CommandForm;
+import org.hito.workflow.task.command.FormCommand;
+import org.hito.workflow.task.command.FormInput;
+import org.hito.workflow.task.form.FormPrefill;
+import org.hito.workflow.task.form.TaskForms;
+import org.hito.workflow.task.pending.InAppNotifications;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 

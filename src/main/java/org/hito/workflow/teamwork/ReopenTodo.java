@@ -7,7 +7,7 @@ import org.hito.command.CommandRoute;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.WorkflowAuditEvents;
-import org.hito.workflow.task.InAppNotifications;
+import org.hito.workflow.task.pending.InAppNotifications;
 
 /** Returns a completed to-do to its assignee. */
 @CommandRoute(

@@ -6,8 +6,8 @@ import java.util.UUID;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.InAppNotifications;
+import org.hito.workflow.task.form.FormPrefill;
+import org.hito.workflow.task.pending.InAppNotifications;
 import org.springframework.stereotype.Component;
 
 /** The rules and the side effects of correcting and annulling to-dos and comments. */

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import org.hito.council.comparison.ValueDifference;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
-import org.hito.council.round.PutToVote;
+import org.hito.council.round.matter.PutToVote;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.testing.Answer;

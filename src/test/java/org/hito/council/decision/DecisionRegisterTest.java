@@ -29,7 +29,7 @@ import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.hito.testing.PdfUa;
 import org.hito.testing.TestClock;
-import org.hito.workflow.task.InAppNotifications;
+import org.hito.workflow.task.pending.InAppNotifications;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;

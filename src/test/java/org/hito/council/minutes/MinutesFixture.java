@@ -14,21 +14,22 @@ import org.hito.council.body.Position;
 import org.hito.council.item.ItemDocument;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
-import org.hito.council.round.CastBallot;
-import org.hito.council.round.OpenItem;
+import org.hito.council.minutes.approval.ApproveMinutes;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
+import org.hito.council.round.ballot.CastBallot;
+import org.hito.council.round.matter.OpenItem;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.AgendaStatus;
 import org.hito.council.session.AttendanceMode;
 import org.hito.council.session.Session;
-import org.hito.council.session.SessionClosed;
 import org.hito.council.session.SessionMode;
 import org.hito.council.session.SessionRemark;
 import org.hito.council.session.SessionSeat;
 import org.hito.council.session.SessionStatus;
+import org.hito.council.session.proceedings.SessionClosed;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
 import org.hito.initiative.Registration;
@@ -89,13 +90,13 @@ public class MinutesFixture {
     }
 
     /** @param members the first is the chair */
-    record Council(UUID body, UUID secretary, UUID director, List<UUID> members, List<UUID> seats) {
-        UUID chair() {
+    public record Council(UUID body, UUID secretary, UUID director, List<UUID> members, List<UUID> seats) {
+        public UUID chair() {
             return members.get(0);
         }
     }
 
-    Council council() {
+    public Council council() {
         return council(CouncilRule.SIMPLE);
     }
 
@@ -270,7 +271,7 @@ public class MinutesFixture {
     }
 
     /** Creates and closes a session with an empty agenda. */
-    UUID held(Council council) {
+    public UUID held(Council council) {
         return close(council, session(council, List.of()));
     }
 

@@ -10,6 +10,8 @@ import org.hito.council.item.FrozenText;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
 import org.hito.council.round.CouncilFixture.SubmittedMilestone;
+import org.hito.council.round.lifecycle.OpenRound;
+import org.hito.council.round.matter.OpenItem;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.SessionClient;
 import org.hito.testing.Answer;

@@ -11,7 +11,7 @@ import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.round.CouncilFixture.SubmittedMilestone;
-import org.hito.identity.Tokens;
+import org.hito.identity.token.Tokens;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.HitoTest;

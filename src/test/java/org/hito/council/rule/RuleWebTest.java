@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.council.round.CouncilFixture;
 import org.hito.council.round.CouncilFixture.SubmittedMilestone;
-import org.hito.identity.Tokens;
+import org.hito.identity.token.Tokens;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;

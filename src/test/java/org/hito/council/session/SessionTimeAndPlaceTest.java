@@ -10,8 +10,8 @@ import java.time.LocalDate;
 import java.util.List;
 import org.hito.council.rule.CouncilRule;
 import org.hito.testing.Answer;
-import org.hito.workflow.task.PendingAction;
-import org.hito.workflow.task.PendingActions;
+import org.hito.workflow.task.pending.PendingAction;
+import org.hito.workflow.task.pending.PendingActions;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 

@@ -11,7 +11,7 @@ import org.hito.council.minutes.MinutesPdfText;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
-import org.hito.identity.Tokens;
+import org.hito.identity.token.Tokens;
 import org.hito.initiative.Phase;
 import org.hito.testing.Answer;
 import org.hito.testing.As;

@@ -14,7 +14,7 @@ import javax.imageio.ImageIO;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
-import org.hito.identity.Tokens;
+import org.hito.identity.token.Tokens;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;

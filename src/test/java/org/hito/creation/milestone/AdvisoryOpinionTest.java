@@ -22,7 +22,7 @@ import org.hito.creation.dossier.FrozenDossier;
 import org.hito.creation.dossier.FrozenDossiers;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
-import org.hito.identity.Tokens;
+import org.hito.identity.token.Tokens;
 import org.hito.initiative.Phase;
 import org.hito.platform.BadInput;
 import org.hito.testing.Answer;

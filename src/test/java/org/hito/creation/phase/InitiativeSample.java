@@ -8,8 +8,8 @@ import org.hito.annulment.RecordSample;
 import org.hito.creation.registration.RegisterInitiativeCommand;
 import org.hito.finance.MoneyFixture;
 import org.hito.form.SchemaClient;
-import org.hito.workflow.task.FormCommands;
-import org.hito.workflow.task.TaskForms;
+import org.hito.workflow.task.command.FormCommands;
+import org.hito.workflow.task.form.TaskForms;
 import tools.jackson.databind.node.ObjectNode;
 
 /**

@@ -18,7 +18,7 @@ import org.hito.platform.MovableClock;
 import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
-import org.hito.workflow.task.NextStepFinder;
+import org.hito.workflow.task.page.NextStepFinder;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;

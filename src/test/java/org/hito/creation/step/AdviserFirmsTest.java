@@ -23,7 +23,7 @@ import org.hito.council.rule.CouncilRule;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.form.FieldError;
-import org.hito.identity.Tokens;
+import org.hito.identity.token.Tokens;
 import org.hito.organisation.merge.OrganisationMerger;
 import org.hito.organisation.register.ActorKind;
 import org.hito.platform.BadInput;

@@ -8,8 +8,8 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.form.FieldError;
-import org.hito.initiative.FirmsOfCluster;
-import org.hito.initiative.KnownFirms;
+import org.hito.initiative.lookup.FirmsOfCluster;
+import org.hito.initiative.lookup.KnownFirms;
 import org.junit.jupiter.api.Test;
 
 /**

@@ -18,7 +18,7 @@ import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.journey.DownloadedText;
 import org.hito.operation.plan.StrategicAxis;
 import org.hito.operation.plan.YearAction;
-import org.hito.operation.year.YearLifecycle;
+import org.hito.operation.year.lifecycle.YearLifecycle;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;

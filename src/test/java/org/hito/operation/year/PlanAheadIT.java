@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.hito.council.rule.Vote;
 import org.hito.finance.MoneyFixture;
+import org.hito.operation.year.planning.YearEndReminders;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;

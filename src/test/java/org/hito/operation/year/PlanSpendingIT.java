@@ -13,6 +13,8 @@ import org.hito.finance.MoneyFixture;
 import org.hito.finance.ledger.ExpenseActions;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
+import org.hito.operation.year.action.ActionLinks;
+import org.hito.operation.year.planning.PlanDraft;
 import org.hito.platform.StateConflict;
 import org.hito.testing.Answer;
 import org.hito.testing.AtDepth;

@@ -15,6 +15,7 @@ import org.hito.audit.RecordCheck;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
+import org.hito.operation.year.document.YearDocumentRecords;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;

@@ -18,7 +18,7 @@ import org.hito.audit.AuditLogVerifier;
 import org.hito.audit.AuditStream;
 import org.hito.audit.record.Aspect.OrganisationColumn;
 import org.hito.creation.phase.CreationFixture;
-import org.hito.initiative.FirmsOfCluster;
+import org.hito.initiative.lookup.FirmsOfCluster;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.Commitment;
 import org.hito.organisation.register.CommitmentKind;

@@ -30,7 +30,7 @@ import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.hito.testing.Statements;
-import org.hito.workflow.task.HandleTask;
+import org.hito.workflow.task.form.HandleTask;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -17,7 +17,7 @@ import org.hito.testing.HitoTest;
 import org.hito.testing.TestClock;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.engine.ShippedModels;
-import org.hito.workflow.task.FormEntries;
+import org.hito.workflow.task.answer.FormEntries;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;

@@ -39,6 +39,7 @@ import org.hito.testing.ReleaseTestBase;
 import org.hito.workflow.assignment.Assignees;
 import org.hito.workflow.region.ModelFault;
 import org.hito.workflow.task.MyTasks.TaskView;
+import org.hito.workflow.task.step.ReminderSent;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;

@@ -8,6 +8,7 @@ import org.hito.form.FormInvalid;
 import org.hito.form.FormSchema;
 import org.hito.testing.HitoTest;
 import org.hito.testing.TestClock;
+import org.hito.workflow.task.form.FormSubmission;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.json.JsonMapper;

@@ -11,7 +11,7 @@ import org.hito.assurance.analysis.StepDurations.Line;
 import org.hito.assurance.analysis.StepDurations.Query;
 import org.hito.assurance.analysis.StepDurations.Report;
 import org.hito.audit.record.KnownDifferences;
-import org.hito.initiative.InitiativeFrames;
+import org.hito.initiative.page.InitiativeFrames;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
 import org.hito.platform.web.DurationFormatter;

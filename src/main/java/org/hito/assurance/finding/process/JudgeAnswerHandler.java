@@ -7,9 +7,9 @@ import org.hito.assurance.finding.Findings;
 import org.hito.assurance.finding.RespondToFinding;
 import org.hito.assurance.finding.process.JudgeAnswerForm.Decision;
 import org.hito.command.Irreversible;
-import org.hito.workflow.task.FormHandler;
-import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.form.FormHandler;
+import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 

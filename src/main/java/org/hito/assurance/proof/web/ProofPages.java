@@ -6,7 +6,7 @@ import org.hito.assurance.proof.Proofs;
 import org.hito.assurance.proof.Proofs.Proof;
 import org.hito.assurance.proof.web.ProofPageSupport.Paths;
 import org.hito.command.NotACommand;
-import org.hito.initiative.InitiativeFrames;
+import org.hito.initiative.page.InitiativeFrames;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
 import org.hito.platform.web.ExpensiveExport;

@@ -5,7 +5,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.List;
 import org.hito.assurance.readers.InitiativeReaders;
-import org.hito.identity.Tokens;
+import org.hito.identity.token.Tokens;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;

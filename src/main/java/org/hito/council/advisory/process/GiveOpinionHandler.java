@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.council.advisory.GiveOpinion;
-import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.form.FormHandler;
 import org.springframework.stereotype.Component;
 
 /** Handles the task in which an adviser gives an opinion. */

@@ -11,7 +11,7 @@ import org.hito.council.item.ItemDocument;
 import org.hito.council.round.web.RoundView;
 import org.hito.initiative.Phase;
 import org.hito.platform.AsOfTime;
-import org.hito.workflow.task.AnswerDifference;
+import org.hito.workflow.task.answer.AnswerDifference;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -25,7 +25,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.platform.AsOfTime;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageOf;
-import org.hito.workflow.task.AnswerDifference;
+import org.hito.workflow.task.answer.AnswerDifference;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -6,9 +6,9 @@ import java.util.UUID;
 import org.hito.council.condition.ConditionList;
 import org.hito.council.condition.SubmitConditionEvidence;
 import org.hito.council.condition.TrackedCondition;
-import org.hito.workflow.task.FormHandler;
-import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.form.FormHandler;
+import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 

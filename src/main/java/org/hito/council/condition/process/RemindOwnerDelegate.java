@@ -4,7 +4,7 @@ import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.council.condition.LapseCondition;
-import org.hito.workflow.task.Reminders;
+import org.hito.workflow.task.step.Reminders;
 import org.springframework.stereotype.Component;
 
 /** The process step that reminds the person responsible for a condition of a council's approval that it is due soon. */

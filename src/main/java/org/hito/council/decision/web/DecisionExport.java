@@ -9,7 +9,7 @@ import java.util.List;
 import org.hito.council.decision.Decision;
 import org.hito.council.decision.DecisionFilter;
 import org.hito.council.decision.DecisionRegister;
-import org.hito.council.round.DisputeView;
+import org.hito.council.round.recordedvote.DisputeView;
 import org.hito.council.rule.Vote;
 import org.hito.platform.BadInput;
 import org.hito.platform.PageLimit;

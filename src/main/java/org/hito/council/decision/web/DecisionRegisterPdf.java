@@ -20,7 +20,7 @@ import org.hito.council.decision.DecisionFilter;
 import org.hito.council.decision.DecisionRegister;
 import org.hito.council.decision.DecisionWarnings;
 import org.hito.council.decision.ElectionWinners;
-import org.hito.council.round.DisputeView;
+import org.hito.council.round.recordedvote.DisputeView;
 import org.hito.identity.People;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;

@@ -15,7 +15,7 @@ import org.hito.council.decision.DecisionReviewerRoles;
 import org.hito.council.decision.DecisionWarnings;
 import org.hito.council.decision.ElectionWinners;
 import org.hito.council.decision.ReviewDecision;
-import org.hito.council.round.DisputeView;
+import org.hito.council.round.recordedvote.DisputeView;
 import org.hito.council.round.web.RoundView;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;

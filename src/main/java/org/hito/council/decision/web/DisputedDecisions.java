@@ -5,9 +5,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.council.decision.Decision;
-import org.hito.council.round.DisputeView;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
+import org.hito.council.round.recordedvote.DisputeView;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 

@@ -2,13 +2,13 @@ package org.hito.council.minutes.process;
 
 import java.util.Map;
 import java.util.UUID;
-import org.hito.council.minutes.ActionItem;
-import org.hito.council.minutes.ReportActionItem;
+import org.hito.council.minutes.actionitem.ActionItem;
+import org.hito.council.minutes.actionitem.ReportActionItem;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.workflow.task.FormHandler;
-import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.form.FormHandler;
+import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -2,8 +2,8 @@ package org.hito.council.minutes.web;
 
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
-import org.hito.council.session.EarlierActionItems;
 import org.hito.council.session.SessionAccess;
+import org.hito.council.session.agenda.EarlierActionItems;
 import org.hito.platform.Ids;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;

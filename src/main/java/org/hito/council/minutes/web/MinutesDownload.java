@@ -1,7 +1,7 @@
 package org.hito.council.minutes.web;
 
 import java.nio.charset.StandardCharsets;
-import org.hito.council.minutes.MinutesFile;
+import org.hito.council.minutes.pdf.MinutesFile;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;

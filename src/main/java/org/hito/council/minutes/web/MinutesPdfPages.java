@@ -1,10 +1,10 @@
 package org.hito.council.minutes.web;
 
 import org.hito.council.minutes.Minutes;
-import org.hito.council.minutes.MinutesExtracts;
-import org.hito.council.minutes.MinutesFile;
 import org.hito.council.minutes.MinutesList;
-import org.hito.council.minutes.MinutesPdf;
+import org.hito.council.minutes.pdf.MinutesExtracts;
+import org.hito.council.minutes.pdf.MinutesFile;
+import org.hito.council.minutes.pdf.MinutesPdf;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
 import org.springframework.http.ResponseEntity;

@@ -7,7 +7,7 @@ import org.hito.council.body.Bodies;
 import org.hito.council.body.BodyKind;
 import org.hito.council.body.web.BodyView;
 import org.hito.council.body.web.BodyViews;
-import org.hito.initiative.InitiativeChoices;
+import org.hito.initiative.list.InitiativeChoices;
 import org.hito.platform.list.Lists;
 import org.hito.platform.list.RecordList;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package org.hito.council.overview.web;
 
 import java.util.Objects;
-import org.hito.initiative.InitiativeSection;
-import org.hito.initiative.SectionPage;
+import org.hito.initiative.page.InitiativeSection;
+import org.hito.initiative.page.SectionPage;
 import org.hito.platform.MenuEntry;
 import org.hito.platform.MenuSection;
 import org.springframework.context.annotation.Bean;

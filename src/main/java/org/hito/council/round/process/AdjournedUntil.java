@@ -3,7 +3,7 @@ package org.hito.council.round.process;
 import java.util.Date;
 import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
-import org.hito.council.round.LatestRoundQueries;
+import org.hito.council.round.lifecycle.LatestRoundQueries;
 import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 

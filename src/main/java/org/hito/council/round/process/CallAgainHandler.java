@@ -2,9 +2,9 @@ package org.hito.council.round.process;
 
 import java.util.Map;
 import java.util.UUID;
-import org.hito.council.round.CallAgain;
-import org.hito.workflow.task.FormHandler;
+import org.hito.council.round.lifecycle.CallAgain;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.form.FormHandler;
 import org.springframework.stereotype.Component;
 
 /** Handles the task in which the chair or secretary calls a new vote after a round had no eligible voters left. */

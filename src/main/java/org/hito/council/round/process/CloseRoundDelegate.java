@@ -3,7 +3,7 @@ package org.hito.council.round.process;
 import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
-import org.hito.council.round.CloseRound;
+import org.hito.council.round.lifecycle.CloseRound;
 import org.springframework.stereotype.Component;
 
 /**

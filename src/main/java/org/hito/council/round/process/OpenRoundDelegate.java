@@ -5,8 +5,8 @@ import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.camunda.bpm.engine.variable.Variables;
-import org.hito.council.round.LatestRoundQueries;
-import org.hito.council.round.OpenRound;
+import org.hito.council.round.lifecycle.LatestRoundQueries;
+import org.hito.council.round.lifecycle.OpenRound;
 import org.springframework.stereotype.Component;
 
 /**

@@ -17,7 +17,7 @@ import org.hito.platform.CurrentUser;
 import org.hito.platform.Ids;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.engine.ModelFailure;
-import org.hito.workflow.task.TypedForm;
+import org.hito.workflow.task.form.TypedForm;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;

@@ -16,19 +16,19 @@ import org.hito.council.item.LapseConsequence;
 import org.hito.council.item.SupersededDecisions;
 import org.hito.council.round.Ballot.Way;
 import org.hito.council.round.Condition;
-import org.hito.council.round.DisputeView;
 import org.hito.council.round.EndedBy;
-import org.hito.council.round.ProposedCondition;
 import org.hito.council.round.RecusalKind;
 import org.hito.council.round.RoundStatus;
 import org.hito.council.round.SecretRemark;
+import org.hito.council.round.ballot.ProposedCondition;
+import org.hito.council.round.recordedvote.DisputeView;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.TieBreak;
 import org.hito.council.rule.Vote;
 import org.hito.council.rule.WinningRule;
 import org.hito.initiative.Phase;
 import org.hito.platform.AsOfTime;
-import org.hito.workflow.task.AnswerDifference;
+import org.hito.workflow.task.answer.AnswerDifference;
 import org.jspecify.annotations.Nullable;
 
 /**

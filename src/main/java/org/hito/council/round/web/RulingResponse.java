@@ -1,7 +1,7 @@
 package org.hito.council.round.web;
 
 import org.hito.command.ApiView;
-import org.hito.council.round.RuleOnRecusal;
+import org.hito.council.round.recusal.RuleOnRecusal;
 import org.springframework.stereotype.Component;
 
 /** Builds the API response to the chair's ruling on a claimed conflict of interest: the view of the changed voting round. */

@@ -10,9 +10,9 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.command.Versioned;
-import org.hito.council.round.CastBallot;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.RoundContext;
+import org.hito.council.round.ballot.CastBallot;
 import org.hito.platform.Permission;
 
 /**

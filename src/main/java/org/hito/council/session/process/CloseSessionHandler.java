@@ -3,10 +3,10 @@ package org.hito.council.session.process;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.command.Irreversible;
-import org.hito.council.session.AddRemark;
-import org.hito.council.session.CloseSession;
-import org.hito.workflow.task.FormHandler;
+import org.hito.council.session.proceedings.AddRemark;
+import org.hito.council.session.proceedings.CloseSession;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.form.FormHandler;
 import org.springframework.stereotype.Component;
 
 /** Handles the task that closes a session after its last agenda item. */

@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.council.session.AgendaPoint;
-import org.hito.council.session.LeaveOutPoint;
-import org.hito.council.session.OpenPoint;
 import org.hito.council.session.SessionOfTask;
+import org.hito.council.session.agenda.LeaveOutPoint;
+import org.hito.council.session.proceedings.OpenPoint;
 import org.hito.form.FormOption;
-import org.hito.workflow.task.FormHandler;
-import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.form.FormHandler;
+import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 

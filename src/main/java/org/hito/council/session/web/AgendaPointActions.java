@@ -3,13 +3,13 @@ package org.hito.council.session.web;
 import java.util.ArrayList;
 import java.util.List;
 import org.hito.command.Commands;
-import org.hito.council.session.AgendaAttachments;
 import org.hito.council.session.AgendaPoint;
-import org.hito.council.session.InviteGuest;
 import org.hito.council.session.PointContext;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionContext;
 import org.hito.council.session.SessionRoles;
+import org.hito.council.session.agenda.AgendaAttachments;
+import org.hito.council.session.attendance.InviteGuest;
 import org.springframework.stereotype.Component;
 
 /**

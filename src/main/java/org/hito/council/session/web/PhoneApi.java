@@ -2,7 +2,7 @@ package org.hito.council.session.web;
 
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
-import org.hito.council.session.PhonedVotesOfRound;
+import org.hito.council.session.recordedvote.PhonedVotesOfRound;
 import org.hito.platform.Ids;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;

@@ -2,12 +2,12 @@ package org.hito.council.session.web;
 
 import java.util.List;
 import org.hito.council.body.Bodies;
-import org.hito.council.round.SetDeadline;
-import org.hito.council.session.EarlierActionItems;
-import org.hito.council.session.MinutesAwaitingApproval;
-import org.hito.council.session.NoticePeriod;
-import org.hito.council.session.ProposeForAgenda;
+import org.hito.council.round.lifecycle.SetDeadline;
 import org.hito.council.session.Session;
+import org.hito.council.session.agenda.EarlierActionItems;
+import org.hito.council.session.agenda.MinutesAwaitingApproval;
+import org.hito.council.session.agenda.NoticePeriod;
+import org.hito.council.session.proposal.ProposeForAgenda;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
 

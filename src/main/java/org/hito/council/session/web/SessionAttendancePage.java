@@ -7,7 +7,7 @@ import org.hito.command.Commands;
 import org.hito.command.Redirect;
 import org.hito.command.Target;
 import org.hito.council.session.AttendanceChoice;
-import org.hito.council.session.TakeAttendance;
+import org.hito.council.session.attendance.TakeAttendance;
 import org.hito.council.session.process.RecordAttendance;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.EnumParser;

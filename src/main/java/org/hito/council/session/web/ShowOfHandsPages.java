@@ -15,7 +15,7 @@ import org.hito.form.FormInvalid;
 import org.hito.form.FormView;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
-import org.hito.workflow.task.TypedForm;
+import org.hito.workflow.task.form.TypedForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.http.HttpStatus;

@@ -3,7 +3,7 @@ package org.hito.creation.direction.web;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
-import org.hito.initiative.DirectorChangeKind;
+import org.hito.initiative.team.DirectorChangeKind;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -12,9 +12,9 @@ import org.hito.creation.direction.web.DirectionJson.NamedJson;
 import org.hito.creation.direction.web.DirectionJson.PersonJson;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.initiative.DirectorChanges;
-import org.hito.initiative.DirectorChanges.DirectorChange;
 import org.hito.initiative.Initiative;
+import org.hito.initiative.team.DirectorChanges;
+import org.hito.initiative.team.DirectorChanges.DirectorChange;
 import org.springframework.stereotype.Component;
 
 /** Builds the view of an initiative's current and former directors. */

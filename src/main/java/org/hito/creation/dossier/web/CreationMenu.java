@@ -1,10 +1,10 @@
 package org.hito.creation.dossier.web;
 
 import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.InitiativeSection;
-import org.hito.initiative.SectionPage;
-import org.hito.initiative.SectionPage.Reader;
 import org.hito.initiative.TeamRole;
+import org.hito.initiative.page.InitiativeSection;
+import org.hito.initiative.page.SectionPage;
+import org.hito.initiative.page.SectionPage.Reader;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 

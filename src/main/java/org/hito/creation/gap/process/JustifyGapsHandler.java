@@ -5,9 +5,9 @@ import java.util.Optional;
 import org.hito.creation.gap.JustifyGaps;
 import org.hito.creation.gap.RecheckGaps;
 import org.hito.creation.phase.PhaseModels;
-import org.hito.workflow.task.FormHandler;
-import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.form.FormHandler;
+import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.stereotype.Component;
 
 /** Handles the task in which the team justifies each gap that the checks found. */

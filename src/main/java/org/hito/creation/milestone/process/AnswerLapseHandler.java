@@ -8,9 +8,9 @@ import org.hito.creation.milestone.ReturnedMilestoneLoader;
 import org.hito.creation.phase.ReopenedMilestones;
 import org.hito.creation.phase.Reopening;
 import org.hito.platform.Excerpts;
-import org.hito.workflow.task.FormHandler;
-import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.form.FormHandler;
+import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -6,9 +6,9 @@ import org.hito.creation.gap.RecheckGaps;
 import org.hito.creation.milestone.SubmissionSummaryDraft;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.platform.PlausibilityWarnings;
-import org.hito.workflow.task.FormHandler;
-import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.form.FormHandler;
+import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.context.support.DefaultMessageSourceResolvable;
 import org.springframework.stereotype.Component;
 

@@ -4,7 +4,7 @@ import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.creation.phase.NotifyDelay;
-import org.hito.workflow.task.Reminders;
+import org.hito.workflow.task.step.Reminders;
 import org.springframework.stereotype.Component;
 
 /** Sends the notification that the phase has passed its planned date. */

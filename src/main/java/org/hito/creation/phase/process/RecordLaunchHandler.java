@@ -2,8 +2,8 @@ package org.hito.creation.phase.process;
 
 import java.util.Map;
 import org.hito.creation.phase.RecordLaunch;
-import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.form.FormHandler;
 import org.springframework.stereotype.Component;
 
 /** Handles the task that records the launch, which opens the last phase. */

@@ -2,7 +2,7 @@ package org.hito.creation.phase.web;
 
 import java.time.LocalDate;
 import java.util.List;
-import org.hito.initiative.MilestonePlan;
+import org.hito.initiative.schedule.MilestonePlan;
 
 /** A preview of changing a milestone's planned date: the milestones that would move, starting with the changed one. */
 public record PlanPreview(List<PlannedMove> moves) {

@@ -9,7 +9,7 @@ import org.hito.creation.revision.StrategyRevision;
 import org.hito.creation.revision.VisibleRevisions;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.InitiativeFrames;
+import org.hito.initiative.page.InitiativeFrames;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;

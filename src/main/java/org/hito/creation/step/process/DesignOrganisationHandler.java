@@ -7,10 +7,10 @@ import org.hito.creation.step.OpenSeatsForm;
 import org.hito.creation.step.OrganisationFormPrefill;
 import org.hito.form.FieldError;
 import org.hito.form.FormSchema;
-import org.hito.workflow.task.Answers;
-import org.hito.workflow.task.FormHandler;
-import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.form.Answers;
+import org.hito.workflow.task.form.FormHandler;
+import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.initiative.NeedsReported;
-import org.hito.initiative.NeedsReported.Need;
+import org.hito.initiative.event.NeedsReported;
+import org.hito.initiative.event.NeedsReported.Need;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 

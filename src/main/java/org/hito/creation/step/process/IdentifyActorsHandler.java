@@ -3,8 +3,8 @@ package org.hito.creation.step.process;
 import java.util.Map;
 import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ParticipantRegister;
-import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.form.FormHandler;
 import org.springframework.stereotype.Component;
 
 /** Adds the identified organisations to the initiative's register of participants. */

@@ -8,8 +8,8 @@ import org.hito.creation.step.ReceivedMoneyRule;
 import org.hito.finance.contribution.PhaseContributions;
 import org.hito.form.ListIds;
 import org.hito.platform.Permission;
-import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.form.FormHandler;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

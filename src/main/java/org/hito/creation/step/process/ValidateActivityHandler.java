@@ -2,8 +2,8 @@ package org.hito.creation.step.process;
 
 import java.util.Map;
 import java.util.Set;
-import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.form.FormHandler;
 import org.springframework.stereotype.Component;
 
 /**

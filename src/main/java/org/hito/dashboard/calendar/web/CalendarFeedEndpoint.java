@@ -3,7 +3,7 @@ package org.hito.dashboard.calendar.web;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import org.hito.dashboard.calendar.CalendarFeed;
-import org.hito.identity.CalendarFeedTokens;
+import org.hito.identity.token.CalendarFeedTokens;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;

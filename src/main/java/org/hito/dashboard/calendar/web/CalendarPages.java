@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import org.hito.dashboard.calendar.CalendarItem;
 import org.hito.dashboard.calendar.CalendarItems;
-import org.hito.identity.CalendarFeedTokens;
+import org.hito.identity.token.CalendarFeedTokens;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageOf;

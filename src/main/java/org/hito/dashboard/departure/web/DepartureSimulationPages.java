@@ -2,7 +2,7 @@ package org.hito.dashboard.departure.web;
 
 import java.util.UUID;
 import org.hito.dashboard.departure.SimulateDeparture;
-import org.hito.initiative.InitiativeFrames;
+import org.hito.initiative.page.InitiativeFrames;
 import org.hito.platform.Ids;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;

@@ -3,7 +3,7 @@ package org.hito.dashboard.report.web;
 import io.swagger.v3.oas.annotations.Operation;
 import org.hito.dashboard.report.AchievementLoader;
 import org.hito.dashboard.report.ReportAchievements;
-import org.hito.initiative.InitiativeFilterParams;
+import org.hito.initiative.list.InitiativeFilterParams;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.lock.HeavyRead;
 import org.springdoc.core.annotations.ParameterObject;

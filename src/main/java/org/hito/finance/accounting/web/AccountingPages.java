@@ -11,7 +11,7 @@ import org.hito.finance.accounting.AccountingReport;
 import org.hito.finance.accounting.AccountingReport.ReportedRow;
 import org.hito.finance.accounting.AccountingReport.RowOutcome;
 import org.hito.initiative.Initiative;
-import org.hito.initiative.InitiativeFrames;
+import org.hito.initiative.page.InitiativeFrames;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
 import org.hito.spreadsheet.mapping.MappingSummary;

@@ -13,7 +13,7 @@ import org.hito.finance.contribution.InKind;
 import org.hito.finance.contribution.PledgeChange;
 import org.hito.finance.contribution.Valuation;
 import org.hito.finance.ledger.Movement;
-import org.hito.initiative.ClosureOutcome;
+import org.hito.initiative.closure.ClosureOutcome;
 import org.jspecify.annotations.Nullable;
 
 /**

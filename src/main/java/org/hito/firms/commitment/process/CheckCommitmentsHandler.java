@@ -4,9 +4,9 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.firms.commitment.CheckCommitments;
 import org.hito.firms.commitment.CheckCommitmentsForm;
-import org.hito.workflow.task.FormHandler;
-import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.form.FormHandler;
+import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.stereotype.Component;
 
 /**

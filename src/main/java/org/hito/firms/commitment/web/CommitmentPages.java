@@ -7,7 +7,7 @@ import org.hito.firms.commitment.CheckCommitments;
 import org.hito.firms.commitment.CommitmentStatus;
 import org.hito.firms.commitment.CommitmentWithResult;
 import org.hito.firms.commitment.Commitments;
-import org.hito.initiative.InitiativeFrames;
+import org.hito.initiative.page.InitiativeFrames;
 import org.hito.organisation.register.CommitmentKind;
 import org.hito.platform.Ids;
 import org.hito.platform.list.Column;

@@ -7,8 +7,8 @@ import org.hito.firms.deal.TellSalesForm;
 import org.hito.firms.need.RecordNeedForm.Reached;
 import org.hito.firms.question.FirmQuestion;
 import org.hito.firms.question.FirmQuestions;
-import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.form.FormHandler;
 import org.springframework.stereotype.Component;
 
 /** Handles the task in which the team calls a firm and records its sales. */

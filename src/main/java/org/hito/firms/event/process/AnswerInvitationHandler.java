@@ -7,9 +7,9 @@ import org.hito.firms.event.Invitations;
 import org.hito.firms.need.RecordNeedForm.Reached;
 import org.hito.firms.question.FirmQuestion;
 import org.hito.firms.question.FirmQuestions;
-import org.hito.workflow.task.FormHandler;
-import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.form.FormHandler;
+import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.stereotype.Component;
 
 /** Handles the task in which the team calls a firm and records its reply to an invitation. */

@@ -7,10 +7,10 @@ import org.hito.firms.event.FirmEvents;
 import org.hito.firms.event.PlanMeetings;
 import org.hito.firms.event.PlanMeetingsForm;
 import org.hito.form.FieldError;
-import org.hito.workflow.task.Answers;
-import org.hito.workflow.task.FormHandler;
-import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.form.Answers;
+import org.hito.workflow.task.form.FormHandler;
+import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.stereotype.Component;
 
 /** Prefills the task's form with the proposed meetings, and stores the team's plan. */

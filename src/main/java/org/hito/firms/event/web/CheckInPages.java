@@ -9,7 +9,7 @@ import org.hito.firms.event.CheckInRequest;
 import org.hito.firms.event.FirmEvent;
 import org.hito.firms.event.FirmEvents;
 import org.hito.firms.event.Guest;
-import org.hito.initiative.InitiativeFrames;
+import org.hito.initiative.page.InitiativeFrames;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.past.TodayOnly;
 import org.hito.platform.web.Assets;

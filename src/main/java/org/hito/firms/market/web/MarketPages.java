@@ -12,7 +12,7 @@ import org.hito.firms.market.MarketStep;
 import org.hito.firms.market.Markets;
 import org.hito.firms.market.RecordMarketStep;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.InitiativeFrames;
+import org.hito.initiative.page.InitiativeFrames;
 import org.hito.platform.Ids;
 import org.hito.platform.list.Lists;
 import org.hito.platform.list.PageFilter;

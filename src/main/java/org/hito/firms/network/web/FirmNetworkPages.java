@@ -13,7 +13,7 @@ import org.hito.firms.network.FirmNetworks;
 import org.hito.firms.network.FoundNetwork;
 import org.hito.firms.network.NetworkEventKind;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.InitiativeFrames;
+import org.hito.initiative.page.InitiativeFrames;
 import org.hito.platform.Ids;
 import org.hito.platform.list.Column;
 import org.hito.platform.list.Lists;

@@ -6,9 +6,9 @@ import org.hito.firms.need.RecordNeed;
 import org.hito.firms.need.RecordNeedForm;
 import org.hito.firms.question.FirmQuestion;
 import org.hito.firms.question.FirmQuestions;
-import org.hito.workflow.task.FormHandler;
-import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.form.FormHandler;
+import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.stereotype.Component;
 
 /** Handles the task in which the team calls a firm and records its need. */

@@ -9,8 +9,8 @@ import org.hito.firms.question.FirmQuestion;
 import org.hito.firms.question.FirmQuestions;
 import org.hito.firms.question.RecordOutcome;
 import org.hito.firms.question.RecordOutcomeForm;
-import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.form.FormHandler;
 import org.springframework.stereotype.Component;
 
 /** Handles the task in which the team calls a firm and records the outcome of an answered need. */

@@ -7,8 +7,8 @@ import org.hito.firms.question.FirmQuestion;
 import org.hito.firms.question.FirmQuestions;
 import org.hito.firms.reminder.RemindPayment;
 import org.hito.firms.reminder.TellPaymentForm;
-import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.form.FormHandler;
 import org.springframework.stereotype.Component;
 
 /** Handles the task in which the team calls a firm and records when it will pay. */

@@ -7,9 +7,9 @@ import java.io.Serializable;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.identity.ExternalSignIns.ProviderLink;
 import org.hito.identity.provider.AccountLinked;
 import org.hito.identity.provider.IdentityProviders;
+import org.hito.identity.signin.ExternalSignIns.ProviderLink;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

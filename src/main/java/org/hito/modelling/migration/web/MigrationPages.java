@@ -4,7 +4,7 @@ import java.util.List;
 import org.hito.command.Commands;
 import org.hito.command.Target;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.InitiativeFrames;
+import org.hito.initiative.page.InitiativeFrames;
 import org.hito.modelling.migration.MigrateInitiative;
 import org.hito.modelling.migration.MigrationSubject;
 import org.hito.modelling.migration.OutdatedProcessFinder;

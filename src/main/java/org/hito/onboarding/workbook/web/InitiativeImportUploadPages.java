@@ -14,7 +14,7 @@ import org.hito.spreadsheet.upload.ImportOptions;
 import org.hito.spreadsheet.upload.Imports;
 import org.hito.spreadsheet.upload.UploadForm;
 import org.hito.spreadsheet.upload.UploadedFile;
-import org.hito.workflow.task.FormCommands;
+import org.hito.workflow.task.command.FormCommands;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.http.MediaType;

@@ -1,7 +1,7 @@
 package org.hito.operation.agreement.web;
 
 import java.util.UUID;
-import org.hito.initiative.InitiativeFrames;
+import org.hito.initiative.page.InitiativeFrames;
 import org.hito.operation.agreement.ReadAgreement;
 import org.hito.platform.Ids;
 import org.springframework.stereotype.Controller;

@@ -1,7 +1,7 @@
 package org.hito.operation.closing.process;
 
 import java.util.List;
-import org.hito.initiative.ClosureOutcome;
+import org.hito.initiative.closure.ClosureOutcome;
 import org.jspecify.annotations.Nullable;
 
 /**

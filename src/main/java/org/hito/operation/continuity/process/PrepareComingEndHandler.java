@@ -3,8 +3,8 @@ package org.hito.operation.continuity.process;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.operation.continuity.BackingPreparations;
-import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.form.FormHandler;
 import org.springframework.stereotype.Component;
 
 /** Stores the director's answer on how the initiative will continue after a policy, plan or government that backs it ends. */

@@ -9,7 +9,7 @@ import org.hito.command.Target;
 import org.hito.form.FormInvalid;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.InitiativeFrames;
+import org.hito.initiative.page.InitiativeFrames;
 import org.hito.operation.continuity.AddBacking;
 import org.hito.operation.continuity.Backing;
 import org.hito.operation.continuity.BackingPreparationRequest;

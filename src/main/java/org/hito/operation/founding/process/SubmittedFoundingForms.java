@@ -1,6 +1,6 @@
 package org.hito.operation.founding.process;
 
-import org.hito.workflow.task.FormEntries;
+import org.hito.workflow.task.answer.FormEntries;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 

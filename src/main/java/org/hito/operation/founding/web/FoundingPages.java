@@ -2,8 +2,8 @@ package org.hito.operation.founding.web;
 
 import java.util.UUID;
 import org.hito.council.body.Bodies;
-import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.Initiatives;
+import org.hito.initiative.page.InitiativeFrames;
 import org.hito.operation.founding.ReadFoundings;
 import org.hito.platform.Ids;
 import org.springframework.stereotype.Controller;

@@ -4,7 +4,7 @@ import java.util.List;
 import org.hito.command.Commands;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.InitiativeFrames;
+import org.hito.initiative.page.InitiativeFrames;
 import org.hito.operation.outreach.Communication;
 import org.hito.operation.outreach.Communications;
 import org.hito.operation.outreach.PublicAudience;

@@ -6,7 +6,7 @@ import org.hito.document.Documents;
 import org.hito.identity.People;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.InitiativeFrames;
+import org.hito.initiative.page.InitiativeFrames;
 import org.hito.operation.representation.ChangeRepresentation;
 import org.hito.operation.representation.ReadRepresentations;
 import org.hito.operation.representation.RecordRepresentation;

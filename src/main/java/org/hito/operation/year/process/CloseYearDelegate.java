@@ -3,7 +3,7 @@ package org.hito.operation.year.process;
 import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
-import org.hito.operation.year.YearLifecycle;
+import org.hito.operation.year.lifecycle.YearLifecycle;
 import org.springframework.stereotype.Component;
 
 /** Closes an initiative's operating year and begins the next one. */

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
-import org.hito.operation.year.YearSubmissions;
+import org.hito.operation.year.submission.YearSubmissions;
 import org.springframework.stereotype.Component;
 
 /**

@@ -3,7 +3,7 @@ package org.hito.operation.year.process;
 import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
-import org.hito.initiative.InitiativeHoldExpired;
+import org.hito.initiative.event.InitiativeHoldExpired;
 import org.hito.operation.year.OperatingYearRepository;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;

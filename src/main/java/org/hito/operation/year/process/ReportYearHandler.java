@@ -2,12 +2,12 @@ package org.hito.operation.year.process;
 
 import java.util.Map;
 import java.util.UUID;
-import org.hito.operation.year.ReportDraft;
-import org.hito.operation.year.YearSubmissions;
-import org.hito.workflow.task.FormEntries;
-import org.hito.workflow.task.FormHandler;
-import org.hito.workflow.task.FormPrefill;
+import org.hito.operation.year.report.ReportDraft;
+import org.hito.operation.year.submission.YearSubmissions;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.answer.FormEntries;
+import org.hito.workflow.task.form.FormHandler;
+import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 

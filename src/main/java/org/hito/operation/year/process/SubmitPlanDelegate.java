@@ -3,8 +3,8 @@ package org.hito.operation.year.process;
 import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
-import org.hito.operation.year.YearLifecycle;
-import org.hito.operation.year.YearSubmissions;
+import org.hito.operation.year.lifecycle.YearLifecycle;
+import org.hito.operation.year.submission.YearSubmissions;
 import org.hito.workflow.region.ProgressReportCounter;
 import org.springframework.stereotype.Component;
 

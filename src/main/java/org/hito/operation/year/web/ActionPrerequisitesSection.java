@@ -2,10 +2,10 @@ package org.hito.operation.year.web;
 
 import java.util.List;
 import org.hito.operation.plan.YearAction;
-import org.hito.operation.year.ActionBaselines;
-import org.hito.operation.year.ActionLinks;
 import org.hito.operation.year.OperatingYear;
 import org.hito.operation.year.UnfinishedPredecessors;
+import org.hito.operation.year.action.ActionBaselines;
+import org.hito.operation.year.action.ActionLinks;
 import org.hito.results.start.StartingPoints;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;

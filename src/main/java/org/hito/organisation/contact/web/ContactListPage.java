@@ -3,7 +3,7 @@ package org.hito.organisation.contact.web;
 import java.util.stream.Collectors;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.InitiativeFrames;
+import org.hito.initiative.page.InitiativeFrames;
 import org.hito.organisation.contact.ContactPurpose;
 import org.hito.organisation.contact.TeamContacts;
 import org.hito.organisation.contact.TeamContacts.TeamContact;

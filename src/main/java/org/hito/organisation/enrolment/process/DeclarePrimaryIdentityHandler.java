@@ -6,9 +6,9 @@ import org.hito.form.FormOption;
 import org.hito.organisation.enrolment.DeclarePrimaryInitiative;
 import org.hito.organisation.enrolment.Enrolment;
 import org.hito.organisation.enrolment.Enrolments;
-import org.hito.workflow.task.FormHandler;
-import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.form.FormHandler;
+import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -2,8 +2,8 @@ package org.hito.organisation.overview.web;
 
 import org.hito.identity.Role;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.InitiativeSection;
-import org.hito.initiative.SectionPage;
+import org.hito.initiative.page.InitiativeSection;
+import org.hito.initiative.page.SectionPage;
 import org.hito.platform.MenuEntry;
 import org.hito.platform.MenuSection;
 import org.springframework.context.annotation.Bean;

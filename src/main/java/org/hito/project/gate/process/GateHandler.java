@@ -5,10 +5,10 @@ import java.util.Map;
 import org.hito.command.Irreversible;
 import org.hito.form.FieldError;
 import org.hito.form.FormSchema;
-import org.hito.workflow.task.Answers;
-import org.hito.workflow.task.FormHandler;
-import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.form.Answers;
+import org.hito.workflow.task.form.FormHandler;
+import org.hito.workflow.task.form.FormPrefill;
 
 /**
  * The base handler of the two forms that decide on a project at the end of a stage. One is used if all mandatory

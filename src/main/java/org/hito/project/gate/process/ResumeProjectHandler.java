@@ -4,9 +4,9 @@ import java.util.Map;
 import org.hito.project.assessment.GateDecisions;
 import org.hito.project.gate.ResumeProject;
 import org.hito.project.register.process.ProjectKey;
-import org.hito.workflow.task.FormHandler;
-import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.form.FormHandler;
+import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 

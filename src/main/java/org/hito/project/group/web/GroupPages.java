@@ -2,8 +2,8 @@ package org.hito.project.group.web;
 
 import java.util.UUID;
 import org.hito.command.Commands;
-import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.Initiatives;
+import org.hito.initiative.page.InitiativeFrames;
 import org.hito.platform.Ids;
 import org.hito.platform.list.Column;
 import org.hito.platform.list.Lists;

@@ -5,8 +5,8 @@ import java.util.UUID;
 import org.hito.project.register.process.CriteriaAnswers;
 import org.hito.project.register.process.ProjectKey;
 import org.hito.project.work.WorkOnProject;
-import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.form.FormHandler;
 import org.springframework.stereotype.Component;
 
 /** Handles the screening task and stores its answers. */

@@ -2,7 +2,7 @@ package org.hito.publication.document.web;
 
 import org.hito.creation.dossier.VisibleDossiers;
 import org.hito.initiative.Initiative;
-import org.hito.initiative.InitiativeFrames;
+import org.hito.initiative.page.InitiativeFrames;
 import org.hito.platform.Ids;
 import org.hito.publication.document.ClusterDocuments;
 import org.springframework.http.ResponseEntity;

@@ -3,8 +3,8 @@ package org.hito.publication.version.process;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.publication.version.DecideOnPublicPage;
-import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.form.FormHandler;
 import org.springframework.stereotype.Component;
 
 /** Handles the approver's decision to publish or return a public page. */

@@ -2,7 +2,7 @@ package org.hito.results.comparison.web;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.initiative.InitiativeFrames;
+import org.hito.initiative.page.InitiativeFrames;
 import org.hito.platform.Ids;
 import org.hito.results.comparison.CompareFirms;
 import org.hito.results.comparison.FirmComparisonTexts;

@@ -6,7 +6,7 @@ import org.hito.command.Commands;
 import org.hito.identity.People;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.InitiativeFrames;
+import org.hito.initiative.page.InitiativeFrames;
 import org.hito.platform.Ids;
 import org.hito.results.design.DesignEvaluation;
 import org.hito.results.design.EvaluationDesign;

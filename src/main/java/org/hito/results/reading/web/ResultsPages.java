@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.hito.command.Commands;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.InitiativeFrames;
+import org.hito.initiative.page.InitiativeFrames;
 import org.hito.platform.Ids;
 import org.hito.platform.NameNormaliser;
 import org.hito.platform.web.ListExport;

@@ -2,7 +2,7 @@ package org.hito.workflow.task.process;
 
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
-import org.hito.workflow.task.Reminders;
+import org.hito.workflow.task.step.Reminders;
 import org.springframework.stereotype.Component;
 
 /** The service task with which any process model can send a reminder. */

@@ -2,11 +2,11 @@ package org.hito.workflow.task.web;
 
 import java.util.Objects;
 import org.hito.command.NotACommand;
-import org.hito.workflow.task.CommandFormPage;
-import org.hito.workflow.task.StartDrafts;
-import org.hito.workflow.task.StartFormSubject;
-import org.hito.workflow.task.TaskForms;
-import org.hito.workflow.task.TypedForm;
+import org.hito.workflow.task.command.CommandFormPage;
+import org.hito.workflow.task.command.StartDrafts;
+import org.hito.workflow.task.form.StartFormSubject;
+import org.hito.workflow.task.form.TaskForms;
+import org.hito.workflow.task.form.TypedForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;

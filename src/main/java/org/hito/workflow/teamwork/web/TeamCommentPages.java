@@ -1,7 +1,7 @@
 package org.hito.workflow.teamwork.web;
 
 import java.util.UUID;
-import org.hito.initiative.InitiativeFrames;
+import org.hito.initiative.page.InitiativeFrames;
 import org.hito.platform.Ids;
 import org.hito.platform.list.Lists;
 import org.hito.platform.list.RecordList;

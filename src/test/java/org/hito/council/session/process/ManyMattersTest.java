@@ -12,7 +12,7 @@ import org.hito.form.FormField;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
 import org.hito.form.ListIds;
-import org.hito.workflow.task.TaskForms.PreparedForm;
+import org.hito.workflow.task.form.TaskForms.PreparedForm;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;

@@ -8,8 +8,8 @@ import static org.mockito.Mockito.when;
 
 import java.util.List;
 import org.hito.dashboard.report.ReportProgress;
-import org.hito.initiative.InitiativeFilterParams;
-import org.hito.initiative.InitiativeList;
+import org.hito.initiative.list.InitiativeFilterParams;
+import org.hito.initiative.list.InitiativeList;
 import org.hito.platform.PageOf;
 import org.junit.jupiter.api.Test;
 import org.springframework.mock.web.MockHttpServletRequest;

@@ -14,7 +14,7 @@ import org.hito.finance.contribution.ContributionSource;
 import org.hito.finance.contribution.ContributionStatus;
 import org.hito.finance.contribution.Contributions;
 import org.hito.finance.contribution.PledgeTerms;
-import org.hito.initiative.ClosureOutcome.Fate;
+import org.hito.initiative.closure.ClosureOutcome.Fate;
 import org.hito.operation.closing.process.CloseInOrderForm.Row;
 import org.hito.organisation.register.Commitment;
 import org.hito.organisation.register.CommitmentKind;

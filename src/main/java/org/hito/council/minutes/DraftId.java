@@ -1,8 +1,0 @@
-package org.hito.council.minutes;
-
-import java.util.UUID;
-
-/**
- * The id of draft minutes that a command has changed. When a command returns it, the REST API responds with that draft.
- */
-public record DraftId(UUID minutes) {}

@@ -1,7 +1,0 @@
-package org.hito.council.minutes;
-
-import java.time.LocalDate;
-import java.util.UUID;
-
-/** Event: members are asked to comment on draft minutes. Published in the transaction that shares the draft. */
-public record DraftShared(UUID minutes, LocalDate until) {}

@@ -1,7 +1,0 @@
-package org.hito.council.round;
-
-import java.util.UUID;
-import org.hito.council.item.Item;
-
-/** Event: a member disputes a counted vote of a round that has ended. Published with the round's row locked. */
-public record DecisionDisputed(UUID round, Item item, Dispute dispute) {}

@@ -1,6 +1,0 @@
-package org.hito.council.round;
-
-import java.util.UUID;
-
-/** Event: a resumed written vote has taken over the phone votes of its earlier round. */
-public record PhoneVotesCarriedOver(UUID round) {}

@@ -1,0 +1,89 @@
+package org.hito.council.round.ballot;
+
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.council.round.Condition;
+import org.hito.council.round.RollSeat;
+import org.hito.council.round.Round;
+import org.hito.council.round.RoundTable;
+import org.hito.form.FormOption;
+import org.hito.form.FormSchema;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.web.DateFormatter;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Lets a member tick the conditions that others have proposed. The question is added to the deployed form, so that votes on
+ * earlier forms and a chamber's copies have it too.
+ */
+@Component
+public class AdoptedConditions {
+
+    public static final String KEY = "adopt";
+    private static final String OWN = "conditions";
+
+    private final RoundTable rounds;
+    private final CurrentUser currentUser;
+    private final DateFormatter dateFormatter;
+    private final MessageSource messages;
+
+    AdoptedConditions(RoundTable rounds, CurrentUser currentUser, DateFormatter dateFormatter, MessageSource messages) {
+        this.rounds = rounds;
+        this.currentUser = currentUser;
+        this.dateFormatter = dateFormatter;
+        this.messages = messages;
+    }
+
+    /** The member's own conditions become optional. */
+    public FormSchema addToBallot(FormSchema ballot, Round round) {
+        UUID person = currentUser.get().person();
+        if (person == null || ballot.field(OWN).isEmpty() || ballot.field(KEY).isPresent()) {
+            return ballot;
+        }
+        Set<String> own = round.seatFor(person).map(RollSeat::counted).stream()
+                .flatMap(it -> it.conditions().stream())
+                .map(ProposedCondition::id)
+                .collect(Collectors.toSet());
+        List<FormOption> options = ProposedCondition.readBy(person, round).stream()
+                .filter(it -> !own.contains(it.id()))
+                .map(it -> new FormOption(
+                        it.id(), text("council.proposed.option", it.text(), dateFormatter.day(it.due()))))
+                .toList();
+        return options.isEmpty()
+                ? ballot
+                : ballot.withChecklist(KEY, text("council.proposed.adopt"), options)
+                        .withHelp(
+                                ballot.field("grounds").isPresent() ? "grounds" : KEY,
+                                text("council.proposed.grounds.hint"))
+                        .hiding(KEY, "=vote != \"APPROVE_WITH_CONDITIONS\"")
+                        .movingAfter(KEY, "vote")
+                        .allowingEmpty(OWN)
+                        .withRows(OWN, 0);
+    }
+
+    public FormSchema addToBallot(FormSchema ballot, UUID item) {
+        return rounds.last(item).map(it -> addToBallot(ballot, it)).orElse(ballot);
+    }
+
+    /** The conditions that a validated ballot has ticked. */
+    public List<Condition> ticked(UUID item, @Nullable JsonNode answer) {
+        List<String> ids = BallotSteps.named(answer);
+        return ids.isEmpty()
+                ? List.of()
+                : rounds.last(item).stream()
+                        .flatMap(it -> ProposedCondition.readBy(currentUser.person(), it).stream())
+                        .filter(it -> ids.contains(it.id()))
+                        .map(it -> new Condition(it.text(), it.due()))
+                        .toList();
+    }
+
+    private String text(String key, Object... args) {
+        return messages.getMessage(key, args, LocaleContextHolder.getLocale());
+    }
+}

@@ -1,6 +1,0 @@
-package org.hito.council.session;
-
-import java.util.UUID;
-
-/** Event: a session has ended in which others recorded this person's votes by show of hands. */
-public record HandsRecorded(UUID session, UUID person) {}

@@ -1,6 +1,0 @@
-package org.hito.council.session;
-
-import java.util.UUID;
-
-/** Event: an item was added to or removed from the agenda of a session that has not begun. */
-public record SessionAgendaChanged(UUID session, UUID body) {}

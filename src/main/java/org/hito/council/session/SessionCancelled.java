@@ -1,6 +1,0 @@
-package org.hito.council.session;
-
-import java.util.UUID;
-
-/** Event: a session was cancelled. Published in the cancelling transaction. */
-public record SessionCancelled(UUID session, UUID body) {}

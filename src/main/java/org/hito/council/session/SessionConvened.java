@@ -1,6 +1,0 @@
-package org.hito.council.session;
-
-import java.util.UUID;
-
-/** Event: a session was convened. Published in the convening transaction. */
-public record SessionConvened(UUID session, UUID body) {}

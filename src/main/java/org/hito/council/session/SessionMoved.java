@@ -1,7 +1,0 @@
-package org.hito.council.session;
-
-import java.time.Instant;
-import java.util.UUID;
-
-/** Event: a session was rescheduled; {@code from} is its previous time. Published in the same transaction. */
-public record SessionMoved(UUID session, UUID body, Instant from) {}

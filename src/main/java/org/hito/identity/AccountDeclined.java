@@ -1,6 +1,0 @@
-package org.hito.identity;
-
-import java.util.UUID;
-
-/** Published when a firm's contact declines an account, in the transaction that closes it. */
-public record AccountDeclined(UUID person) {}

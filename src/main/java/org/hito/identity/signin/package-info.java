@@ -1,0 +1,5 @@
+/** Signs people in, logs each attempt and slows down repeated failures. */
+@NullMarked
+package org.hito.identity.signin;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-package org.hito.initiative;
-
-/** Whether a person replaces an initiative's director temporarily or permanently. */
-public enum DirectorChangeKind {
-    /** An acting director, until a date or until the director returns. */
-    STAND_IN,
-    /** A permanent successor. */
-    SUCCESSOR
-}

@@ -1,6 +1,0 @@
-package org.hito.initiative;
-
-import java.util.UUID;
-
-/** An initiative was entered by mistake and has been annulled. Published in that transaction, after it was closed. */
-public record InitiativeAnnulled(UUID initiative) {}

@@ -1,6 +1,0 @@
-package org.hito.initiative;
-
-import java.util.UUID;
-
-/** Published in the transaction that puts an initiative on hold. Work pauses until {@link InitiativeResumed}. */
-public record InitiativeHeld(UUID initiative) {}

@@ -1,6 +1,0 @@
-package org.hito.initiative;
-
-import java.util.UUID;
-
-/** Published in the transaction that approves the last milestone, when the initiative starts operating. */
-public record InitiativeOperating(UUID initiative) {}

@@ -1,6 +1,0 @@
-package org.hito.initiative;
-
-import java.util.UUID;
-
-/** Published in the transaction in which the director withdraws an initiative. Listeners close its open work. */
-public record InitiativeWithdrawn(UUID initiative) {}

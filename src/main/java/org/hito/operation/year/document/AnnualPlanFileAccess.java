@@ -1,0 +1,40 @@
+package org.hito.operation.year.document;
+
+import java.util.List;
+import org.hito.council.round.RoundAccess;
+import org.hito.document.DocumentView;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.Initiatives;
+import org.hito.initiative.document.ReadGrant;
+import org.springframework.stereotype.Component;
+
+/**
+ * Lets council members read the files attached to an annual plan or report that was submitted to them, unless they are
+ * recused for a conflict of interest.
+ */
+@Component
+class AnnualPlanFileAccess implements ReadGrant {
+
+    private final YearDocuments documents;
+    private final Initiatives initiatives;
+    private final InitiativeAccess access;
+    private final RoundAccess rounds;
+
+    AnnualPlanFileAccess(
+            YearDocuments documents, Initiatives initiatives, InitiativeAccess access, RoundAccess rounds) {
+        this.documents = documents;
+        this.initiatives = initiatives;
+        this.access = access;
+        this.rounds = rounds;
+    }
+
+    @Override
+    public boolean mayRead(DocumentView document) {
+        List<YearDocument> naming = documents.naming(document.initiative(), document.id());
+        return !naming.isEmpty()
+                && access.sight(initiatives.get(document.initiative())).submittedOnly()
+                && naming.stream()
+                        .map(YearDocument::item)
+                        .anyMatch(item -> item == null || rounds.mayReadDocuments(item));
+    }
+}

@@ -1,0 +1,80 @@
+package org.hito.workflow.task.form;
+
+import org.hito.audit.AuditLog;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.StateConflict;
+import org.hito.platform.web.RequestPaths;
+import org.hito.workflow.WorkflowAuditEvents;
+import org.hito.workflow.task.LoadedTask;
+import org.hito.workflow.task.MyTasks;
+import org.hito.workflow.task.TaskRecords;
+import org.hito.workflow.task.TaskRow;
+import org.hito.workflow.task.TaskTable;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/** The actions on a task other than completing it: opening its form, claiming it and releasing it. */
+@Component
+public class HandleTask {
+
+    private final MyTasks myTasks;
+    private final TaskTable table;
+    private final TaskForms forms;
+    private final AuditLog auditLog;
+    private final CurrentUser currentUser;
+
+    HandleTask(MyTasks myTasks, TaskTable table, TaskForms forms, AuditLog auditLog, CurrentUser currentUser) {
+        this.myTasks = myTasks;
+        this.table = table;
+        this.forms = forms;
+        this.auditLog = auditLog;
+        this.currentUser = currentUser;
+    }
+
+    @Transactional(readOnly = true)
+    public TaskForms.PreparedForm form(String id) {
+        LoadedTask task = myTasks.load(id);
+        mustBeOpen(task.row());
+        return forms.prepareForApi(task);
+    }
+
+    /** A completed task and its form with the current answers. The caller checks who may reopen it. */
+    public record Finished(TaskRow row, TaskForms.PreparedForm handed) {}
+
+    public Finished finished(String id) {
+        LoadedTask task = table.find(id).orElseThrow();
+        return new Finished(
+                task.row(), RequestPaths.isPageRequest() ? forms.prepareForPage(task) : forms.prepareForApi(task));
+    }
+
+    @Transactional
+    public void claim(String id) {
+        TaskRow row = open(id);
+        if (!table.assign(id, currentUser.person())) {
+            throw new StateConflict("problem.task-taken");
+        }
+        auditLog.record(TaskRecords.entry(row, WorkflowAuditEvents.TASK_CLAIMED));
+    }
+
+    @Transactional
+    public void release(String id) {
+        TaskRow row = open(id);
+        if (!table.release(id, currentUser.person())) {
+            throw StateConflict.harmless("problem.task-not-yours");
+        }
+        auditLog.record(TaskRecords.entry(row, WorkflowAuditEvents.TASK_GIVEN_BACK));
+    }
+
+    private TaskRow open(String id) {
+        table.lockInitiative(id);
+        TaskRow row = myTasks.load(id).row();
+        mustBeOpen(row);
+        return row;
+    }
+
+    static void mustBeOpen(TaskRow row) {
+        if (row.state() != TaskRow.State.OPEN) {
+            throw StateConflict.harmless("problem.task-done");
+        }
+    }
+}

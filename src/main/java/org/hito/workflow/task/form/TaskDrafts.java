@@ -1,0 +1,187 @@
+package org.hito.workflow.task.form;
+
+import java.time.Clock;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.command.EntityTags;
+import org.hito.command.Target;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.StateConflict;
+import org.hito.workflow.draft.Draft;
+import org.hito.workflow.draft.DraftInput;
+import org.hito.workflow.draft.DraftLocks;
+import org.hito.workflow.draft.Merged;
+import org.hito.workflow.task.LoadedTask;
+import org.hito.workflow.task.MyTasks;
+import org.hito.workflow.task.TaskRow;
+import org.hito.workflow.task.TaskTable;
+import org.hito.workflow.task.form.TaskForms.PreparedForm;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Reads and saves the draft of a task, which everybody who may do the task shares. */
+@Component
+public class TaskDrafts {
+
+    /**
+     * A task's form.
+     *
+     * @param draft the stored draft, or else the initial data
+     * @param secret whether its answers must not be kept in any way
+     */
+    public record Opened(PreparedForm form, Draft draft, boolean secret) {}
+
+    private final MyTasks myTasks;
+    private final TaskTable table;
+    private final TaskForms forms;
+    private final FormSubmission submission;
+    private final DraftLocks locks;
+    private final People people;
+    private final CurrentUser currentUser;
+    private final Clock clock;
+    private final EntityTags tags;
+    private final JsonMapper json;
+
+    TaskDrafts(
+            MyTasks myTasks,
+            TaskTable table,
+            TaskForms forms,
+            FormSubmission submission,
+            DraftLocks locks,
+            People people,
+            CurrentUser currentUser,
+            Clock clock,
+            EntityTags tags,
+            JsonMapper json) {
+        this.myTasks = myTasks;
+        this.table = table;
+        this.forms = forms;
+        this.submission = submission;
+        this.locks = locks;
+        this.people = people;
+        this.currentUser = currentUser;
+        this.clock = clock;
+        this.tags = tags;
+        this.json = json;
+    }
+
+    @Transactional(readOnly = true)
+    public Opened open(String id) {
+        LoadedTask task = requireOpen(id);
+        PreparedForm form = forms.prepareForPage(task);
+        Draft draft = stored(task, form).orElseGet(form::asDraft);
+        return new Opened(form, draft, forms.secret(task.row()));
+    }
+
+    /** The form for the API. Also sends the ETag of its draft. */
+    @Transactional(readOnly = true)
+    public PreparedForm taggedForm(String id) {
+        LoadedTask task = myTasks.load(id);
+        HandleTask.mustBeOpen(task.row());
+        tags.send(state(id, task.draftText()));
+        return forms.prepareForApi(task);
+    }
+
+    /** Replaces the whole draft, for the REST API. Types are checked, completeness is not. */
+    @Transactional
+    public void replace(String id, @Nullable ObjectNode data) {
+        locks.lockTask(id);
+        LoadedTask task = myTasks.load(id);
+        HandleTask.mustBeOpen(task.row());
+        if (isTaken(task)) {
+            throw new StateConflict("problem.task-taken");
+        }
+        if (forms.secret(task.row())) {
+            throw new StateConflict("problem.secret-draft");
+        }
+        PreparedForm form = forms.prepareForApi(task);
+        tags.replace(Target.NONE.with("id", id), () -> state(id, task.draftText()), () -> {
+            String accepted = submission
+                    .acceptDraft(form.schema(), FormSubmission.required(data), form.initial())
+                    .toString();
+            table.draft(id, currentUser.person(), clock.instant(), accepted, null);
+            return state(id, accepted);
+        });
+    }
+
+    private static List<String> state(String id, @Nullable String draft) {
+        return List.of(id, Objects.toString(draft, ""));
+    }
+
+    /** Merges a page's changes into the draft exactly as typed, including invalid values. Secret forms are not saved. */
+    @Transactional
+    public Merged save(String id, PreparedForm form, DraftInput input) {
+        locks.lockTask(id);
+        LoadedTask task = requireWritable(id, input.automatic());
+        UUID person = currentUser.person();
+        Draft stored = stored(task, form).orElse(null);
+        Merged merged = input.mergeInto(stored, person);
+        if (!forms.secret(task.row()) && input.mustStore(merged, stored)) {
+            Draft draft = merged.draft();
+            table.draft(id, person, clock.instant(), draft.data().toString(), draft.mergeState());
+        }
+        return merged;
+    }
+
+    /** Stores a draft that the caller has merged under the draft's lock. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void store(String id, Draft draft) {
+        requireWritable(id, true);
+        table.draft(id, currentUser.person(), clock.instant(), draft.data().toString(), draft.mergeState());
+    }
+
+    private LoadedTask requireWritable(String id, boolean automatic) {
+        LoadedTask task = requireOpen(id);
+        if (isTaken(task)) {
+            throw automatic
+                    ? StateConflict.harmless(
+                            "problem.draft-taken", name(task.row().assignee()))
+                    : new StateConflict("problem.task-taken");
+        }
+        return task;
+    }
+
+    /** Whether nobody has written since this save. If so, nobody can until the transaction ends. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public boolean lockIfUnchanged(String id, PreparedForm form, Merged saved) {
+        locks.lockTask(id);
+        return table.find(id)
+                .flatMap(it -> stored(it, form))
+                .map(saved.draft()::hasSameContentAs)
+                .orElse(true);
+    }
+
+    private Optional<Draft> stored(LoadedTask task, PreparedForm form) {
+        return Optional.ofNullable(task.draft()).map(it -> it.read(form.schema(), form.initial(), form.rowIds(), json));
+    }
+
+    private LoadedTask requireOpen(String id) {
+        LoadedTask task = myTasks.load(id);
+        TaskRow row = task.row();
+        if (row.state() == TaskRow.State.DONE && row.doneBy() != null && row.seat() == null) {
+            throw StateConflict.harmless("problem.draft-done", name(row.doneBy()));
+        }
+        HandleTask.mustBeOpen(row);
+        return task;
+    }
+
+    private boolean isTaken(LoadedTask task) {
+        UUID assignee = task.row().assignee();
+        return assignee != null && !assignee.equals(currentUser.person());
+    }
+
+    private String name(@Nullable UUID person) {
+        return Optional.ofNullable(person)
+                .flatMap(people::find)
+                .map(PersonView::displayName)
+                .orElse("");
+    }
+}

@@ -1,0 +1,424 @@
+package org.hito.workflow.task.form;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.hito.form.FormDataValidator;
+import org.hito.form.FormOption;
+import org.hito.form.FormSchema;
+import org.hito.form.FormSchema.ExtraQuestion;
+import org.hito.form.FormView;
+import org.hito.form.ListIds;
+import org.hito.form.RowIds;
+import org.hito.form.RowNames;
+import org.hito.platform.Permission;
+import org.hito.platform.idempotency.Idempotency;
+import org.hito.workflow.draft.Draft;
+import org.hito.workflow.draft.StoredDraft;
+import org.hito.workflow.engine.DeployedForms;
+import org.hito.workflow.engine.DeployedForms.DeployedForm;
+import org.hito.workflow.prefill.EarlierAnswerFinder;
+import org.hito.workflow.prefill.EarlierAnswerFinder.Known;
+import org.hito.workflow.task.FormTextSource;
+import org.hito.workflow.task.LoadedTask;
+import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.TaskRow;
+import org.hito.workflow.task.UnavailableTasks;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Prepares a task's form with its deployed schema, options and initial data, and processes its submission through the schema
+ * and the form's handler.
+ */
+@Component
+public class TaskForms {
+
+    /**
+     * A form that is ready to be shown.
+     *
+     * @param schema complete, in the user's language
+     * @param initial the initial data; read-only fields take their value from here
+     * @param data the draft as it was typed if there is one, else {@code initial}
+     * @param topic the topic of a start form
+     * @param known answers from other forms, by field path
+     * @param rowIds those of the initial rows
+     */
+    public record PreparedForm(
+            DeployedForm form,
+            FormSchema schema,
+            ObjectNode initial,
+            ObjectNode data,
+            StartFormSubject topic,
+            Map<String, FormView.PrefilledAnswer> known,
+            ListIds rowIds) {
+
+        /** The ids of the rows that the current request's page has sent. */
+        public ListIds sentIds() {
+            return SentRowIds.of(schema, initial);
+        }
+
+        /** The ids of submitted rows: those that their page sent, or else those of the same rows in the initial data. */
+        public ListIds idsOf(ObjectNode submitted) {
+            ObjectNode sent = sentIds().applyTo(submitted);
+            return ListIds.of(RowNames.withIdsOf(rowIds.applyTo(initial), schema, sent));
+        }
+
+        /** Returns the form and version as the audit log refers to them. */
+        public String reference() {
+            return form.reference();
+        }
+
+        /** Returns a copy in which the field has only the chosen option, preselected. */
+        public PreparedForm choosing(String field, FormOption chosen) {
+            return new PreparedForm(
+                    form,
+                    schema.withChoice(field, List.of(chosen)),
+                    initial.deepCopy().put(field, chosen.value()),
+                    data.deepCopy().put(field, chosen.value()),
+                    topic.choosing(chosen.value()),
+                    known,
+                    rowIds);
+        }
+
+        /** Like {@link #choosing}, but returns this form if the field has no option with that value. */
+        public PreparedForm choosingIfOffered(String field, @Nullable String value) {
+            return schema.field(field).stream()
+                    .flatMap(it -> it.options().stream())
+                    .filter(it -> it.value().equals(value))
+                    .findFirst()
+                    .map(it -> choosing(field, it))
+                    .orElse(this);
+        }
+
+        /** Returns a copy in which a multiple-choice field has only its first options, with a help text that says so. */
+        public PreparedForm offeringFirst(String field, int most, String help) {
+            List<FormOption> first = schema.field(field).orElseThrow().options().stream()
+                    .limit(most)
+                    .toList();
+            Set<String> values = first.stream().map(FormOption::value).collect(Collectors.toSet());
+            return new PreparedForm(
+                    form,
+                    schema.withChoice(field, first).withHelp(field, help),
+                    among(initial, field, values),
+                    among(data, field, values),
+                    topic,
+                    known,
+                    rowIds);
+        }
+
+        private static ObjectNode among(ObjectNode answers, String field, Set<String> values) {
+            ObjectNode fewer = answers.deepCopy();
+            if (fewer.get(field) instanceof ArrayNode chosen) {
+                chosen.removeIf(it -> !values.contains(it.asString()));
+            }
+            return fewer;
+        }
+
+        /** Returns a copy that starts with these answers instead of the draft. */
+        public PreparedForm withAnswers(ObjectNode answers) {
+            return new PreparedForm(
+                    form, schema, initial, FormDataValidator.overlay(schema, answers, initial), topic, known, rowIds);
+        }
+
+        /** Returns a copy for a previously chosen record, starting with the known answers. */
+        public PreparedForm about(UUID chosen, ObjectNode known) {
+            return about(chosen.toString(), known);
+        }
+
+        /** Returns a copy for a choice that has no id. Each choice has its own draft. */
+        public PreparedForm about(String chosen, ObjectNode known) {
+            return withAnswers(known).on(topic.choosing(chosen));
+        }
+
+        /** Returns a copy in which these fields are read-only. */
+        public PreparedForm showing(List<String> fields) {
+            return new PreparedForm(form, schema.withReadOnly(fields), initial, data, topic, known, rowIds);
+        }
+
+        /** Returns a copy with one extra question. */
+        public PreparedForm asking(ExtraQuestion question) {
+            return new PreparedForm(form, schema.withExtraQuestion(question), initial, data, topic, known, rowIds);
+        }
+
+        /** The same form with a changed schema. */
+        public PreparedForm offering(FormSchema other) {
+            return new PreparedForm(form, other, initial, data, topic, known, rowIds);
+        }
+
+        /** Returns a copy that uses the draft of another topic. */
+        public PreparedForm on(StartFormSubject other) {
+            return new PreparedForm(form, schema, initial, data, other, known, rowIds);
+        }
+
+        /** Its data as a draft that no page has saved. */
+        public Draft asDraft() {
+            return Draft.of(schema, initial, rowIds.applyTo(data));
+        }
+
+        /** Returns the data for API clients, without draft values of the wrong type. */
+        public ObjectNode readable() {
+            return data.equals(initial) ? data : readable(data);
+        }
+
+        public ObjectNode readable(ObjectNode typed) {
+            return FormDataValidator.check(schema, typed, initial, FormDataValidator.Mode.DRAFT)
+                    .data();
+        }
+    }
+
+    private enum Client {
+        PAGE,
+        API
+    }
+
+    private static final Known NOTHING = new Known(JsonNodeFactory.instance.objectNode(), Map.of(), Map.of());
+
+    private final DeployedForms forms;
+    private final FormTextSource texts;
+    private final FormSubmission submission;
+    private final EarlierAnswerFinder earlierAnswerFinder;
+    private final ReadOnlyAnswers readOnlyAnswers;
+    private final JsonMapper json;
+    private final Map<String, FormHandler<?>> handlers;
+    private final UnavailableTasks unavailable;
+    private final RepeatedAnswers repeatedAnswers;
+    private final Map<String, FormSchema> translated = new ConcurrentHashMap<>();
+
+    TaskForms(
+            DeployedForms forms,
+            FormTextSource texts,
+            FormSubmission submission,
+            EarlierAnswerFinder earlierAnswerFinder,
+            ReadOnlyAnswers readOnlyAnswers,
+            JsonMapper json,
+            List<FormHandler<?>> handlers,
+            UnavailableTasks unavailable,
+            RepeatedAnswers repeatedAnswers) {
+        this.forms = forms;
+        this.texts = texts;
+        this.submission = submission;
+        this.earlierAnswerFinder = earlierAnswerFinder;
+        this.readOnlyAnswers = readOnlyAnswers;
+        this.json = json;
+        this.handlers = handlers.stream().collect(Collectors.toMap(FormHandler::formId, Function.identity()));
+        this.unavailable = unavailable;
+        this.repeatedAnswers = repeatedAnswers;
+    }
+
+    /** Whether the form's effects can be reapplied with other answers. */
+    public boolean correctable(String form) {
+        return handler(form).map(FormHandler::correctable).orElse(true);
+    }
+
+    /** Whether the answers to this task's form must not be stored. */
+    public boolean secret(TaskRow row) {
+        // Whatever may not be stored as an answer or a draft may not be stored as a fingerprint either.
+        boolean secret =
+                handler(row.form()).filter(it -> it.secret(row.facts())).isPresent();
+        if (secret) {
+            Idempotency.inputIsSecret();
+        }
+        return secret;
+    }
+
+    public Optional<FormHandler<?>> handler(String form) {
+        return Optional.ofNullable(handlers.get(form));
+    }
+
+    /** The form of a task as a page shows it, with its options and initial data. */
+    PreparedForm prepareForPage(LoadedTask task) {
+        return prepareOrReport(task, Client.PAGE);
+    }
+
+    /** The same with the initial data that the released API promises. */
+    PreparedForm prepareForApi(LoadedTask task) {
+        return prepareOrReport(task, Client.API);
+    }
+
+    /** The form of a task that the engine has not created, so that a failure is no incident. */
+    public PreparedForm prepareAhead(LoadedTask task) {
+        return prepare(task, Client.PAGE);
+    }
+
+    /** The title of a form in the user's language. */
+    String title(String form) {
+        return localised(forms.latest(form)).title();
+    }
+
+    /** The form of a task without options and initial data, which a handler may no longer know once the task has ended. */
+    public PreparedForm withoutData(TaskRow row) {
+        DeployedForm form = forms.of(row.processDefinition(), row.form());
+        return again(form, FormPrefill.NONE, json.createObjectNode(), new StartFormSubject(null, null));
+    }
+
+    private PreparedForm prepareOrReport(LoadedTask task, Client client) {
+        return unavailable.prepare(task.row(), () -> prepare(task, client));
+    }
+
+    private PreparedForm prepare(LoadedTask task, Client client) {
+        boolean page = client == Client.PAGE;
+        TaskRow row = task.row();
+        DeployedForm form = forms.of(row.processDefinition(), row.form());
+        Optional<FormHandler<?>> handler = handler(row.form());
+        FormPrefill prefill = handler.map(it -> page ? it.pagePrefill(row.facts()) : it.prefill(row.facts()))
+                .orElse(FormPrefill.NONE);
+        ObjectNode initial = handler.map(FormHandler::beginsWithLastEntry).orElse(true)
+                ? entered(task, form.schema())
+                : json.createObjectNode();
+        handler.ifPresent(it -> initial.remove(it.decidedAnew()));
+        if (handler.isEmpty()) {
+            repeatedAnswers.prefill(initial, form, row);
+            readOnlyAnswers.fill(initial, form.schema(), row.businessKey());
+        }
+        Known known = known(task, form.schema(), page);
+        known.data().properties().stream()
+                .filter(it -> !initial.has(it.getKey()))
+                .forEach(it -> initial.set(it.getKey(), it.getValue()));
+        PreparedForm preparedForm =
+                handed(form, prefill, initial, task.draft(), new StartFormSubject(null, null), known);
+        return handler.map(it -> {
+                    FormSchema offered = it.offered(row.facts(), preparedForm.schema());
+                    return preparedForm.offering(page ? it.pageForm(offered) : offered);
+                })
+                .orElse(preparedForm);
+    }
+
+    /** Returns answers from earlier forms, unless this form was submitted before and the user has already seen them. */
+    private Known known(LoadedTask task, FormSchema schema, boolean page) {
+        UUID initiative = task.row().initiative();
+        if (task.entered() != null || initiative == null) {
+            return NOTHING;
+        }
+        return page
+                ? earlierAnswerFinder.forPage(schema, initiative, this::title)
+                : earlierAnswerFinder.forApi(schema, initiative);
+    }
+
+    /** Validates and returns the complete answers. Throws with all errors. */
+    public FormSubmission.Accepted accept(TaskRow row, PreparedForm preparedForm, ObjectNode data) {
+        return submission.accept(preparedForm.schema(), preparedForm.initial(), inspect(row, preparedForm, data));
+    }
+
+    public FormSubmission.Inspected inspect(TaskRow row, PreparedForm preparedForm, ObjectNode data) {
+        ObjectNode sent =
+                handler(row.form()).map(it -> it.completed(row.facts(), data)).orElse(data);
+        return submission.inspect(
+                preparedForm.schema(),
+                repeatedAnswers.complete(sent, preparedForm, row),
+                preparedForm.initial(),
+                row.initiative(),
+                answers -> handler(row.form())
+                        .map(it -> it.between(row.facts(), answers))
+                        .orElse(List.of()));
+    }
+
+    /** Runs the form's handler and returns the process variables that gateways read. */
+    public Map<String, Object> runHandler(TaskRow row, PreparedForm preparedForm, ObjectNode data, ListIds rowIds) {
+        return handler(row.form())
+                .map(it -> handle(it, row.facts(), preparedForm, data, rowIds))
+                .orElse(Map.of());
+    }
+
+    /** Rejects a correction that would undo something that has happened since the earlier answers. */
+    public void mustBeCorrectable(TaskRow row, PreparedForm preparedForm, ObjectNode before, ObjectNode after) {
+        handler(row.form()).ifPresent(it -> correction(
+                        it, row.facts(), FormDataValidator.carriedOver(preparedForm.schema(), before), after)
+                .require());
+    }
+
+    private <F> Permission correction(FormHandler<F> handler, TaskFacts task, ObjectNode before, ObjectNode after) {
+        return handler.correction(
+                task, submission.read(before, handler.type()), submission.read(after, handler.type()));
+    }
+
+    private <F> Map<String, Object> handle(
+            FormHandler<F> handler, TaskFacts task, PreparedForm preparedForm, ObjectNode data, ListIds rowIds) {
+        F form = submission.read(data, handler.type());
+        submission.rejectIfInvalid(preparedForm.schema(), handler.check(task, form));
+        return handler.submitted(task, form, rowIds);
+    }
+
+    /** The newest version of a command's form, with its initial data and options. */
+    public PreparedForm blank(String formId, FormPrefill prefill, @Nullable UUID about) {
+        return handed(
+                forms.latest(formId),
+                prefill,
+                json.createObjectNode(),
+                null,
+                new StartFormSubject(about, null),
+                NOTHING);
+    }
+
+    /** A form that was filled in before, with those answers. */
+    public PreparedForm again(DeployedForm form, FormPrefill prefill, ObjectNode answers, StartFormSubject topic) {
+        return handed(form, prefill, FormDataValidator.carriedOver(form.schema(), answers), null, topic, NOTHING);
+    }
+
+    private PreparedForm handed(
+            DeployedForm form,
+            FormPrefill prefill,
+            ObjectNode initial,
+            @Nullable StoredDraft draft,
+            StartFormSubject topic,
+            Known known) {
+        if (prefill.data() != null) {
+            initial.setAll(prefill.data());
+        }
+        ListIds rowIds = ListIds.of(initial);
+        initial.setAll(RowIds.removedFrom(initial));
+        FormSchema schema = localised(form).withOptions(prefill.options());
+        if (prefill.currency() != null) {
+            schema = schema.inCurrency(prefill.currency());
+        }
+        for (var hidden : prefill.hidden().entrySet()) {
+            schema = schema.hiding(hidden.getKey(), hidden.getValue());
+        }
+        for (var help : prefill.help().entrySet()) {
+            schema = schema.withHelp(help.getKey(), help.getValue());
+        }
+        for (var offered : known.rows().entrySet()) {
+            schema = schema.withDefault(offered.getKey(), offered.getValue());
+        }
+        for (var field : initial.properties()) {
+            if (field.getValue().isArray()
+                    && schema.field(field.getKey()).map(it -> it.rows() != null).orElse(false)
+                    && !field.getValue().isEmpty()) {
+                schema = schema.withRows(field.getKey(), field.getValue().size());
+            }
+        }
+        ObjectNode data = draft == null ? initial.deepCopy() : draft.answers(schema, initial, json);
+        return new PreparedForm(form, schema, initial, data, topic, known.told(), rowIds);
+    }
+
+    /** A deployed form never changes, so each is translated once. */
+    private FormSchema localised(DeployedForm form) {
+        Locale locale = LocaleContextHolder.getLocale();
+        return translated.computeIfAbsent(
+                form.deployment() + "/" + form.schema().id() + "/" + locale.getLanguage(),
+                key -> form.schema().localised(texts.of(form, locale)));
+    }
+
+    /** Returns the form's previous answers, without unticked checkboxes and fields that a newer version has removed. */
+    private ObjectNode entered(LoadedTask task, FormSchema schema) {
+        if (task.entered() == null) {
+            return json.createObjectNode();
+        }
+        ObjectNode stored = (ObjectNode) json.readTree(task.entered());
+        ObjectNode initial =
+                ListIds.of(task.enteredIds().identify(stored)).applyTo(FormDataValidator.carriedOver(schema, stored));
+        initial.removeIf(it -> it.isBoolean() && !it.asBoolean());
+        return initial;
+    }
+}

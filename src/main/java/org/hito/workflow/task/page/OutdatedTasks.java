@@ -1,0 +1,31 @@
+package org.hito.workflow.task.page;
+
+import java.util.Optional;
+import org.hito.workflow.task.MyTasks;
+import org.hito.workflow.task.form.FormHandler;
+import org.hito.workflow.task.form.TaskForms;
+import org.springframework.stereotype.Component;
+
+/** Leads a page to another task if its own is {@link FormHandler#replaceIfOutdated out of date}. */
+@Component
+public class OutdatedTasks {
+
+    /** @param notice the key of the message that explains it */
+    public record Replacement(String path, String notice) {}
+
+    private final MyTasks myTasks;
+    private final TaskForms forms;
+    private final NextStepFinder nextStepFinder;
+
+    OutdatedTasks(MyTasks myTasks, TaskForms forms, NextStepFinder nextStepFinder) {
+        this.myTasks = myTasks;
+        this.forms = forms;
+        this.nextStepFinder = nextStepFinder;
+    }
+
+    public Optional<Replacement> replace(String task, String form) {
+        return forms.handler(form)
+                .flatMap(it -> it.replaceIfOutdated(myTasks.load(task).row().facts()))
+                .map(notice -> new Replacement(nextStepFinder.after(task).path(), notice));
+    }
+}

@@ -1,0 +1,36 @@
+package org.hito.workflow.task.step;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import org.hito.workflow.task.TaskNames;
+import org.hito.workflow.task.TaskTable;
+import org.springframework.stereotype.Component;
+
+/** Finds the other open tasks that keep a process running in parallel with a given step, or after it. */
+@Component
+public class SideTasks {
+
+    private final TaskTable table;
+    private final TaskNames names;
+
+    SideTasks(TaskTable table, TaskNames names) {
+        this.table = table;
+        this.names = names;
+    }
+
+    /** Those of the business keys whose process is still running although this user task is done. */
+    public Set<String> runningPast(String element, Collection<String> businessKeys) {
+        return businessKeys.isEmpty() ? Set.of() : table.runningPast(element, businessKeys);
+    }
+
+    /** The names of the other open tasks of a process, and of the chamber's processes that it has called. */
+    public List<String> beside(String element, String process, String businessKey) {
+        return table.openOf(businessKey, null).stream()
+                .filter(it -> it.partOf().equals(process) && !it.element().equals(element))
+                .map(names::of)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+}

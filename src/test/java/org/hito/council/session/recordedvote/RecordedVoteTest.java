@@ -1,0 +1,314 @@
+package org.hito.council.session.recordedvote;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.hito.audit.Difference;
+import org.hito.audit.RecordCheck;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.round.CouncilFixture.SubmittedMilestone;
+import org.hito.council.rule.Vote;
+import org.hito.council.session.SessionClient;
+import org.hito.identity.token.Tokens;
+import org.hito.initiative.InitiativeStatus;
+import org.hito.notification.Mail;
+import org.hito.notification.MailTest;
+import org.hito.notification.Mailbox;
+import org.hito.platform.MovableClock;
+import org.hito.testing.Api;
+import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
+import org.hito.workflow.task.pending.InAppNotifications;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.web.servlet.MockMvc;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Checks that a member learns of every vote in her name, and that her objection stays and is found. */
+@MailTest
+class RecordedVoteTest {
+
+    private static final String WHY = "Nadie me llamó";
+
+    @Autowired
+    CouncilFixture fixture;
+
+    @Autowired
+    Mailbox mailbox;
+
+    @Autowired
+    MovableClock clock;
+
+    @Autowired
+    InAppNotifications notifications;
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    Tokens tokens;
+
+    @Autowired
+    JdbcClient jdbc;
+
+    private Api api;
+    private SubmittedMilestone council;
+    private UUID secretary;
+
+    @BeforeEach
+    void submit() {
+        api = new Api(mvc, as);
+        council = fixture.council(5);
+        secretary = fixture.secretary(council);
+    }
+
+    @Test
+    void theMemberIsMailedAndNobodyErasesHerObjection() {
+        mailbox.create(member(1));
+        assertThat(phone(200, 1).at("/0/reachableByMail").asBoolean()).isTrue();
+        assertThat(mails(1))
+                .anySatisfy(it -> assertThat(it).contains("Voto registrado: Aprobar", "Lo registró", round()));
+        assertThat(api.page(member(1), round())).contains("Se registró un voto a su nombre");
+
+        object(200, 1);
+
+        assertThat(phone(409, 1).path("detail").asString()).contains("objetó");
+        assertThat(notices(member(1))).doesNotContain("council.vote-phoned");
+        assertThat(api.page(member(2), round()))
+                .contains("El voto objetado no cuenta")
+                .doesNotContain(WHY);
+        List.of(0, 2, 3).forEach(it -> fixture.vote(council, it, Vote.APPROVE));
+        assertThat(fixture.last(council).tally().cast()).isEqualTo(3);
+        assertThat(api.page(member(2), round())).contains(WHY);
+        assertThat(read().path("lateObjections")).isEmpty();
+        object(409, 1);
+    }
+
+    @Test
+    @AtDepth(Depth.CI)
+    void theMailCannotBeSwitchedOffAndTheSecretaryLearnsIfItFails() {
+        api.call(400, member(1), "PUT /api/me/notifications", Map.of("kinds", Map.of("RECORDED_VOTE", "NEVER")));
+        assertThat(phone(200, 2).at("/0/reachableByMail").asBoolean(true)).isFalse();
+        assertThat(api.page(secretary, round())).contains("avísele por otro medio");
+
+        mailbox.create(member(1));
+        phone(200, 1);
+        mailbox.rejectWaiting();
+
+        assertThat(notices(secretary)).contains("council.vote-not-mailed");
+    }
+
+    @Test
+    void aLateObjectionChangesNoResultAndIsShownWithTheDecision() {
+        mailbox.create(council.chair());
+        decideByPhone(1, 2, 3);
+        String minutes = "/minutes/"
+                + api.call(
+                                201,
+                                secretary,
+                                "POST /api/minutes/votes/"
+                                        + fixture.last(council).id(),
+                                Map.of())
+                        .path("id")
+                        .asString();
+        UUID auditor = fixture.person("auditor", "AUDITOR");
+        assertThat(flags(auditor, "PHONE_VOTES")).contains(council.initiative().toString());
+        assertThat(api.page(member(1), round())).contains("puede objetarlo hasta");
+
+        object(200, 1);
+        object(409, 1);
+        object(409, 4);
+
+        String noQuorum = "Sin él, no habría habido quórum";
+        assertThat(read().path("outcome").asString()).isEqualTo("APPROVED");
+        assertThat(read().at("/tally/cast").asInt()).isEqualTo(3);
+        assertThat(read().at("/lateObjections/0/grounds").asString()).isEqualTo(WHY);
+        for (String page : List.of(
+                round(),
+                "/decisions?body=" + council.body(),
+                "/initiatives/" + council.initiative() + "/council",
+                "/bodies/" + council.body(),
+                minutes)) {
+            assertThat(api.page(auditor, page)).as(page).contains(noQuorum);
+        }
+        assertThat(api.get(secretary, "/api" + minutes).path("text").toString()).contains(WHY, noQuorum);
+        assertThat(api.get(auditor, "/api/decisions/" + fixture.last(council).id())
+                        .path("recordedByOthers")
+                        .asInt())
+                .isEqualTo(3);
+        assertThat(api.page(auditor, "/decisions/export?format=csv&body=" + council.body()))
+                .contains("recorded_by_others", "\"3\",\"1\",\"QUORUM\"");
+        assertThat(flags(auditor, "LATE_OBJECTION"))
+                .contains(council.initiative().toString());
+        assertThat(notices(council.chair())).contains("council.decision-disputed");
+        assertThat(notices(council.director())).contains("council.own-matter-disputed");
+        assertThat(mails(0)).anySatisfy(it -> assertThat(it).contains(noQuorum, "lleve el asunto al consejo"));
+    }
+
+    @Test
+    @AtDepth(Depth.CI)
+    void theTamperCheckFindsALateObjectionThatNobodyMade(@Autowired RecordCheck records) {
+        decideByPhone(1, 2, 3);
+        // The end of the initiative does not take the right to object away.
+        fixture.status(council.initiative(), InitiativeStatus.CLOSED);
+        object(200, 1);
+        Supplier<List<Difference>> differences =
+                () -> records.differences(it -> it.name().equals("vote-objection"));
+        assertThat(differences.get()).isEmpty();
+
+        jdbc.sql(
+                        "INSERT INTO council_objection (id, round, seat, person, grounds, at, late) VALUES (?, ?, ?, ?, 'Falsa', now(), true)")
+                .params(
+                        UUID.randomUUID(),
+                        fixture.last(council).id(),
+                        council.seats().get(2),
+                        member(2))
+                .update();
+
+        assertThat(differences.get())
+                .extracting(Difference::field)
+                .containsExactlyInAnyOrder("objection", "objectedAt", "actor");
+    }
+
+    @Test
+    @AtDepth(Depth.CI)
+    void aVoteThatDecidedNothingIsNoRedFlagAndCanBeDisputedForThirtyDays() {
+        phone(200, 1);
+        phone(200, 2);
+        List.of(0, 3, 4).forEach(it -> fixture.vote(council, it, Vote.APPROVE));
+        Instant closed = clock.instant();
+        assertThat(flags(fixture.person("auditor", "AUDITOR"), "PHONE_VOTES"))
+                .doesNotContain(council.initiative().toString());
+
+        clock.moveTo(closed.plus(Duration.ofDays(30)));
+        assertThat(notices(member(2))).contains("council.vote-phoned");
+        object(200, 1);
+        assertThat(read().at("/dispute/dependence").asString()).isEqualTo("NONE");
+        assertThat(notices(council.chair())).doesNotContain("council.decision-disputed");
+
+        clock.moveTo(closed.plus(Duration.ofDays(31)));
+        assertThat(notices(member(2))).doesNotContain("council.vote-phoned");
+        assertThat(object(409, 2).path("detail").asString()).contains("30 días");
+    }
+
+    @Test
+    @AtDepth(Depth.CI)
+    void handsAreMailedAtTheEndAndOneThatIsStillDisputedIsShownAsLate() {
+        mailbox.create(member(2));
+        SessionClient client = new SessionClient(mvc, tokens, jdbc, JsonMapper.shared());
+        String session = client.convened(secretary, council.body());
+        clock.moveTo(client.planned(session, secretary));
+        client.ok(secretary, post(session + "/attendance"), client.attendance(5, "0", "1", "2", "3"));
+        api.call(200, secretary, "POST " + session + "/items/1/open", null);
+        Map<String, Object> hands = Map.of("data", Map.of("everybody", "APPROVE"));
+        api.call(200, secretary, "POST " + session + "/items/1/show-of-hands", hands);
+        api.call(200, member(1), "POST " + session + "/items/1/objections", Map.of("grounds", "No levanté la mano"));
+        api.call(
+                200,
+                secretary,
+                "POST " + session + "/items/1/show-of-hands",
+                Map.of("data", Map.of("hands", Collections.nCopies(4, Map.of("vote", "APPROVE")))));
+        api.call(200, member(1), "POST " + session + "/items/1/objections", Map.of("grounds", "Insisto en que no"));
+        api.call(
+                200,
+                secretary,
+                "POST " + session + "/items/1/show-of-hands",
+                Map.of("data", Map.of("hands", Collections.nCopies(4, Map.of("vote", "APPROVE")))));
+        api.call(200, secretary, "POST " + session + "/items/1/count", null);
+        api.call(200, secretary, "POST " + session + "/close", Map.of("data", Map.of()));
+
+        assertThat(read().path("objections").findValuesAsString("grounds"))
+                .containsExactly("No levanté la mano", "Insisto en que no");
+        assertThat(read().path("lateObjections").findValuesAsString("grounds")).containsExactly("Insisto en que no");
+        assertThat(flags(fixture.person("auditor", "AUDITOR"), "LATE_OBJECTION"))
+                .contains(council.initiative().toString());
+        assertThat(mails(2))
+                .filteredOn(it -> it.contains("a mano alzada"))
+                .singleElement()
+                .asString()
+                .contains("Aprobar (lo registró");
+        assertThat(notices(member(2))).contains("council.hands-recorded");
+        assertThat(api.page(member(2), session.substring("/api".length())))
+                .contains("Votos registrados a su nombre", "Un voto registrado fue objetado");
+        object(200, 2);
+        assertThat(read().at("/dispute/votes").asInt()).isEqualTo(2);
+        assertThat(notices(member(2))).doesNotContain("council.hands-recorded");
+    }
+
+    @Test
+    @AtDepth(Depth.CI)
+    void aVoteThatReturnsFromASessionKeepsItsObjectionsAndTellsItsMembersAgain() {
+        mailbox.create(member(2));
+        phone(200, 1);
+        phone(200, 2);
+        object(200, 1);
+        SessionClient client = new SessionClient(mvc, tokens, jdbc, JsonMapper.shared());
+        String session = client.convened(secretary, council.body());
+
+        api.call(200, secretary, "POST " + session + "/cancel", Map.of("grounds", "No hay sala"));
+
+        assertThat(fixture.last(council).number()).isEqualTo(2);
+        phone(409, 1);
+        assertThat(notices(member(2))).contains("council.vote-phoned");
+        assertThat(mails(2)).anySatisfy(it -> assertThat(it).contains("Voto registrado", round()));
+    }
+
+    private void decideByPhone(int... seats) {
+        IntStream.of(seats).forEach(it -> phone(200, it));
+        api.call(200, council.chair(), "POST /api" + round() + "/close", Map.of("grounds", "Ya votaron"));
+    }
+
+    private JsonNode phone(int status, int seat) {
+        return api.call(
+                status,
+                secretary,
+                "POST /api" + round() + "/phoned-votes",
+                Map.of("seat", council.seats().get(seat), "vote", "APPROVE"));
+    }
+
+    private JsonNode object(int status, int seat) {
+        return api.call(
+                status, member(seat), "POST /api" + round() + "/phoned-votes/objection", Map.of("grounds", WHY));
+    }
+
+    private String flags(UUID auditor, String kind) {
+        return api.get(auditor, "/api/audit/clues?clue=" + kind).toString();
+    }
+
+    private List<String> mails(int seat) {
+        return mailbox.of(member(seat)).stream().map(Mail::plain).toList();
+    }
+
+    private List<String> notices(UUID person) {
+        return fixture.as(person, () -> notifications.mine(20).stream()
+                .map(InAppNotifications.InAppNotification::event)
+                .toList());
+    }
+
+    private JsonNode read() {
+        return api.get(council.chair(), "/api" + round());
+    }
+
+    private String round() {
+        return "/rounds/" + fixture.last(council).id();
+    }
+
+    private UUID member(int seat) {
+        return council.members().get(seat);
+    }
+}
