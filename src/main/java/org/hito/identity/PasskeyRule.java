@@ -12,5 +12,5 @@ public interface PasskeyRule {
         DEMANDED
     }
 
-    Use now();
+    Use current();
 }

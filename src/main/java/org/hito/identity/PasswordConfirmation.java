@@ -15,7 +15,7 @@ public interface PasswordConfirmation {
      * @throws org.hito.platform.TooManyRequests after too many failures
      * @throws InvalidAccountData if the password is right, but was recently set through a mailed link
      */
-    boolean isOfActing(String typed);
+    boolean matchesCurrentUser(String typed);
 
     /** False while a password that was set through a mailed link is too recent to prove the identity. */
     boolean isTrusted(UUID person);

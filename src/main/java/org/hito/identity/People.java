@@ -16,7 +16,7 @@ public interface People {
     Optional<PersonView> findByUsername(String username);
 
     /** People who have the role and may sign in, by display name. */
-    List<PersonView> having(Role role);
+    List<PersonView> withRole(Role role);
 
     /** Returns all users who may sign in, sorted by display name. Excludes firm users, who see only their own firm. */
     List<PersonView> enabled();

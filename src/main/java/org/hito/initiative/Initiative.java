@@ -168,7 +168,7 @@ public class Initiative {
             LocalDate day = days.get(place);
             replace(
                     place < passed.size()
-                            ? Milestone.broughtIn(it, day, passed.get(place))
+                            ? Milestone.imported(it, day, passed.get(place))
                             : Milestone.planned(it, day));
         }
         launchedOn = launched;
@@ -177,7 +177,7 @@ public class Initiative {
     /** Corrects the date of a milestone that was decided before the import. */
     public void correctImportedMilestone(Phase phase, LocalDate day, Instant at) {
         if (milestone(phase).broughtIn()) {
-            replace(Milestone.broughtIn(phase, day, at));
+            replace(Milestone.imported(phase, day, at));
         }
     }
 
@@ -327,14 +327,14 @@ public class Initiative {
 
     /** Changes the planned date of a milestone that is not yet approved, and returns the previous date. */
     public LocalDate replan(Phase replanned, LocalDate date) {
-        mustBePlannable(replanned);
+        requirePlannable(replanned);
         LocalDate before = milestone(replanned).planned();
         replace(milestone(replanned).replanned(date));
         return before;
     }
 
     /** Throws if this milestone's planned date can no longer be changed. */
-    public void mustBePlannable(Phase planned) {
+    public void requirePlannable(Phase planned) {
         mustNotBe(InitiativeStatus.CLOSED, InitiativeStatus.OPERATING);
         if (milestone(planned).status().approved()) {
             throw new StateConflict("problem.milestone-decided", planned.number());
@@ -342,7 +342,7 @@ public class Initiative {
     }
 
     /** Names an acting director up to and including that day. */
-    public void standIn(UUID person, LocalDate until) {
+    public void nameActingDirector(UUID person, LocalDate until) {
         mustNotBe(InitiativeStatus.CLOSED);
         standIn = person;
         standInUntil = until;
@@ -392,8 +392,8 @@ public class Initiative {
                         && milestone(Phase.IMPLEMENTATION).status().approved());
     }
 
-    public boolean atWork() {
-        return status.atWork();
+    public boolean isActive() {
+        return status.isActive();
     }
 
     private void close(Instant at) {

@@ -134,7 +134,7 @@ public class InitiativeAccess {
     }
 
     /** The initiative, if the current user sees at least its name. */
-    public Initiative known(UUID id) {
+    public Initiative requireNameAccess(UUID id) {
         Initiative initiative = initiatives.get(id);
         if (sight(initiative) == Sight.NONE) {
             throw new NotFound("problem.initiative-not-found");
@@ -158,7 +158,7 @@ public class InitiativeAccess {
      * Returns the initiative if the current user may see drafts and work in progress, as its team and auditors do. Its
      * council gets 403.
      */
-    public Initiative atWork(UUID id) {
+    public Initiative requireWorkAccess(UUID id) {
         Initiative initiative = visible(id);
         if (sight(initiative).submittedOnly()) {
             throw new NotAllowed("problem.work-not-visible");
@@ -167,7 +167,7 @@ public class InitiativeAccess {
     }
 
     /** Returns the initiative if the current user has this team role in it. Others who can see it get 403. */
-    public Initiative as(UUID id, TeamRole role) {
+    public Initiative requireRole(UUID id, TeamRole role) {
         Initiative initiative = visible(id);
         permission(initiative, role).require();
         return initiative;

@@ -34,10 +34,10 @@ interface InitiativeRepository extends ListCrudRepository<Initiative, UUID> {
     List<StatusRow> statuses(Collection<UUID> ids);
 
     @Query("SELECT id FROM initiative WHERE status NOT IN ('CLOSED', 'ON_HOLD') ORDER BY reference")
-    List<UUID> atWork();
+    List<UUID> activeIds();
 
     @Query("SELECT id, name FROM initiative WHERE status NOT IN ('CLOSED', 'ON_HOLD') ORDER BY reference")
-    List<NameRow> namesAtWork();
+    List<NameRow> activeNames();
 
     @Query("SELECT id FROM initiative WHERE 'OPERATING' IN (status, status_before_hold) ORDER BY reference")
     List<UUID> operating();

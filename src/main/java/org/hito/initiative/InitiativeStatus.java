@@ -12,13 +12,13 @@ public enum InitiativeStatus {
     CLOSED;
 
     /** Whether tasks and votes can proceed: the initiative is neither on hold nor closed. */
-    public boolean atWork() {
+    public boolean isActive() {
         return this != ON_HOLD && this != CLOSED;
     }
 
     /** Denied if the initiative is on hold or closed. Roles are not checked here. */
-    public Permission work() {
-        return Permission.granted().unless(!atWork(), () -> new StateConflict("problem.initiative-is." + this));
+    public Permission workPermission() {
+        return Permission.granted().unless(!isActive(), () -> new StateConflict("problem.initiative-is." + this));
     }
 
     public boolean open() {

@@ -118,8 +118,8 @@ public class Initiatives {
     private record StatusesOf(Set<UUID> ids) {}
 
     /** Those neither on hold nor closed. */
-    public List<UUID> atWork() {
-        return repository.atWork();
+    public List<UUID> activeIds() {
+        return repository.activeIds();
     }
 
     /** The active initiatives with this name, ignoring case, accents and punctuation. */
@@ -127,7 +127,7 @@ public class Initiatives {
         String plain = NameNormaliser.of(name);
         return plain.isEmpty()
                 ? List.of()
-                : all(repository.namesAtWork().stream()
+                : all(repository.activeNames().stream()
                         .filter(it -> NameNormaliser.of(it.name()).equals(plain))
                         .map(InitiativeRepository.NameRow::id)
                         .toList());
@@ -145,7 +145,7 @@ public class Initiatives {
 
     /** Throws if the initiative is on hold or closed. */
     public void requireActive(UUID id) {
-        status(id).work().require();
+        status(id).workPermission().require();
     }
 
     public List<Initiative> all(Collection<UUID> ids) {

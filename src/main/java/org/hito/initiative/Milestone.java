@@ -29,7 +29,7 @@ public record Milestone(
     }
 
     /** A milestone that was passed on that day, before the import. */
-    static Milestone broughtIn(Phase phase, LocalDate day, Instant at) {
+    static Milestone imported(Phase phase, LocalDate day, Instant at) {
         return new Milestone(phase, MilestoneStatus.APPROVED, 0, day, at, true, false);
     }
 

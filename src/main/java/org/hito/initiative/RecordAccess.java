@@ -28,7 +28,7 @@ public class RecordAccess {
     public void requireRead(RecordType<?> type, UUID initiative) {
         switch (type.readRule()) {
             case READERS -> access.visible(initiative);
-            case TEAM -> access.atWork(initiative);
+            case TEAM -> access.requireWorkAccess(initiative);
             default -> {
                 access.visible(initiative);
                 people.require(Role.AUDITOR);

@@ -48,7 +48,7 @@ public class TeamAccess {
 
     private Permission permission(UUID initiative, Supplier<InitiativeStatus> status) {
         return isManager(initiative)
-                ? status.get().work()
+                ? status.get().workPermission()
                 : Permission.granted().unless(true, () -> new NotAllowed(NOT_OF_TEAM));
     }
 
@@ -68,7 +68,7 @@ public class TeamAccess {
 
     private Permission memberPermission(UUID initiative, Supplier<InitiativeStatus> status) {
         return !memberships(initiative).isEmpty()
-                ? status.get().work()
+                ? status.get().workPermission()
                 : Permission.granted().unless(true, () -> new NotAllowed("problem.team-members-only"));
     }
 
@@ -81,7 +81,7 @@ public class TeamAccess {
     }
 
     /** Throws unless the current user is the director or professional and the initiative is neither on hold nor closed. */
-    public void mustRecord(UUID id) {
+    public void requireRecorder(UUID id) {
         access.visible(id);
         permission(id).require();
     }
@@ -91,7 +91,7 @@ public class TeamAccess {
      *
      * @param problem the message key of the {@link NotFound}
      */
-    public void mustSee(UUID id, String problem) {
+    public void requireVisible(UUID id, String problem) {
         if (!access.seesMoreThanName(initiatives.get(id))) {
             throw new NotFound(problem);
         }
@@ -113,9 +113,9 @@ public class TeamAccess {
      *
      * @param only one of them, or null for all
      */
-    public List<Initiative> mine(@Nullable UUID only) {
+    public List<Initiative> recordable(@Nullable UUID only) {
         if (only != null) {
-            mustRecord(only);
+            requireRecorder(only);
             return List.of(initiatives.get(only));
         }
         Collection<UUID> ids = team.membershipsOf(people.current().id()).stream()

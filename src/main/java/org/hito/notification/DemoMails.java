@@ -84,7 +84,7 @@ class DemoMails {
     @EventListener
     void ready(ApplicationReadyEvent event) {
         if (outbox.isEmpty()) {
-            people.having(Role.DIRECTOR).stream().findFirst().ifPresent(this::write);
+            people.withRole(Role.DIRECTOR).stream().findFirst().ifPresent(this::write);
         }
     }
 

@@ -67,7 +67,7 @@ class IncidentNotification implements NotificationKind {
     @Override
     public Optional<NotificationContent> news(OutboxEvent outboxEvent) {
         Set<UUID> administrators =
-                people.having(Role.ADMINISTRATOR).stream().map(PersonView::id).collect(Collectors.toSet());
+                people.withRole(Role.ADMINISTRATOR).stream().map(PersonView::id).collect(Collectors.toSet());
         return open().filter(it -> it.key().equals(outboxEvent.subject()))
                 .findFirst()
                 .map(it -> NotificationContent.of(administrators, "notification.incident", "/incidents")

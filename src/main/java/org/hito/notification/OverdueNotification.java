@@ -156,7 +156,7 @@ class OverdueNotification implements NotificationKind {
 
     private NotificationContent ending(EndingTerms.Term term) {
         Set<UUID> readers = new HashSet<>(recipients.of(List.of("chair@" + term.body())));
-        people.having(Role.ADMINISTRATOR).forEach(it -> readers.add(it.id()));
+        people.withRole(Role.ADMINISTRATOR).forEach(it -> readers.add(it.id()));
         return NotificationContent.of(readers, "notification.overdue." + TERM, "/bodies/" + term.body())
                 .with("name", term.institution())
                 .with("body", term.bodyName());

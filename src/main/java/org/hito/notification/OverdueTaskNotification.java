@@ -142,6 +142,6 @@ class OverdueTaskNotification implements NotificationKind {
     }
 
     private Set<UUID> administrators() {
-        return people.having(Role.ADMINISTRATOR).stream().map(PersonView::id).collect(Collectors.toSet());
+        return people.withRole(Role.ADMINISTRATOR).stream().map(PersonView::id).collect(Collectors.toSet());
     }
 }

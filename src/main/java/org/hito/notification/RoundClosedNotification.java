@@ -111,7 +111,7 @@ class RoundClosedNotification implements NotificationKind {
             concerned.removeAll(members);
         }
         Outcome outcome = round.end().outcome();
-        return switch (round.end().status().called(round.end().by())) {
+        return switch (round.end().status().displayed(round.end().by())) {
             case CLOSED ->
                 Optional.of(rounds.of(round, concerned, "notification.round-decided")
                         .with("outcome", outcomeLabel(outcome))

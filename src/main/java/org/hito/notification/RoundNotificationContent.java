@@ -61,7 +61,7 @@ class RoundNotificationContent {
     /** Voting pauses while the initiative is on hold. */
     boolean atWork(Round round) {
         UUID initiative = round.item().initiative();
-        return initiative == null || initiatives.get(initiative).atWork();
+        return initiative == null || initiatives.get(initiative).isActive();
     }
 
     NotificationContent of(Round round, Set<UUID> readers, String messageKey) {

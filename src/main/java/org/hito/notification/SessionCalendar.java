@@ -43,7 +43,7 @@ public class SessionCalendar {
                 agenda(session),
                 session.place(),
                 session.planned(),
-                session.until(),
+                session.plannedEnd(),
                 clock.instant(),
                 settings.publicUrl() + path(session),
                 cancelled,

@@ -100,7 +100,9 @@ class TokenExpiryNotification implements NotificationKind {
 
     private Set<UUID> recipients(Tokens.TokenSummary token) {
         return token.owner().serviceAccount()
-                ? people.having(Role.ADMINISTRATOR).stream().map(PersonView::id).collect(Collectors.toSet())
+                ? people.withRole(Role.ADMINISTRATOR).stream()
+                        .map(PersonView::id)
+                        .collect(Collectors.toSet())
                 : Set.of(token.owner().id());
     }
 

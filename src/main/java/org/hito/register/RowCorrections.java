@@ -349,7 +349,7 @@ public final class RowCorrections implements Correctable<StoredRow> {
                 row.columns().deepCopy());
         beforeShow.accept(row, shown.columns());
         TaskForms.PreparedForm form = changes.get().form(formId(), fields, prefill.apply(row), shown);
-        return form.offering(adjustment.apply(row, form.schema()));
+        return form.withSchema(adjustment.apply(row, form.schema()));
     }
 
     @Override

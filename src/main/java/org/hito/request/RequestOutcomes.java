@@ -112,7 +112,7 @@ public class RequestOutcomes {
     }
 
     private RequestHistory history(List<FormEntry> steps, List<CouncilAnswer> decided) {
-        return new RequestHistory(steps, decided, reviews::refuses, reviews::isOfRequester);
+        return new RequestHistory(steps, decided, reviews::isRejection, reviews::isOfRequester);
     }
 
     private RequestOutcome outcome(Request request, RequestHistory history) {

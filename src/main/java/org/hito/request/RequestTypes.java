@@ -98,7 +98,7 @@ public class RequestTypes {
                 .unless(
                         memberships(initiative).stream().noneMatch(it -> starts(it, process)),
                         () -> new NotAllowed("problem.request-starters"))
-                .and(visible.status().work())
+                .and(visible.status().workPermission())
                 .require();
         return process;
     }
@@ -116,7 +116,7 @@ public class RequestTypes {
         Set<UUID> atWork = initiatives
                 .all(memberships.stream().map(Team.Member::initiative).toList())
                 .stream()
-                .filter(it -> it.status().work().isGranted())
+                .filter(it -> it.status().workPermission().isGranted())
                 .map(Initiative::id)
                 .collect(Collectors.toSet());
         return processes.active().stream()

@@ -75,7 +75,7 @@ public class Requests implements SubjectLoader<Request> {
 
     /** For the team and auditors. */
     public SqlSource<Request> of(UUID initiative) {
-        return table.of(access.atWork(initiative).id());
+        return table.of(access.requireWorkAccess(initiative).id());
     }
 
     /** For auditors. */

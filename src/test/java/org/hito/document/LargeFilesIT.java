@@ -83,7 +83,7 @@ class LargeFilesIT {
     @Test
     void manyUploadsAndDownloadsAtOnceFitIntoTheHeap() throws Exception {
         Stage stage = fixture.registered();
-        bearer = "Bearer " + tokens.make(stage.director()).token();
+        bearer = "Bearer " + tokens.create(stage.director()).token();
         Path csv = filled("list.csv", "Nombre;Tipo\n", "\n");
         List<Path> files = List.of(pdf(), csv, docx());
         List<String> hashes = new ArrayList<>();

@@ -53,7 +53,7 @@ public class TestPeople {
     private PersonView add(String username, String hash, Role... roles) {
         Person person = new Person(
                 UUID.randomUUID(), username, "Person " + username, null, hash, true, false, clock.instant(), null);
-        Set.of(roles).forEach(person::give);
+        Set.of(roles).forEach(person::grant);
         transaction.executeWithoutResult(status -> {
             people.save(person);
             // a role without an audit entry would be reported as tampering

@@ -129,7 +129,7 @@ class TokenMailTest {
     private Tokens.CreatedToken token(UUID owner, String name, int daysOld, int daysLeft) {
         Instant expiresAt = clock.instant().plus(Duration.ofDays(daysLeft));
         Tokens.CreatedToken createdToken =
-                tokens.make(owner, new TokenTerms(owner, name, TokenScope.READ, expiresAt, null));
+                tokens.create(owner, new TokenTerms(owner, name, TokenScope.READ, expiresAt, null));
         jdbc.update(
                 "UPDATE access_token SET created_at = created_at - make_interval(days => ?) WHERE id = ?",
                 daysOld,

@@ -49,13 +49,13 @@ public class As {
 
     /** Returns the value of the {@code Authorization} header. */
     public String bearer(String username) {
-        return "Bearer " + tokens.make(people.person(username).id()).token();
+        return "Bearer " + tokens.create(people.person(username).id()).token();
     }
 
     /** The secret of a new token that outlasts the test clock. A WORKER token needs an administrator; no topics means all. */
     public String token(UUID owner, TokenScope scope, String... topics) {
         List<String> covered = topics.length == 0 ? null : List.of(topics);
-        return tokens.make(owner, new TokenTerms(owner, null, scope, CommunityCalendar.NEVER, covered))
+        return tokens.create(owner, new TokenTerms(owner, null, scope, CommunityCalendar.NEVER, covered))
                 .token();
     }
 
@@ -69,7 +69,7 @@ public class As {
     }
 
     public RequestPostProcessor person(UUID id) {
-        return bearing("Bearer " + tokens.make(id).token());
+        return bearing("Bearer " + tokens.create(id).token());
     }
 
     public static RequestPostProcessor withToken(String token) {

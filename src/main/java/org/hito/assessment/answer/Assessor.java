@@ -91,12 +91,12 @@ public class Assessor {
     }
 
     public List<QuestionnaireSummary> available(UUID initiative) {
-        access.atWork(initiative);
+        access.requireWorkAccess(initiative);
         return questionnaires.all();
     }
 
     public Selection select(String initiativeId, String scheme) {
-        Initiative initiative = access.atWork(Ids.ofInitiative(initiativeId));
+        Initiative initiative = access.requireWorkAccess(Ids.ofInitiative(initiativeId));
         Questionnaire questionnaire = questionnaires.get(scheme);
         return new Selection(initiative, questionnaire, questionnaire.items());
     }

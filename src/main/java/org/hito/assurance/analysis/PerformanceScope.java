@@ -43,7 +43,7 @@ public class PerformanceScope {
     /** @param initiative null for everything that the user may count */
     Scope of(@Nullable UUID initiative) {
         if (initiative != null) {
-            return only(Set.of(access.atWork(initiative).id()));
+            return only(Set.of(access.requireWorkAccess(initiative).id()));
         }
         PersonView person = people.current();
         if (person.has(Role.AUDITOR)) {

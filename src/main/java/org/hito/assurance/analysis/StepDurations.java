@@ -145,7 +145,7 @@ public class StepDurations {
         Set<String> steps =
                 models.steps(process, locale()).stream().map(Models.Step::id).collect(Collectors.toSet());
         Map<Stay, String> done = tasksAt(stays);
-        Map<String, String> about = captions.said(Set.copyOf(done.values()));
+        Map<String, String> about = captions.fullCaptions(Set.copyOf(done.values()));
         Map<UUID, String> lives = names.all(stays.stream()
                 .map(Stay::key)
                 .filter(Objects::nonNull)
@@ -191,7 +191,7 @@ public class StepDurations {
             auditLogBrowser.requireAuditor();
             return null;
         }
-        UUID initiative = access.atWork(query.initiative).id();
+        UUID initiative = access.requireWorkAccess(query.initiative).id();
         Set<String> keys = new HashSet<>(tasks.keysIn(initiative));
         keys.add(initiative.toString());
         return keys;

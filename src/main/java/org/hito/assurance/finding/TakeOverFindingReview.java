@@ -38,7 +38,7 @@ public class TakeOverFindingReview implements ButtonCommand<Finding, Finding> {
 
     /** Who reviews an answer: the finding's author or, if that person is no longer an auditor, all auditors. */
     public List<String> judges(Finding finding) {
-        List<PersonView> auditors = people.having(Role.AUDITOR);
+        List<PersonView> auditors = people.withRole(Role.AUDITOR);
         return auditors.isEmpty() || judges(finding.writer(), auditors)
                 ? List.of(InAppNotifications.key(OWNER, finding.writer()))
                 : auditors.stream()
@@ -51,7 +51,7 @@ public class TakeOverFindingReview implements ButtonCommand<Finding, Finding> {
         return people.permission(Role.AUDITOR)
                 .unless(finding.status() != Status.ANSWERED, () -> new StateConflict("problem.finding-unanswered"))
                 .unless(
-                        judges(finding.writer(), people.having(Role.AUDITOR)),
+                        judges(finding.writer(), people.withRole(Role.AUDITOR)),
                         () -> new StateConflict("problem.finding-reviewed-by-writer"));
     }
 

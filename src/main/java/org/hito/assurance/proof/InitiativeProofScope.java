@@ -60,7 +60,7 @@ class InitiativeProofScope {
 
     @Transactional(readOnly = true)
     ProofScope of(UUID id) {
-        Initiative initiative = access.atWork(id);
+        Initiative initiative = access.requireWorkAccess(id);
         roundAccess.requireDossierAccess(id);
         List<Round> initiativeRounds = PageOf.all(
                         after -> rounds.page(new RoundList.Filter(id, null, null), after, PageLimit.MAX))

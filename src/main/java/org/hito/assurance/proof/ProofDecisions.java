@@ -56,7 +56,7 @@ class ProofDecisions {
                     it.item().body(),
                     it.item().title(),
                     Objects.requireNonNullElse(end.at(), it.openedAt()),
-                    "status." + end.status().called(end.by()));
+                    "status." + end.status().displayed(end.by()));
         }
     }
 

@@ -170,7 +170,7 @@ class ProofVoteFormatter {
         List<String> chosen = round.chosen();
         String outcome = chosen != null && !chosen.isEmpty()
                 ? String.join("; ", chosen)
-                : message("status." + (end.outcome() == null ? end.status().called(end.by()) : end.outcome()));
+                : message("status." + (end.outcome() == null ? end.status().displayed(end.by()) : end.outcome()));
         return new Vote(
                 titles.say(round.item().title()),
                 question,

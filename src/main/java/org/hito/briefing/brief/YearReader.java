@@ -55,7 +55,7 @@ class YearReader implements SubmissionReader {
         return years.of(initiative).stream()
                 .filter(operatingYear -> yearOf(item).equals(Optional.of(operatingYear.number())))
                 .findFirst()
-                .map(years::papers)
+                .map(years::documents)
                 .flatMap(all -> all.stream()
                         .filter(it -> item.id().equals(it.item()))
                         .findFirst()

@@ -146,7 +146,7 @@ class AgendaItemDocuments {
         if (path.usePattern(YEAR).matches()) {
             return year(
                     request,
-                    years.paper(
+                    years.document(
                             Ids.of(path.group(1)), Integer.parseInt(path.group(2)), Integer.parseInt(path.group(3))));
         }
         if (path.usePattern(PROJECT).matches()) {

@@ -23,6 +23,6 @@ public record ConsultationViewer(
     Permission whileOpen(OpinionRequest request, Permission permission) {
         InitiativeStatus status = initiatives.get(request.initiative());
         Permission open = permission.unless(!request.open(), () -> new StateConflict("problem.consultation-closed"));
-        return open.isGranted() && status != null ? status.work() : open;
+        return open.isGranted() && status != null ? status.workPermission() : open;
     }
 }

@@ -30,7 +30,7 @@ class RoundAside implements TaskAside {
     }
 
     @Override
-    public List<Section> beside(TaskFacts task) {
+    public List<Section> sectionsFor(TaskFacts task) {
         if (!task.process().equals("council-approval")) {
             return List.of();
         }

@@ -73,7 +73,7 @@ class RoundSessionQueries implements SessionLookup {
     }
 
     @Override
-    public Optional<SessionPresence> room(UUID round) {
+    public Optional<SessionPresence> presence(UUID round) {
         List<SeatInRoom> seats = RequestCache.read(new RoomOf(round), () -> jdbc.sql(
                         """
                         SELECT m.officers, s.seat, CASE WHEN s.gone IS NULL THEN s.person END AS person

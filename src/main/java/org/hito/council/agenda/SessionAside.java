@@ -11,7 +11,7 @@ import org.springframework.stereotype.Component;
 class SessionAside implements TaskAside {
 
     @Override
-    public List<Section> beside(TaskFacts task) {
+    public List<Section> sectionsFor(TaskFacts task) {
         return List.of();
     }
 

@@ -65,7 +65,7 @@ public class MoveInitiative
 
     @Override
     public Movable find(Target target) {
-        return new Movable(access.known(target.id("problem.initiative-not-found")));
+        return new Movable(access.requireNameAccess(target.id("problem.initiative-not-found")));
     }
 
     @Override

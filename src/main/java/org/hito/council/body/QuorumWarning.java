@@ -42,7 +42,7 @@ class QuorumWarning implements TaskAside {
     }
 
     @Override
-    public List<Section> beside(TaskFacts task) {
+    public List<Section> sectionsFor(TaskFacts task) {
         return List.of();
     }
 

@@ -58,7 +58,9 @@ public record ConditionPermissions(
     Permission whilePending(TrackedCondition condition) {
         InitiativeStatus status = condition.initiative() == null ? null : initiatives.get(condition.initiative());
         return Permission.granted()
-                .unless(status != null && !status.atWork(), () -> new StateConflict("problem.initiative-is." + status))
+                .unless(
+                        status != null && !status.isActive(),
+                        () -> new StateConflict("problem.initiative-is." + status))
                 .unless(!condition.asked(), () -> new StateConflict("problem.condition-is." + condition.status()));
     }
 

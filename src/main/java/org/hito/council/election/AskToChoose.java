@@ -107,7 +107,8 @@ class AskToChoose
 
     @Override
     public Permission permission(Body body) {
-        return access.convening(body).unless(body.advisory(), () -> new NotAllowed("problem.advisers-do-not-vote"));
+        return access.convenePermission(body)
+                .unless(body.advisory(), () -> new NotAllowed("problem.advisers-do-not-vote"));
     }
 
     @Override

@@ -34,7 +34,7 @@ public record DraftPoint(UUID id, UUID minutes, int number, int place, @Nullable
         return wording != null && !wording.title().equals(recorded);
     }
 
-    public boolean beside() {
+    public boolean outsideAgenda() {
         return number == BESIDE;
     }
 }

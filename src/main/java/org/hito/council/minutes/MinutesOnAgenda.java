@@ -27,7 +27,7 @@ public class MinutesOnAgenda {
     }
 
     /** Whether the person who chaired may approve the minutes alone. */
-    public Permission alone(Minutes minutes) {
+    public Permission approveAlonePermission(Minutes minutes) {
         return Permission.granted()
                 .unless(
                         ahead(minutes),

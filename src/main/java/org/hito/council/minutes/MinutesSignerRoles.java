@@ -11,7 +11,7 @@ import java.util.UUID;
  */
 public record MinutesSignerRoles(UUID person, Set<SignsAs> signs) {
 
-    public boolean is(SignsAs as) {
+    public boolean includes(SignsAs as) {
         return signs.contains(as);
     }
 

@@ -56,7 +56,7 @@ public record MinutesText(
             this(level, heading, facts, sentences, table, null);
         }
 
-        public Part as(Section marked) {
+        public Part withSection(Section marked) {
             return new Part(level, heading, facts, sentences, table, point, marked);
         }
 
@@ -65,7 +65,7 @@ public record MinutesText(
         }
 
         /** Returns a copy with another heading. */
-        public Part called(String other) {
+        public Part withHeading(String other) {
             return new Part(level, other, facts, sentences, table, point, section);
         }
 
@@ -93,7 +93,7 @@ public record MinutesText(
     }
 
     /** Returns all strings of the text in reading order. */
-    public List<String> words() {
+    public List<String> allStrings() {
         List<String> texts = new ArrayList<>(List.of(title, body));
         for (Part part : Stream.concat(parts.stream(), annex.stream()).toList()) {
             texts.add(part.heading);

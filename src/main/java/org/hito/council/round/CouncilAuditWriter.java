@@ -431,7 +431,7 @@ public class CouncilAuditWriter {
     }
 
     /** Records that the submitter withdrew the matter because it contained an error. */
-    public void takenBack(Round round) {
+    public void recalled(Round round) {
         auditLog.record(of(round, CouncilAuditEvents.QUESTION_TAKEN_BACK)
                 .with("grounds", round.end().grounds())
                 .with("closedAt", text(round.end().at()))

@@ -155,7 +155,7 @@ public record RollSeat(
      *
      * @param excluded people who may not take over a vote in this round
      */
-    public RollSeat following(boolean substitutesAllowed, Set<UUID> excluded) {
+    public RollSeat withCurrentOccupants(boolean substitutesAllowed, Set<UUID> excluded) {
         if (today == null || !mayVote() || hasCast()) {
             return this;
         }

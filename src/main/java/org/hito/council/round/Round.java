@@ -108,7 +108,7 @@ public final class Round {
 
         /** The message key of the status. A written vote that was moved to a session is not called adjourned. */
         public String label() {
-            return movedToSession() ? "council.round.on-agenda" : "RoundStatus." + status.called(by);
+            return movedToSession() ? "council.round.on-agenda" : "RoundStatus." + status.displayed(by);
         }
 
         public boolean movedToSession() {

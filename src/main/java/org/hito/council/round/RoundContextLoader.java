@@ -70,7 +70,7 @@ public class RoundContextLoader implements SubjectLoader<RoundContext> {
                         .collect(Collectors.toSet())),
                 () -> supersededDecisions.of(items),
                 access::audits,
-                session::room);
+                session::presence);
     }
 
     @Override

@@ -70,7 +70,7 @@ public final class RoundPermissions {
      * Whether the user may not read the documents, because of a conflict of interest in this round or in the matter's latest
      * one.
      */
-    public boolean papersClosed(Round round) {
+    public boolean documentsHidden(Round round) {
         return round.documentsHiddenFrom(person)
                 || recused.obtain().contains(round.item().id());
     }
@@ -94,7 +94,7 @@ public final class RoundPermissions {
     }
 
     /** Who is in the room, while a session is voting on the round. */
-    public Optional<SessionPresence> room(Round round) {
+    public Optional<SessionPresence> presence(Round round) {
         return round.open() && round.call().inSession()
                 ? rooms.computeIfAbsent(round.id(), roomOfRound)
                 : Optional.empty();
@@ -102,7 +102,7 @@ public final class RoundPermissions {
 
     /** Whether the person presides over the vote and is not recused from it. */
     boolean presides(Round round) {
-        return room(round)
+        return presence(round)
                 .map(it -> person.equals(it.chair()) && round.isImpartial(person))
                 .orElseGet(() -> round.isChairedBy(person));
     }
@@ -113,10 +113,10 @@ public final class RoundPermissions {
         InitiativeStatus status = initiative == null || !permission.isGranted()
                 ? null
                 : initiatives.obtain().get(initiative);
-        return status == null ? permission : status.work();
+        return status == null ? permission : status.workPermission();
     }
 
     private boolean isRecused(Round round) {
-        return round.seatFor(person).filter(RollSeat::recused).isPresent() || papersClosed(round);
+        return round.seatFor(person).filter(RollSeat::recused).isPresent() || documentsHidden(round);
     }
 }

@@ -11,7 +11,7 @@ public enum RoundStatus {
     WITHDRAWN;
 
     /** The status to display. A round without a quorum in a session is stored as adjourned but shown as lapsed. */
-    public RoundStatus called(@Nullable EndedBy by) {
+    public RoundStatus displayed(@Nullable EndedBy by) {
         return this == HELD && by == EndedBy.SESSION ? LAPSED : this;
     }
 }

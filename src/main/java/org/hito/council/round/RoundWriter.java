@@ -191,7 +191,7 @@ public class RoundWriter {
                 person);
     }
 
-    public void pass(Round round, RollSeat seat) {
+    public void reassignSeat(Round round, RollSeat seat) {
         jdbc.update(
                 "UPDATE council_round_seat SET holder = ?, substitute = ?, first_holder = ?, vacated = ? WHERE round = ? AND seat = ?",
                 seat.holder(),

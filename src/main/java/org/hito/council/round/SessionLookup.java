@@ -19,7 +19,7 @@ public interface SessionLookup {
     Optional<UUID> of(UUID round, UUID item);
 
     /** Who is at the session of that round. Empty if no session with recorded officers voted on it. */
-    Optional<SessionPresence> room(UUID round);
+    Optional<SessionPresence> presence(UUID round);
 
     /** Whether hands were shown in the round. A member may object to their recorded hand until it is counted. */
     boolean hasHands(UUID round);

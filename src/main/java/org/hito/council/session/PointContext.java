@@ -17,7 +17,7 @@ public record PointContext(SessionContext parent, AgendaPoint point) {
         return parent.session();
     }
 
-    public SessionRoles standing() {
+    public SessionRoles roles() {
         return parent.standing();
     }
 
@@ -34,8 +34,8 @@ public record PointContext(SessionContext parent, AgendaPoint point) {
     /** Voting pauses while the point's initiative is on hold, and stops when the initiative ends. */
     public Permission initiativeActive() {
         InitiativeStatus status =
-                point.initiative() == null ? null : standing().initiatives().get(point.initiative());
-        return status == null ? Permission.granted() : status.work();
+                point.initiative() == null ? null : roles().initiatives().get(point.initiative());
+        return status == null ? Permission.granted() : status.workPermission();
     }
 
     public StateConflict wrongStatus() {

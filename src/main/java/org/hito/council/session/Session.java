@@ -135,7 +135,7 @@ public record Session(
                 formalities);
     }
 
-    public Instant until() {
+    public Instant plannedEnd() {
         return planned.plus(Duration.ofMinutes(minutes));
     }
 
@@ -162,11 +162,11 @@ public record Session(
     }
 
     /** The person now present for each seat. */
-    public Map<UUID, UUID> sitting() {
-        return sitting(seats);
+    public Map<UUID, UUID> presentBySeat() {
+        return presentBySeat(seats);
     }
 
-    public static Map<UUID, UUID> sitting(List<SessionSeat> seats) {
+    public static Map<UUID, UUID> presentBySeat(List<SessionSeat> seats) {
         return seats.stream()
                 .filter(SessionSeat::present)
                 .collect(Collectors.toUnmodifiableMap(SessionSeat::seat, it -> Objects.requireNonNull(it.person())));

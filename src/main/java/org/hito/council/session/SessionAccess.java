@@ -84,7 +84,7 @@ public class SessionAccess {
     }
 
     public SessionContext context(Session session) {
-        return new SessionContext(session, standing(session));
+        return new SessionContext(session, roles(session));
     }
 
     public SessionContext lockContext(UUID id) {
@@ -92,7 +92,7 @@ public class SessionAccess {
     }
 
     /** Loads the current user's roles in the session. */
-    public SessionRoles standing(Session session) {
+    public SessionRoles roles(Session session) {
         UUID person = currentUser.person();
         boolean regularChair = chairs(session.body());
         boolean regularSecretary = session.secretary().equals(person) && takesMinutes(people.current(), session);
@@ -100,7 +100,7 @@ public class SessionAccess {
         boolean keeps = serving.current(Office.SECRETARY).map(person::equals).orElse(regularSecretary)
                 || isAdvisedBy(session.body());
         boolean chairs = serving.current(Office.CHAIR).map(person::equals).orElse(regularChair);
-        boolean runs = (keeps || chairs) && session.status().ahead();
+        boolean runs = (keeps || chairs) && session.status().upcomingOrRunning();
         return new SessionRoles(
                 person,
                 chairs,
@@ -139,7 +139,7 @@ public class SessionAccess {
     }
 
     /** The permission to convene the body and to manage its saved agendas. */
-    public Permission convening(Body body) {
+    public Permission convenePermission(Body body) {
         String problem = body.advisory() ? "problem.not-convening-advisers" : "problem.not-convening";
         return Permission.granted().unless(!convenes(body), () -> new NotAllowed(problem));
     }
@@ -149,7 +149,7 @@ public class SessionAccess {
      * none, any secretary.
      */
     public List<PersonView> secretaries(UUID body) {
-        List<PersonView> all = people.having(Role.SECRETARY);
+        List<PersonView> all = people.withRole(Role.SECRETARY);
         List<PersonView> own = all.stream().filter(it -> serves(it, body)).toList();
         return own.isEmpty() ? all : own;
     }
@@ -168,7 +168,7 @@ public class SessionAccess {
 
     /** Whether the person is one of {@link #secretaries}. That list is loaded only for users with the secretary role. */
     public boolean canActAsSecretary(UUID person, UUID body) {
-        return people.having(Role.SECRETARY).stream().anyMatch(it -> it.id().equals(person))
+        return people.withRole(Role.SECRETARY).stream().anyMatch(it -> it.id().equals(person))
                 && secretaries(body).stream().anyMatch(it -> it.id().equals(person));
     }
 

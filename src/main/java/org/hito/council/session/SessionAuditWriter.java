@@ -94,7 +94,8 @@ public class SessionAuditWriter {
                 .with("institution", after.institution())
                 .with("person", text(after.person()))
                 .with("remote", isRemote(after))
-                .changed("mode", before.now().name(), after.now().name()));
+                .changed(
+                        "mode", before.currentMode().name(), after.currentMode().name()));
     }
 
     public void officeChanged(Session session, Office office, Officers officers) {
@@ -122,7 +123,7 @@ public class SessionAuditWriter {
     }
 
     private static String event(SessionSeat after) {
-        return switch (after.now()) {
+        return switch (after.currentMode()) {
             case IN_PERSON, REMOTE -> CouncilAuditEvents.SESSION_JOINED;
             case SUBSTITUTE -> CouncilAuditEvents.SESSION_REPRESENTED;
             case ABSENT -> CouncilAuditEvents.SESSION_LEFT;
@@ -138,7 +139,7 @@ public class SessionAuditWriter {
     }
 
     /** Records that an information-only item was opened, without a round. */
-    public void takenUp(Session session, AgendaPoint point, int present) {
+    public void informationalPointOpened(Session session, AgendaPoint point, int present) {
         auditLog.record(of(session, point, CouncilAuditEvents.POINT_TAKEN_UP).with("present", present));
     }
 

@@ -19,7 +19,7 @@ public final class SessionNotifications {
                 event,
                 Map.of("body", body, "planned", session.planned().toString(), "place", session.place()),
                 path(session.id()),
-                session.until());
+                session.plannedEnd());
     }
 
     /** Withdraws the notifications of a session that ends before its scheduled time. */

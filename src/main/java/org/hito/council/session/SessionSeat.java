@@ -61,14 +61,14 @@ public record SessionSeat(
     }
 
     /** The current attendance mode; {@code ABSENT} after the attendee has left. */
-    public AttendanceMode now() {
+    public AttendanceMode currentMode() {
         return present() ? mode : AttendanceMode.ABSENT;
     }
 
-    /** Like {@link #now}, as the attendance form shows it. */
+    /** Like {@link #currentMode}, as the attendance form shows it. */
     public AttendanceChoice choice() {
         return AttendanceChoice.of(
-                now(), !stays.isEmpty() && stays.get(stays.size() - 1).remote());
+                currentMode(), !stays.isEmpty() && stays.get(stays.size() - 1).remote());
     }
 
     /** Returns the periods of attendance. Older sessions stored only the last one. */
@@ -107,7 +107,7 @@ public record SessionSeat(
     }
 
     /** @param corrected in order of time */
-    public SessionSeat withStays(List<AttendancePeriod> corrected) {
+    public SessionSeat withAttendancePeriods(List<AttendancePeriod> corrected) {
         if (corrected.isEmpty()) {
             return with(AttendanceMode.ABSENT, null, null, null, List.of());
         }

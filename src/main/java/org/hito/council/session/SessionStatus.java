@@ -7,7 +7,7 @@ public enum SessionStatus {
     CANCELLED;
 
     /** Whether the session is upcoming or in progress. */
-    public boolean ahead() {
+    public boolean upcomingOrRunning() {
         return this == CONVENED || this == OPEN;
     }
 }

@@ -28,7 +28,7 @@ public record ShownHand(
      * Whether this hand is still the seat's ballot, because the member has not voted on a device since. If the ballot does
      * not record how it was cast, the votes are compared.
      */
-    public boolean stands(@Nullable Ballot ballot) {
+    public boolean stillCounts(@Nullable Ballot ballot) {
         if (ballot == null || ballot.way() != null) {
             return ballot != null && ballot.way() == Way.HAND;
         }

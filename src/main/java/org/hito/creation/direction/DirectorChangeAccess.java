@@ -49,7 +49,7 @@ public class DirectorChangeAccess implements SubjectLoader<DirectedInitiative> {
         if (!target.hasId()) {
             throw new BadInput("problem.form-needs-initiative");
         }
-        return new DirectedInitiative(access.known(target.id("problem.initiative-not-found")));
+        return new DirectedInitiative(access.requireNameAccess(target.id("problem.initiative-not-found")));
     }
 
     @Override

@@ -71,7 +71,7 @@ public class TeamRoster {
         for (TeamRole role : TeamRole.STAFF) {
             candidates.put(
                     role,
-                    people.having(role.accountRole().orElseThrow()).stream()
+                    people.withRole(role.accountRole().orElseThrow()).stream()
                             .filter(it -> !members.contains(new Team.Member(initiative.id(), it.id(), role)))
                             .toList());
         }

@@ -102,12 +102,12 @@ class CorrectRegistration {
 
     private TaskForms.PreparedForm form(Initiative initiative, Registrations.StoredRegistration storedRegistration) {
         return reason.addTo(
-                forms.again(
+                forms.withEarlierAnswers(
                                 deployed.in(storedRegistration.deployment(), Registrations.FORM),
                                 new FormPrefill(null, options.all()),
                                 storedRegistration.data(),
                                 new StartFormSubject(initiative.id(), null))
-                        .showing(SHOWN),
+                        .withReadOnly(SHOWN),
                 initiative.milestone(Phase.MOBILISATION).round() > 0);
     }
 
@@ -134,12 +134,12 @@ class CorrectRegistration {
                 .put("economicActivity", initiative.economicActivity())
                 .put("activityName", initiative.activityName())
                 .put("territory", initiative.territory());
-        TaskForms.PreparedForm form = forms.again(
+        TaskForms.PreparedForm form = forms.withEarlierAnswers(
                 deployed.in(storedRegistration(initiative.id()).deployment(), Registrations.FORM),
                 FormPrefill.NONE,
                 current,
                 new StartFormSubject(initiative.id(), initiative.id()));
-        return form.offering(form.schema().only(current.propertyNames()));
+        return form.withSchema(form.schema().only(current.propertyNames()));
     }
 
     /** Stores the validated answers to {@link #description}. The caller has locked the initiative. */

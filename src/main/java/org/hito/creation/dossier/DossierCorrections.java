@@ -70,20 +70,20 @@ public class DossierCorrections {
     /** Returns the form with its current answers, if the user may correct them now. */
     @Transactional(readOnly = true)
     public TaskForms.PreparedForm form(UUID id, String form) {
-        Initiative initiative = access.atWork(id);
+        Initiative initiative = access.requireWorkAccess(id);
         return form.equals(Registrations.FORM) ? registration.form(initiative) : steps.form(initiative, form);
     }
 
     /** Returns warnings about what these answers would change permanently. */
     @Transactional(readOnly = true)
     public List<String> warnings(UUID id, String form, ObjectNode sent) {
-        return form.equals(Registrations.FORM) ? List.of() : steps.warnings(access.atWork(id), form, sent);
+        return form.equals(Registrations.FORM) ? List.of() : steps.warnings(access.requireWorkAccess(id), form, sent);
     }
 
     /** Stores the correction with its reason, and returns what that did to the justification of gaps. */
     @Transactional
     public Optional<RecheckGaps.Move> execute(UUID id, String form, ObjectNode sent) {
-        access.atWork(id);
+        access.requireWorkAccess(id);
         if (form.equals(Registrations.FORM)) {
             registration.execute(id, sent);
             return Optional.empty();

@@ -15,7 +15,7 @@ final class PhaseCorrectionRule {
         boolean approved = initiative.milestone(phase).status().approved();
         return initiative
                 .status()
-                .work()
+                .workPermission()
                 .unless(approved && phase == Phase.STRATEGY, () -> new ReviseInstead(initiative.id()))
                 .unless(approved, () -> new StateConflict("problem.correction-approved", phase.number()))
                 .unless(

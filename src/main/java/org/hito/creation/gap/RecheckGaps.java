@@ -81,7 +81,7 @@ public class RecheckGaps {
     private Optional<Recheck> recheck(UUID id, Phase phase) {
         // The lock makes a concurrent correction, justification or submission wait.
         Initiative initiative = initiatives.locked(id);
-        if (!initiative.status().work().isGranted()
+        if (!initiative.status().workPermission().isGranted()
                 || !initiative.milestone(phase).status().open()) {
             return Optional.empty();
         }

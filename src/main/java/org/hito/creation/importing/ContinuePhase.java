@@ -116,7 +116,7 @@ public class ContinuePhase implements FormCommand<InitiativeImportContext, Initi
     public Permission permission(InitiativeImportContext subject) {
         return access.permission(subject.initiative(), TeamRole.DIRECTOR)
                 .unless(subject.recorded() == null, InitiativeNotImported::new)
-                .and(subject.initiative().status().work());
+                .and(subject.initiative().status().workPermission());
     }
 
     @Override

@@ -66,10 +66,10 @@ class CorrectImportedPhase {
     /** Granted only while no matter that depends on the phase has been submitted to a council. */
     Permission permission(Initiative initiative) {
         return Permission.granted()
-                .and(initiative.status().work())
+                .and(initiative.status().workPermission())
                 .unless(
                         initiative.milestones().stream().anyMatch(it -> it.round() > 0)
-                                || rounds.askedAboutYears(initiative.id()),
+                                || rounds.hasYearSubmissions(initiative.id()),
                         () -> new StateConflict("problem.arrival-decided-here"))
                 .unless(
                         workbooks.of(initiative.id()).stream()

@@ -159,7 +159,7 @@ public class CorrectInitiativeImport
                 // The correction opens the vote again.
                 .and(
                         initiativeImport.confirmation() == InitiativeImport.Confirmation.ASKED
-                                ? initiative.status().work()
+                                ? initiative.status().workPermission()
                                 : Permission.granted());
     }
 
@@ -196,7 +196,7 @@ public class CorrectInitiativeImport
             throw new BadInput("problem.nothing-corrected");
         }
         if (before.confirmation() == InitiativeImport.Confirmation.ASKED) {
-            rounds.takeBack(Objects.requireNonNull(before.item()), form.grounds());
+            rounds.recall(Objects.requireNonNull(before.item()), form.grounds());
             requestImportConfirmation.ask(id);
         }
         return arrival(id);

@@ -83,7 +83,7 @@ public class RequestImportConfirmation
         Initiative initiative = subject.initiative();
         InitiativeImport initiativeImport = subject.arrival();
         return access.permission(initiative, TeamRole.DIRECTOR)
-                .and(initiative.status().work())
+                .and(initiative.status().workPermission())
                 .unless(
                         !initiativeImport.confirmation().canBeAsked()
                                 && unasked(initiative.id()).isEmpty(),
@@ -140,7 +140,7 @@ public class RequestImportConfirmation
         boolean asks = initiatives.change(id, it -> {
             UUID council = council(it);
             boolean waits = council != null
-                    && it.status().work().isGranted()
+                    && it.status().workPermission().isGranted()
                     && importTable.of(id).orElseThrow().confirmation() == InitiativeImport.Confirmation.OPEN;
             if (waits) {
                 it.decidedBy(Objects.requireNonNull(council));

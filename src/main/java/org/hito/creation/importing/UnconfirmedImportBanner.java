@@ -22,7 +22,7 @@ class UnconfirmedImportBanner implements OverviewFollowUps {
     }
 
     @Override
-    public List<Line> beside(Initiative initiative) {
+    public List<Line> linesFor(Initiative initiative) {
         return importTable.of(initiative.id()).stream()
                 .filter(it -> it.confirmation() != InitiativeImport.Confirmation.CONFIRMED)
                 .map(it -> new Line(

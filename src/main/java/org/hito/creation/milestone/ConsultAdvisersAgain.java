@@ -80,7 +80,7 @@ public class ConsultAdvisersAgain implements ButtonCommand<OpinionContext, None>
         UUID advisers = initiative.advisoryBody();
         return initiative
                 .status()
-                .work()
+                .workPermission()
                 .unless(
                         phase == null || outdated.changedSince(request).isEmpty(),
                         () -> new StateConflict("problem.review-current"))

@@ -58,7 +58,7 @@ public class HoldInitiative implements InputCommand<Initiative, ReasonAndDateReq
 
     @Override
     public Permission precondition(Initiative initiative) {
-        return initiative.status().work();
+        return initiative.status().workPermission();
     }
 
     @Override

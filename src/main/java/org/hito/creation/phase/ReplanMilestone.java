@@ -186,7 +186,7 @@ public class ReplanMilestone implements InputCommand<Initiative, ReplanMilestone
     private List<Move> moves(Initiative initiative, NewDate wanted) {
         checks.reject(NAME, check(initiative, wanted));
         // rejected even if nothing would change
-        initiative.mustBePlannable(wanted.phase());
+        initiative.requirePlannable(wanted.phase());
         return MilestonePlan.of(initiative.milestones())
                 .moved(wanted.phase(), wanted.planned(), wanted.following(), workingDays);
     }

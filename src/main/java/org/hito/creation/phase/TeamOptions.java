@@ -35,7 +35,7 @@ public class TeamOptions {
     public Optional<String> byDefault(Role role) {
         return RequestPaths.isPageRequest()
                 ? Optional.empty()
-                : people.having(role).stream().map(PersonView::username).findFirst();
+                : people.withRole(role).stream().map(PersonView::username).findFirst();
     }
 
     /** Returns the person who has this role in an initiative. */
@@ -57,7 +57,7 @@ public class TeamOptions {
     }
 
     private List<FormOption> having(Role role) {
-        return people.having(role).stream()
+        return people.withRole(role).stream()
                 .map(it -> new FormOption(it.username(), it.displayName()))
                 .toList();
     }

@@ -62,7 +62,7 @@ public class VoteDelayMessages {
     }
 
     private Optional<String> sentence(String key, UUID initiative, Phase phase) {
-        List<String> open = tasks.beside(SUBMIT, PhaseModels.process(phase), initiative.toString());
+        List<String> open = tasks.otherOpenNames(SUBMIT, PhaseModels.process(phase), initiative.toString());
         return open.isEmpty() ? Optional.empty() : Optional.of(text(key, String.join("; ", open)));
     }
 

@@ -26,7 +26,7 @@ class LoopNotice implements TaskAside {
     }
 
     @Override
-    public List<Section> beside(TaskFacts task) {
+    public List<Section> sectionsFor(TaskFacts task) {
         return List.of();
     }
 

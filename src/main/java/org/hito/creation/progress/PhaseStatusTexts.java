@@ -45,7 +45,7 @@ class PhaseStatusTexts {
         if (progress.milestone().status().approved()) {
             return text(progress.milestone().broughtIn() ? "phase.status.brought-in" : "phase.status.approved");
         }
-        if (!initiative.atWork()) {
+        if (!initiative.isActive()) {
             return text("phase.status." + initiative.status());
         }
         if (!progress.milestone().status().open()) {

@@ -123,7 +123,7 @@ class StepRows {
                         .orElse(null),
                 todo.orElse(null),
                 step.isPending()
-                        && found.initiative().atWork()
+                        && found.initiative().isActive()
                         && todo.filter(it -> !it.done() && it.due().isBefore(dates.today()))
                                 .isPresent(),
                 note(step, draft, context),

@@ -34,7 +34,7 @@ public record TeamStep(
                     .unless(!holders.contains(reader), () -> new NotAllowed("problem.step.not-yours"));
         }
         if (ownTask != null) {
-            return initiative.status().work();
+            return initiative.status().workPermission();
         }
         boolean ofTeam = step.kind().isContent() && !step.personal() && !holders.isEmpty();
         return whilePending()
@@ -56,7 +56,7 @@ public record TeamStep(
 
         return initiative
                 .status()
-                .work()
+                .workPermission()
                 .unless(needsRevision(), () -> StateConflict.harmless("problem.step.needs-revision"))
                 .and(WritablePhases.permission(initiative, phase))
                 .unless(step.state().isFinished(), () -> StateConflict.harmless("problem.step." + step.state()));

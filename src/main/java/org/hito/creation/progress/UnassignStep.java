@@ -30,7 +30,7 @@ class UnassignStep implements ButtonCommand<TeamStep, None> {
     @Override
     public Permission permission(TeamStep step) {
         return access.permission(step.initiative(), TeamRole.DIRECTOR)
-                .and(step.initiative().status().work());
+                .and(step.initiative().status().workPermission());
     }
 
     @Override

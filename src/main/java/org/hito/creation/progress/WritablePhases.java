@@ -36,7 +36,7 @@ final class WritablePhases {
                 writable(initiative).filter(it -> it.compareTo(phase) < 0).isPresent();
         return initiative
                 .status()
-                .work()
+                .workPermission()
                 .unless(later, () -> StateConflict.harmless("problem.step.later-phase", phase.number() - 1))
                 .unless(
                         !writable(initiative).equals(Optional.of(phase)),

@@ -49,7 +49,7 @@ public record StrategyRevision(
     public static Permission revisable(Initiative initiative) {
         return initiative
                 .status()
-                .work()
+                .workPermission()
                 .unless(
                         !initiative.hasApprovedStrategy(),
                         () -> StateConflict.harmless("problem.revision.strategy-not-approved"));

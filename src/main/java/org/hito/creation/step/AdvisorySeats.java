@@ -51,8 +51,8 @@ public class AdvisorySeats {
             }
         }
         errors.addAll(repeated("firm", firms.stream().map(known::key).toList()));
-        errors.addAll(
-                repeated("holder", holders.stream().map(FirmsOfCluster::plain).toList()));
+        errors.addAll(repeated(
+                "holder", holders.stream().map(FirmsOfCluster::normalise).toList()));
         return errors;
     }
 

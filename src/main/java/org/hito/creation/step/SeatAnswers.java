@@ -76,7 +76,7 @@ final class SeatAnswers {
             Predicate<String> isPlaceholder,
             IntFunction<String> numbered) {
         Set<String> taken = new HashSet<>();
-        seats.forEach(seat -> taken.add(FirmsOfCluster.plain(text(seat, key))));
+        seats.forEach(seat -> taken.add(FirmsOfCluster.normalise(text(seat, key))));
         for (int i = 0; i < seats.size(); i++) {
             fillIfEmpty(seats.get(i), key, Stream.of(text(stored.path(i), key)).filter(isPlaceholder), taken);
         }
@@ -88,10 +88,10 @@ final class SeatAnswers {
 
     private static void fillIfEmpty(JsonNode row, String key, Stream<String> names, Set<String> taken) {
         if (row instanceof ObjectNode seat && isEmpty(seat, key)) {
-            names.filter(it -> !taken.contains(FirmsOfCluster.plain(it)))
+            names.filter(it -> !taken.contains(FirmsOfCluster.normalise(it)))
                     .findFirst()
                     .ifPresent(it -> {
-                        taken.add(FirmsOfCluster.plain(it));
+                        taken.add(FirmsOfCluster.normalise(it));
                         seat.put(key, it);
                     });
         }

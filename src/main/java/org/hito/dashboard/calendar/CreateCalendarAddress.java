@@ -39,7 +39,7 @@ class CreateCalendarAddress implements ButtonCommand<None, CreateCalendarAddress
     public MadeAddress execute(None none) {
         return new MadeAddress(ServletUriComponentsBuilder.fromCurrentContextPath()
                 .path("/calendar/personal/{secret}.ics")
-                .buildAndExpand(feedTokens.make(LocaleContextHolder.getLocale()))
+                .buildAndExpand(feedTokens.create(LocaleContextHolder.getLocale()))
                 .toUriString());
     }
 

@@ -159,7 +159,7 @@ public class Escalations {
             case DIRECTOR -> having(TeamRole.DIRECTOR, members);
             case SECRETARY -> having(TeamRole.SECRETARY, members);
             case ADMINISTRATOR ->
-                people.having(Role.ADMINISTRATOR).stream().map(PersonView::id).collect(Collectors.toSet());
+                people.withRole(Role.ADMINISTRATOR).stream().map(PersonView::id).collect(Collectors.toSet());
         };
     }
 

@@ -70,7 +70,7 @@ public class PendingDecisions {
     List<PendingDecision> of(List<Timeline.Line> lines) {
         List<UUID> active = lines.stream()
                 .map(Timeline.Line::initiative)
-                .filter(it -> it.status().atWork())
+                .filter(it -> it.status().isActive())
                 .map(InitiativeList.Row::id)
                 .toList();
         return Stream.concat(councilMatters(active), gateReviews(active))

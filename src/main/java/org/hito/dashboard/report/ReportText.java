@@ -97,6 +97,6 @@ class ReportText {
         if (initiative.phase() == null) {
             return state;
         }
-        return phase(initiative.phase()) + (initiative.status().atWork() ? "" : " · " + state);
+        return phase(initiative.phase()) + (initiative.status().isActive() ? "" : " · " + state);
     }
 }

@@ -154,7 +154,7 @@ public class CouncilOutlook {
 
     private List<Council> of(List<UUID> ids) {
         Map<UUID, List<Initiative>> before = initiatives.all(ids).stream()
-                .filter(it -> it.body() != null && it.status().atWork())
+                .filter(it -> it.body() != null && it.status().isActive())
                 .collect(groupingBy(it -> Objects.requireNonNull(it.body())));
         Map<UUID, Next> next = sessions.of(before.keySet());
         Map<UUID, List<UpcomingMatter>> coming = upcomingMatterFinder.of(

@@ -170,7 +170,7 @@ class PendingWorkFinder {
     private List<String> displayNames(Set<UUID> ids, Map<UUID, PersonView> known) {
         List<PersonView> responsiblePeople =
                 ids.stream().map(known::get).filter(Objects::nonNull).toList();
-        return (responsiblePeople.isEmpty() ? people.having(Role.ADMINISTRATOR) : responsiblePeople)
+        return (responsiblePeople.isEmpty() ? people.withRole(Role.ADMINISTRATOR) : responsiblePeople)
                 .stream().map(PersonView::displayName).sorted().toList();
     }
 }

@@ -168,7 +168,7 @@ public class Timeline {
 
     /**
      * Returns the initiatives whose work in progress the user may see. The bulk version of
-     * {@link org.hito.initiative.InitiativeAccess#atWork}.
+     * {@link org.hito.initiative.InitiativeAccess#requireWorkAccess}.
      */
     private Set<UUID> withVisibleWork(Set<UUID> ids) {
         PersonView person = people.current();

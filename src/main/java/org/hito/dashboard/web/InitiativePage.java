@@ -91,7 +91,7 @@ class InitiativePage {
     private List<OverviewFollowUps.Line> overviewLines(Initiative initiative) {
         return followUps
                 .orderedStream()
-                .flatMap(it -> it.beside(initiative).stream())
+                .flatMap(it -> it.linesFor(initiative).stream())
                 .toList();
     }
 

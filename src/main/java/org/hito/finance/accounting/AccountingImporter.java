@@ -79,7 +79,7 @@ public class AccountingImporter implements Importer {
 
     /** The initiative, if the current user may import into it. */
     public Initiative authorised(UUID id) {
-        Initiative initiative = access.atWork(id);
+        Initiative initiative = access.requireWorkAccess(id);
         team.memberPermission(initiative).require();
         return initiative;
     }

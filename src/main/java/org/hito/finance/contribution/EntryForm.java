@@ -50,7 +50,7 @@ class EntryForm {
         TaskForms.PreparedForm form =
                 forms.getObject().blank(id, new FormPrefill(data.removeNulls(), Map.of(), it.currency()), it.id());
         return actions.offer(
-                form.offering(form.schema().without(ClosedYearGuard.GROUNDS)), it.initiative(), it.action());
+                form.withSchema(form.schema().without(ClosedYearGuard.GROUNDS)), it.initiative(), it.action());
     }
 
     /** The reason of a refund stays as it is, because the correction has its own. */
@@ -69,7 +69,7 @@ class EntryForm {
                         receipt == null ? Refunds.FORM : Refunds.TRANSFER_FORM,
                         new FormPrefill(data, Map.of(), refund.currency()),
                         subject);
-        return form.offering(form.schema().without(ClosedYearGuard.GROUNDS, ReplacedEntries.FIELD, "to"));
+        return form.withSchema(form.schema().without(ClosedYearGuard.GROUNDS, ReplacedEntries.FIELD, "to"));
     }
 
     /** The form of a shared expense has another key for the date. */

@@ -77,8 +77,8 @@ class PledgeForm {
         FormPrefill prefill = new FormPrefill(
                 data.removeNulls(), Map.of("initiatives", List.of(initiative), "projects", List.of(project)));
         TaskForms.PreparedForm form = forms.getObject().blank(RecordContribution.FORM, prefill, it.id());
-        return form.offering(form.schema().without(ClosedYearGuard.GROUNDS))
-                .showing(List.of("initiative", "project", "form"));
+        return form.withSchema(form.schema().without(ClosedYearGuard.GROUNDS))
+                .withReadOnly(List.of("initiative", "project", "form"));
     }
 
     private String text(String key, Object... arguments) {

@@ -94,7 +94,7 @@ class ReplacedEntries {
                 .filter(it -> transfer || !it.receipt())
                 .map(it -> new FormOption(it.id().toString(), label(from, it)))
                 .toList();
-        return form.offering(
+        return form.withSchema(
                 options.isEmpty() ? form.schema().without(FIELD) : form.schema().withChoice(FIELD, options));
     }
 

@@ -51,7 +51,7 @@ public class ExpenseActions {
             return form;
         }
         List<FormOption> options = options(initiative, stored);
-        return form.offering(
+        return form.withSchema(
                 options.isEmpty() ? form.schema().without(FIELD) : form.schema().withChoice(FIELD, options));
     }
 

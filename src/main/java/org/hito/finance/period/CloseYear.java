@@ -74,7 +74,7 @@ public class CloseYear implements InputCommand<Initiative, CloseYear.YearToClose
     @Override
     public Permission permission(Initiative initiative) {
         return access.permission(initiative, TeamRole.DIRECTOR)
-                .and(initiative.status().work());
+                .and(initiative.status().workPermission());
     }
 
     @Override

@@ -49,12 +49,12 @@ public class ClosedYearGuard {
     public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, UUID initiative) {
         List<ClosedYear> closed = years.of(initiative);
         if (closed.isEmpty()) {
-            return form.offering(form.schema().without(GROUNDS));
+            return form.withSchema(form.schema().without(GROUNDS));
         }
         List<Integer> changeable = permission(closed).isGranted()
                 ? closed.stream().map(ClosedYear::year).toList()
                 : List.of();
-        return form.offering(form.schema().showingInYears(GROUNDS, changeable));
+        return form.withSchema(form.schema().showingInYears(GROUNDS, changeable));
     }
 
     /**

@@ -72,7 +72,7 @@ public class LateEntries implements RecordDeclaration {
         String field = ClosedYearGuard.GROUNDS;
         return form.schema().field(field).isEmpty()
                 ? form
-                : form.offering(form.schema()
+                : form.withSchema(form.schema()
                         .withLabel(field, text("late-entry.grounds"))
                         .withHelp(field, text("late-entry.grounds.help"))
                         .conditionallyRequiring(field));

@@ -81,7 +81,7 @@ class YearReopening implements Annullable<ClosedYear> {
     public Permission permission(ClosedYear year) {
         Initiative initiative = initiatives.get(year.initiative());
         return access.permission(initiative, TeamRole.DIRECTOR)
-                .and(initiative.status().work());
+                .and(initiative.status().workPermission());
     }
 
     @Override

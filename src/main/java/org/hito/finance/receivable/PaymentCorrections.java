@@ -134,7 +134,7 @@ class PaymentCorrections implements Correctable<PaymentCorrections.ChargePayment
         payment.evidence().forEach(data.putArray("evidence")::add);
         FormPrefill prefill = new FormPrefill(data, Map.of(), it.charge().currency());
         TaskForms.PreparedForm form = forms.getObject().blank("record-payment", prefill, payment.id());
-        return form.offering(form.schema().without(ClosedYearGuard.GROUNDS));
+        return form.withSchema(form.schema().without(ClosedYearGuard.GROUNDS));
     }
 
     @Override

@@ -36,7 +36,7 @@ public class AnchorFirms implements SubjectLoader<AnchorFirm> {
 
     /** Returns the anchor firms that currently have linked firms, sorted by name. */
     public List<AnchorFirm> of(UUID initiative) {
-        access.atWork(initiative);
+        access.requireWorkAccess(initiative);
         return table.of(initiative).stream().filter(it -> !it.pulls().isEmpty()).toList();
     }
 

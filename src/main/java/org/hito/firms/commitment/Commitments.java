@@ -83,7 +83,7 @@ public class Commitments implements SubjectLoader<CommitmentWithResult> {
 
     private CommitmentWithResult known(UUID id) {
         StoredCommitment found = participantCommitments.find(id).orElseThrow(() -> new NotFound(UNKNOWN));
-        team.mustSee(found.initiative(), UNKNOWN);
+        team.requireVisible(found.initiative(), UNKNOWN);
         if (!isReadable(found)) {
             throw new NotFound(UNKNOWN);
         }

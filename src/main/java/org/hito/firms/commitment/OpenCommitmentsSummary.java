@@ -28,7 +28,7 @@ class OpenCommitmentsSummary implements OverviewFollowUps, OpenItemsAtClosure {
     }
 
     @Override
-    public List<Line> beside(Initiative initiative) {
+    public List<Line> linesFor(Initiative initiative) {
         long open = count(commitments.of(initiative.id()), CommitmentStatus.TO_TELL);
         if (open == 0) {
             return List.of();

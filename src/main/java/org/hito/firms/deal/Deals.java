@@ -31,7 +31,7 @@ public class Deals {
 
     /** With and without an event, newest first. */
     public List<Deal> ofInitiative(UUID initiative) {
-        access.atWork(initiative);
+        access.requireWorkAccess(initiative);
         return table.ofInitiative(initiative);
     }
 

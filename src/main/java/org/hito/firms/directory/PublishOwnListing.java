@@ -30,7 +30,7 @@ public class PublishOwnListing implements FormCommand<Participant, Listing>, Edi
 
     @Override
     public Permission permission(Participant own) {
-        return own.initiative().status().work();
+        return own.initiative().status().workPermission();
     }
 
     @Override

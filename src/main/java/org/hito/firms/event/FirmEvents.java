@@ -58,7 +58,7 @@ public class FirmEvents implements SubjectLoader<FirmEvent> {
 
     /** Sorted by start date, latest first. */
     public List<FirmEvent> of(UUID initiative) {
-        access.atWork(initiative);
+        access.requireWorkAccess(initiative);
         return table.of(initiative);
     }
 

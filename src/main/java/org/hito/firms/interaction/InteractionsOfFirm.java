@@ -60,7 +60,7 @@ public class InteractionsOfFirm implements OrganisationProfileSource {
     public QuickForm quickForm(Organisation organisation, @Nullable List<RecordingTeam> otherTeams) {
         List<RecordingTeam> writable = organisations.initiatives(organisation).stream()
                 .filter(it -> access.sight(it) == InitiativeAccess.Sight.TEAM
-                        && it.status().work().isGranted())
+                        && it.status().workPermission().isGranted())
                 .map(it -> new RecordingTeam(it.id(), it.name()))
                 .toList();
         return new QuickForm(

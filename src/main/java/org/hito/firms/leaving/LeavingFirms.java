@@ -54,7 +54,7 @@ public class LeavingFirms {
 
     /** The firms with the most reasons come first. */
     public List<LeavingFirm> of(UUID initiative) {
-        access.atWork(initiative);
+        access.requireWorkAccess(initiative);
         Map<UUID, List<EngagementSignal>> known = engagementSignalSources.stream()
                 .flatMap(it -> it.of(initiative).stream())
                 .collect(Collectors.groupingBy(EngagementSignal::firm));

@@ -36,7 +36,7 @@ public class Needs implements SubjectLoader<Need> {
 
     /** Newest first. */
     public PageOf<Need> page(UUID initiative, NeedFilter filter, @Nullable String after, int limit) {
-        access.atWork(initiative);
+        access.requireWorkAccess(initiative);
         return PageOf.cut(
                 table.page(initiative, filter, Cursor.parse(after, 2), limit + 1),
                 limit,
@@ -45,7 +45,7 @@ public class Needs implements SubjectLoader<Need> {
 
     /** For the list page, newest first. */
     public SqlSource<Need> source(UUID initiative, @Nullable UUID firm) {
-        access.atWork(initiative);
+        access.requireWorkAccess(initiative);
         return table.source(initiative, firm);
     }
 

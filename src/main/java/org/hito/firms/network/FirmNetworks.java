@@ -64,7 +64,7 @@ public class FirmNetworks implements SubjectLoader<FirmNetwork> {
 
     private FirmNetwork known(UUID id) {
         FirmNetwork network = table.find(id).orElseThrow(() -> new NotFound(UNKNOWN));
-        team.mustSee(network.initiative(), UNKNOWN);
+        team.requireVisible(network.initiative(), UNKNOWN);
         return network;
     }
 
@@ -76,7 +76,7 @@ public class FirmNetworks implements SubjectLoader<FirmNetwork> {
     @Override
     public FirmNetwork lock(Target target) {
         FirmNetwork network = table.lock(target.id(UNKNOWN)).orElseThrow(() -> new NotFound(UNKNOWN));
-        team.mustSee(network.initiative(), UNKNOWN);
+        team.requireVisible(network.initiative(), UNKNOWN);
         return network;
     }
 

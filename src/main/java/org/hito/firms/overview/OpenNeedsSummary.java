@@ -34,7 +34,7 @@ class OpenNeedsSummary implements OverviewFollowUps, OpenItemsAtClosure {
     }
 
     @Override
-    public List<Line> beside(Initiative initiative) {
+    public List<Line> linesFor(Initiative initiative) {
         Sight sight = access.sight(initiative);
         int open = sight == Sight.TEAM || sight == Sight.AUDIT
                 ? open(initiative.id()).size()

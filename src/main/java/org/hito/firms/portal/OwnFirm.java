@@ -92,7 +92,7 @@ public class OwnFirm {
     public List<Initiative> initiatives() {
         String firm = id().toString();
         return organisations.initiativesOfItself(id()).stream()
-                .filter(it -> it.status().atWork())
+                .filter(it -> it.status().isActive())
                 .filter(it -> needs.firms(it.id()).stream()
                         .anyMatch(named -> named.value().equals(firm)))
                 .toList();
@@ -107,7 +107,7 @@ public class OwnFirm {
 
     /** The form in which the firm states a need. */
     public TaskForms.PreparedForm needForm() {
-        return taskForms.again(
+        return taskForms.withEarlierAnswers(
                 deployed.latest(RecordNeed.FORM),
                 RecordNeed.OF_ITSELF,
                 json.createObjectNode(),

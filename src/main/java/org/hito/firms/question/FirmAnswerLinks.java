@@ -154,7 +154,7 @@ public class FirmAnswerLinks {
     /** Returns the form, without the fields whose values are already known. */
     public TaskForms.PreparedForm form(OpenedQuestion openedQuestion) {
         FirmQuestionType ask = questionTypes.of(openedQuestion.question());
-        return taskForms.again(
+        return taskForms.withEarlierAnswers(
                 deployed.latest(ask.form()),
                 ask.prefill(openedQuestion.question()),
                 json.createObjectNode(),

@@ -32,7 +32,7 @@ public class FirmQuestions {
 
     /** Returns the open questions, oldest first. Questions about firm events are listed on the event's page instead. */
     public List<FirmQuestion> open(UUID initiative) {
-        access.atWork(initiative);
+        access.requireWorkAccess(initiative);
         return table.open(initiative).stream()
                 .filter(it -> it.encounter() == null)
                 .toList();

@@ -112,7 +112,7 @@ public class DeliverService
         return Optional.ofNullable(id)
                 .flatMap(services::find)
                 .map(this::only)
-                .orElseGet(() -> new Scope(null, access.mine(id)));
+                .orElseGet(() -> new Scope(null, access.recordable(id)));
     }
 
     /** On submit the id comes from the field {@code service}, so an unknown one is an error of that field. */
@@ -121,12 +121,12 @@ public class DeliverService
         return Ids.find(target.text("id"))
                 .flatMap(services::find)
                 .map(this::only)
-                .orElseGet(() -> new Scope(null, access.mine(null)));
+                .orElseGet(() -> new Scope(null, access.recordable(null)));
     }
 
     private Scope only(ClusterService service) {
-        access.mustSee(service.initiative(), "problem.service-not-found");
-        return new Scope(service, access.mine(service.initiative()));
+        access.requireVisible(service.initiative(), "problem.service-not-found");
+        return new Scope(service, access.recordable(service.initiative()));
     }
 
     @Override

@@ -101,7 +101,7 @@ public class Services implements SubjectLoader<ClusterService> {
 
     private ClusterService loadService(UUID id) {
         ClusterService service = services.find(id).orElseThrow(() -> new NotFound(SERVICE));
-        access.mustSee(service.initiative(), SERVICE);
+        access.requireVisible(service.initiative(), SERVICE);
         return service;
     }
 
@@ -111,7 +111,7 @@ public class Services implements SubjectLoader<ClusterService> {
 
     private ServiceDelivery loadDelivery(UUID id) {
         ServiceDelivery delivery = deliveries.find(id).orElseThrow(() -> new NotFound(DELIVERY));
-        access.mustSee(delivery.initiative(), DELIVERY);
+        access.requireVisible(delivery.initiative(), DELIVERY);
         if (delivery.price() != null && !access.readsConfidential(delivery.initiative())) {
             throw new NotFound(DELIVERY);
         }
@@ -124,7 +124,7 @@ public class Services implements SubjectLoader<ClusterService> {
 
     private ServiceOverride loadOverride(UUID id) {
         ServiceOverride override = overrides.find(id).orElseThrow(() -> new NotFound(OVERRIDE));
-        access.mustSee(override.initiative(), OVERRIDE);
+        access.requireVisible(override.initiative(), OVERRIDE);
         return override;
     }
 

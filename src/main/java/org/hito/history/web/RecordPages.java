@@ -67,7 +67,7 @@ class RecordPages {
             @RequestParam(required = false) @Nullable String after,
             Model model) {
         UUID initiative = Ids.ofInitiative(id);
-        access.atWork(initiative);
+        access.requireWorkAccess(initiative);
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("filtered", !type.isEmpty());
         model.addAttribute(

@@ -85,7 +85,7 @@ public class AccountProvisioning {
                 clock.instant(),
                 null);
         people.save(person);
-        auditLog.record(PeopleRegister.address(person));
+        auditLog.record(PeopleRegister.emailEntry(person));
         events.publishEvent(new PersonAdded(person.id));
         return person.view();
     }
@@ -138,7 +138,7 @@ public class AccountProvisioning {
                     rule);
             return false;
         }
-        person.take(role);
+        person.revoke(role);
         auditLog.record(ruleEntry(IdentityAuditEvents.ROLE_TAKEN_BY_RULE, person, role, rule));
         return true;
     }
@@ -153,9 +153,9 @@ public class AccountProvisioning {
                     rule);
             return false;
         }
-        person.give(role);
+        person.grant(role);
         if (person.organisation != null || rules.check().roles(person.roles()).refuses()) {
-            person.take(role);
+            person.revoke(role);
             LOG.warn(
                     "User {} was not given the role {} by the role rule \"{}\": it conflicts with their other roles, or they are a firm's user",
                     person.username,

@@ -84,8 +84,8 @@ public class DemoPeople implements ApplicationRunner {
 
     private void add(DemoPerson it) {
         Person person = people.save(person(it));
-        auditLog.record(PeopleRegister.added(IdentityAuditEvents.PERSON_ADDED, person));
-        person.roles().forEach(role -> auditLog.record(PeopleRegister.given(person, role)));
+        auditLog.record(PeopleRegister.createdEntry(IdentityAuditEvents.PERSON_ADDED, person));
+        person.roles().forEach(role -> auditLog.record(PeopleRegister.roleGrantedEntry(person, role)));
     }
 
     private Person person(DemoPerson it) {
@@ -100,7 +100,7 @@ public class DemoPeople implements ApplicationRunner {
                 clock.instant(),
                 null);
         if (it.role != null) {
-            person.give(it.role);
+            person.grant(it.role);
         }
         return person;
     }

@@ -64,7 +64,7 @@ public class FirmAccounts {
                 UUID.randomUUID(), username, displayName, email, null, true, demo.on(), clock.instant(), null);
         person.organisation = firm.id();
         people.save(person);
-        auditLog.record(PeopleRegister.added(IdentityAuditEvents.FIRM_ACCOUNT_OPENED, person)
+        auditLog.record(PeopleRegister.createdEntry(IdentityAuditEvents.FIRM_ACCOUNT_OPENED, person)
                 .with("firm", firm.name()));
         return person.id;
     }
@@ -97,14 +97,14 @@ public class FirmAccounts {
 
     /** Closes the account and permanently erases its personal data. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void forget(UUID id) {
+    public void erase(UUID id) {
         close(id);
         Person person = person(id);
         person.displayName = person.username;
         person.email = null;
         person.passwordHash = null;
         people.save(person);
-        people.forgetAccountsElsewhere(id);
+        people.deleteExternalAccounts(id);
     }
 
     /** Closes the account of a person who declines an invitation link. */

@@ -99,7 +99,7 @@ public class FirstAdministrator implements ApplicationRunner {
                         .single();
     }
 
-    public PersonView make(Claim claim, String address) {
+    public PersonView create(Claim claim, String address) {
         if (!isOpen()) {
             throw new NotFound("problem.not-found");
         }
@@ -124,7 +124,7 @@ public class FirstAdministrator implements ApplicationRunner {
                 false,
                 clock.instant(),
                 null);
-        person.give(Role.ADMINISTRATOR);
+        person.grant(Role.ADMINISTRATOR);
         currentUser.as(ActingUser.person(person.id), () -> {
             transaction.executeWithoutResult(status -> insert(person));
             return person;
@@ -142,8 +142,8 @@ public class FirstAdministrator implements ApplicationRunner {
             throw StateConflict.harmless("problem.first-administrator-made");
         }
         people.save(person);
-        auditLog.record(PeopleRegister.added(IdentityAuditEvents.FIRST_ADMINISTRATOR_MADE, person));
-        auditLog.record(PeopleRegister.given(person, Role.ADMINISTRATOR));
+        auditLog.record(PeopleRegister.createdEntry(IdentityAuditEvents.FIRST_ADMINISTRATOR_MADE, person));
+        auditLog.record(PeopleRegister.roleGrantedEntry(person, Role.ADMINISTRATOR));
     }
 
     private boolean tokenMatches(String shown) {

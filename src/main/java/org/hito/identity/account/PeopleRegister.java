@@ -127,10 +127,10 @@ public class PeopleRegister {
                 clock.instant(),
                 null);
         person.organisation = firm;
-        input.roles.forEach(person::give);
+        input.roles.forEach(person::grant);
         people.save(person);
-        auditLog.record(added(IdentityAuditEvents.PERSON_ADDED, person));
-        input.roles.forEach(role -> auditLog.record(given(person, role)));
+        auditLog.record(createdEntry(IdentityAuditEvents.PERSON_ADDED, person));
+        input.roles.forEach(role -> auditLog.record(roleGrantedEntry(person, role)));
         events.publishEvent(new PersonAdded(person.id));
         return person.id;
     }
@@ -177,7 +177,7 @@ public class PeopleRegister {
         if (!Objects.equals(firmBefore, person.organisation)) {
             auditLog.record(ofFirm(entry(IdentityAuditEvents.FIRM_ACCOUNT_CHANGED, person), person));
             if (person.organisation == null) {
-                auditLog.record(address(person));
+                auditLog.record(emailEntry(person));
             }
             sessions.endAll(person.username);
         }
@@ -219,8 +219,8 @@ public class PeopleRegister {
     }
 
     private void replace(Person person, Set<Role> before, Set<Role> after) {
-        before.stream().filter(it -> !after.contains(it)).forEach(person::take);
-        after.stream().filter(it -> !before.contains(it)).forEach(person::give);
+        before.stream().filter(it -> !after.contains(it)).forEach(person::revoke);
+        after.stream().filter(it -> !before.contains(it)).forEach(person::grant);
     }
 
     /**
@@ -231,7 +231,7 @@ public class PeopleRegister {
         Set<Role> after = person.roles();
         for (Role role : EnumSet.allOf(Role.class)) {
             if (before.contains(role) != after.contains(role)) {
-                auditLog.record(after.contains(role) ? given(person, role) : taken(person, role));
+                auditLog.record(after.contains(role) ? roleGrantedEntry(person, role) : roleRevokedEntry(person, role));
             }
         }
         if (wasEnabled != person.enabled) {
@@ -272,22 +272,22 @@ public class PeopleRegister {
                 .single();
     }
 
-    static AuditEntry given(Person person, Role role) {
+    static AuditEntry roleGrantedEntry(Person person, Role role) {
         return entry(IdentityAuditEvents.ROLE_GIVEN, person).with("role", role.name());
     }
 
-    static AuditEntry taken(Person person, Role role) {
+    static AuditEntry roleRevokedEntry(Person person, Role role) {
         return entry(IdentityAuditEvents.ROLE_TAKEN, person).with("role", role.name());
     }
 
     /** Builds the entry for a new account, with all the data that identify it in the audit log. */
-    static AuditEntry added(String event, Person person) {
+    static AuditEntry createdEntry(String event, Person person) {
         AuditEntry entry = ofFirm(entry(event, person).with("username", person.username), person);
         return person.organisation == null ? entry.with(PersonRecords.EMAIL, person.email) : entry;
     }
 
     /** Logs a mail address that no other entry contains. It must not be used for a firm user. */
-    static AuditEntry address(Person person) {
+    static AuditEntry emailEntry(Person person) {
         return entry(IdentityAuditEvents.ADDRESS_RECORDED, person).with(PersonRecords.EMAIL, person.email);
     }
 

@@ -85,11 +85,11 @@ public class Person {
         return roles.stream().map(GivenRole::role).collect(Collectors.toUnmodifiableSet());
     }
 
-    public void give(Role role) {
+    public void grant(Role role) {
         roles.add(new GivenRole(role));
     }
 
-    void take(Role role) {
+    void revoke(Role role) {
         roles.remove(new GivenRole(role));
     }
 

@@ -76,7 +76,7 @@ public class PersonEraser {
         person.passwordHash = null;
         person.displayName = name == null ? person.displayName : name;
         List<Role> roles = person.roles().stream().sorted().toList();
-        roles.forEach(person::take);
+        roles.forEach(person::revoke);
         people.save(person);
         register.requireAnAdministrator();
         jdbc.sql("UPDATE person SET username = ? WHERE id = ?")
@@ -85,7 +85,7 @@ public class PersonEraser {
         deleteDependentRows(id);
         // these entries are written after the audit log was searched for personal data, so they must contain none
         Person forgotten = people.findById(id).orElseThrow();
-        roles.forEach(role -> auditLog.record(PeopleRegister.taken(forgotten, role)));
+        roles.forEach(role -> auditLog.record(PeopleRegister.roleRevokedEntry(forgotten, role)));
         if (!closed) {
             auditLog.record(PeopleRegister.entry(IdentityAuditEvents.PERSON_DISABLED, forgotten));
         }

@@ -21,7 +21,7 @@ public interface PersonRepository extends ListCrudRepository<Person, UUID> {
     /** Deletes the person's external identities, which are usually mail addresses. */
     @Modifying
     @Query("DELETE FROM person_account WHERE person = :person")
-    void forgetAccountsElsewhere(UUID person);
+    void deleteExternalAccounts(UUID person);
 
     @Query("SELECT password_hash IS NOT NULL FROM person WHERE id = :id")
     boolean hasPassword(UUID id);

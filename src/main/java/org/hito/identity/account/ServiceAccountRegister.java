@@ -57,7 +57,7 @@ class ServiceAccountRegister {
         Person account = new Person(
                 UUID.randomUUID(), username, values.name, null, null, true, demo.on(), clock.instant(), null);
         account.service = true;
-        auditLog.record(PeopleRegister.added(IdentityAuditEvents.SERVICE_ACCOUNT_CREATED, account)
+        auditLog.record(PeopleRegister.createdEntry(IdentityAuditEvents.SERVICE_ACCOUNT_CREATED, account)
                 .with("serviceAccount", true));
         store(account, values, input.enabled());
         return account.id;

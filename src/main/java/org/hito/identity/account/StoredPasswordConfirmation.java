@@ -38,7 +38,7 @@ class StoredPasswordConfirmation implements PasswordConfirmation {
     }
 
     @Override
-    public boolean isOfActing(String typed) {
+    public boolean matchesCurrentUser(String typed) {
         Person person = people.findById(currentUser.person()).orElseThrow();
         String own = "confirmation of " + person.username;
         throttle.requireAttemptAllowed(person.username, own);

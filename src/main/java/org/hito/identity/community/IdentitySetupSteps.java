@@ -35,7 +35,7 @@ class IdentitySetupSteps {
                 "PEOPLE",
                 "/invitations",
                 false,
-                () -> !people.having(Role.DIRECTOR).isEmpty()
+                () -> !people.withRole(Role.DIRECTOR).isEmpty()
                         && people.enabled().size() >= FEWEST);
     }
 
@@ -46,7 +46,7 @@ class IdentitySetupSteps {
                 "SECOND_ADMINISTRATOR",
                 "/invitations/new",
                 true,
-                () -> people.having(Role.ADMINISTRATOR).size() > 1);
+                () -> people.withRole(Role.ADMINISTRATOR).size() > 1);
     }
 
     @Bean

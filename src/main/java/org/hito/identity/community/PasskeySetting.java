@@ -21,7 +21,7 @@ class PasskeySetting implements CommunitySetting, PasskeyRule {
     }
 
     @Override
-    public Use now() {
+    public Use current() {
         return Use.valueOf(settings.value(this));
     }
 

@@ -70,12 +70,12 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
     }
 
     public boolean offered() {
-        return rule.now() != PasskeyRule.Use.OFF;
+        return rule.current() != PasskeyRule.Use.OFF;
     }
 
     @Override
     public boolean requiredFor(PersonView person, boolean reachable) {
-        return switch (rule.now()) {
+        return switch (rule.current()) {
             case OFF -> false;
             case OFFERED -> has(person.id());
             // If the browser cannot create a passkey here, a person without one is not locked out.
@@ -111,7 +111,7 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
 
     /** Whether the current user must have a passkey. */
     public boolean requiredForCurrentUser() {
-        return rule.now() == PasskeyRule.Use.DEMANDED && isPrivileged(people.current());
+        return rule.current() == PasskeyRule.Use.DEMANDED && isPrivileged(people.current());
     }
 
     /** @return whether the authenticator's response was valid */

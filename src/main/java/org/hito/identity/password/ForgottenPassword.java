@@ -64,7 +64,7 @@ public class ForgottenPassword {
 
     /** Returns the names of some administrators, who can create a link. */
     public List<String> administratorNames() {
-        return people.having(Role.ADMINISTRATOR).stream()
+        return people.withRole(Role.ADMINISTRATOR).stream()
                 .limit(ASKED)
                 .map(PersonView::displayName)
                 .toList();

@@ -71,7 +71,7 @@ class RegisteredPeople implements People, PeopleNames {
     private record Enabled() {}
 
     @Override
-    public List<PersonView> having(Role role) {
+    public List<PersonView> withRole(Role role) {
         return RequestCache.read(new Having(role), () -> queries.enabledWith(role));
     }
 

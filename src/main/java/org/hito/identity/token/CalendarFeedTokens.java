@@ -48,7 +48,7 @@ public class CalendarFeedTokens {
 
     /** Creates a URL that replaces the previous one, and returns its secret part. */
     @Transactional
-    public String make(Locale language) {
+    public String create(Locale language) {
         String secret = SecretToken.random();
         jdbc.sql(
                         """
@@ -77,7 +77,7 @@ public class CalendarFeedTokens {
     }
 
     /** Returns when the current user created their URL, if they have one. */
-    public Optional<Instant> since() {
+    public Optional<Instant> createdAt() {
         return jdbc.sql("SELECT created_at FROM calendar_address WHERE person = ?")
                 .param(currentUser.person())
                 .query((row, n) -> row.getObject(1, OffsetDateTime.class).toInstant())

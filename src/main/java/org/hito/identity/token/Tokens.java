@@ -121,14 +121,14 @@ public class Tokens {
 
     /** Creates an unnamed WRITE token with the default lifetime. */
     @Transactional
-    public CreatedToken make(UUID person) {
+    public CreatedToken create(UUID person) {
         Instant expiresAt = clock.instant().plus(settings.tokenLifetime());
-        return make(person, new TokenTerms(person, null, TokenScope.WRITE, expiresAt, null));
+        return create(person, new TokenTerms(person, null, TokenScope.WRITE, expiresAt, null));
     }
 
     /** @param issuer the owner, or an administrator if the owner is a service account */
     @Transactional
-    public CreatedToken make(UUID issuer, TokenTerms terms) {
+    public CreatedToken create(UUID issuer, TokenTerms terms) {
         // The audit entry must have the precision of the column.
         CreatedToken createdToken = new CreatedToken(
                 UUID.randomUUID(), SecretToken.random(), terms.expiresAt().truncatedTo(ChronoUnit.MICROS));

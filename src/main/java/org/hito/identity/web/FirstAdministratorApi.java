@@ -41,7 +41,7 @@ class FirstAdministratorApi {
     @ResponseStatus(HttpStatus.CREATED)
     @Operation(summary = "Create the first administrator of a new installation")
     CreatedAdministrator make(@RequestBody Claim claim, HttpServletRequest request) {
-        PersonView person = first.make(
+        PersonView person = first.create(
                 new FirstAdministrator.Claim(
                         Objects.requireNonNullElse(claim.token, ""),
                         Objects.requireNonNullElse(claim.username, ""),

@@ -52,7 +52,7 @@ class FirstAdministratorPages {
             HttpServletResponse response) {
         try {
             PersonView person =
-                    first.make(new Claim(token, username, displayName, email, password), request.getRemoteAddr());
+                    first.create(new Claim(token, username, displayName, email, password), request.getRemoteAddr());
             sessions.begin(person, request, response);
             return new ModelAndView("redirect:/");
         } catch (InvalidAccountData refused) {

@@ -39,7 +39,7 @@ class PasswordCheckPages {
             HttpSession session,
             RedirectAttributes redirect) {
         try {
-            if (!Idempotency.preparing(() -> passwords.isOfActing(current))) {
+            if (!Idempotency.preparing(() -> passwords.matchesCurrentUser(current))) {
                 throw passwords.wrongPasswordError();
             }
             credentials.presented(session, IdentityCheck.CheckMethod.PASSWORD);

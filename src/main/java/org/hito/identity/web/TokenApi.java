@@ -115,7 +115,7 @@ class TokenApi {
         }
         Idempotency.authenticated(known.id());
         TokenTerms terms = policy.terms(known, reader.read(request));
-        Tokens.CreatedToken createdToken = tokens.make(known.id(), terms);
+        Tokens.CreatedToken createdToken = tokens.create(known.id(), terms);
         return ResponseEntity.status(HttpStatus.CREATED)
                 .body(new NewToken(
                         createdToken.id(),

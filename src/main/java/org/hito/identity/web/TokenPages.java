@@ -112,7 +112,7 @@ class TokenPages {
         try {
             TokenTerms terms = policy.terms(issuer, form.toRequest(serviceAccount));
             return new ModelAndView(
-                    VIEW, "made", tokens.make(issuer.id(), terms).token());
+                    VIEW, "made", tokens.create(issuer.id(), terms).token());
         } catch (InvalidAccountData refused) {
             return FormErrorPage.page(VIEW, refused).addObject("entered", form);
         }

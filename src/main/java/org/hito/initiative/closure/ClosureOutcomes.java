@@ -69,24 +69,24 @@ public class ClosureOutcomes {
     }
 
     /** The same as {@link #of} in a sentence. */
-    public @Nullable String said(UUID initiative, UUID thing) {
+    public @Nullable String describe(UUID initiative, UUID thing) {
         ClosureOutcome how = of(initiative, thing);
-        return how == null ? null : said("", how);
+        return how == null ? null : describe("", how);
     }
 
     /** The same as {@link #recordedOutcome} in a sentence. */
     public @Nullable String recordedOutcomeText(UUID initiative, UUID thing) {
         ClosureOutcome how = recordedOutcome(initiative, thing);
-        return how == null ? null : said("", how);
+        return how == null ? null : describe("", how);
     }
 
     /** The same as {@link #money} in a sentence. */
     public @Nullable String moneyOutcomeText(UUID initiative, UUID contribution) {
         ClosureOutcome how = money(initiative, contribution);
-        return how == null ? null : said("money.", how);
+        return how == null ? null : describe("money.", how);
     }
 
-    private String said(String what, ClosureOutcome how) {
+    private String describe(String what, ClosureOutcome how) {
         String key = how.keeper() == null ? "initiative.settled" : "initiative.settled." + what + how.fate();
         return messages.getMessage(key, new Object[] {how.keeper()}, LocaleContextHolder.getLocale());
     }

@@ -38,7 +38,7 @@ public record SelectableInitiatives(List<Initiative> all) {
         @Override
         public SelectableInitiatives find(Target target) {
             return new SelectableInitiatives(
-                    team.mine(target.hasId() ? target.id("problem.initiative-not-found") : null));
+                    team.recordable(target.hasId() ? target.id("problem.initiative-not-found") : null));
         }
 
         @Override

@@ -23,7 +23,7 @@ public interface FirmsOfCluster {
     }
 
     /** Normalises a name by ignoring case, accents, spaces, punctuation and legal form. */
-    static String plain(String name) {
+    static String normalise(String name) {
         return NameNormaliser.withoutLegalForm(name).replace(" ", "");
     }
 }

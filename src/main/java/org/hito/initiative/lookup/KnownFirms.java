@@ -16,12 +16,12 @@ public record KnownFirms(Map<String, UUID> byName, Map<UUID, UUID> byId) {
     public static final KnownFirms NONE = new KnownFirms(Map.of(), Map.of());
 
     public Optional<UUID> named(String name) {
-        return Optional.ofNullable(byName.get(FirmsOfCluster.plain(name)));
+        return Optional.ofNullable(byName.get(FirmsOfCluster.normalise(name)));
     }
 
     /** A key that is the same for all names of a firm. An unknown name is its own key, normalised. */
     public String key(String name) {
-        return named(name).map(UUID::toString).orElseGet(() -> FirmsOfCluster.plain(name));
+        return named(name).map(UUID::toString).orElseGet(() -> FirmsOfCluster.normalise(name));
     }
 
     /** The firm with this id, whatever it is called today, or else the firm with this name. */

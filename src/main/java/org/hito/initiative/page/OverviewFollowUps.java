@@ -10,5 +10,5 @@ public interface OverviewFollowUps {
     record Line(String title, String note, String path) {}
 
     /** Called for an open initiative that the reader sees. Returns no line if nothing is pending. */
-    List<Line> beside(Initiative initiative);
+    List<Line> linesFor(Initiative initiative);
 }

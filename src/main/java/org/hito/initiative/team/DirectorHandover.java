@@ -63,7 +63,7 @@ public class DirectorHandover {
             UUID before = initiative.directing();
             UUID director = initiative.director();
             endStandIn(initiative, now);
-            initiative.standIn(person, until);
+            initiative.nameActingDirector(person, until);
             team.change(id, director, TeamRole.DIRECTOR, TeamRole.DIRECTOR_AWAY, now);
             team.add(id, person, TeamRole.DIRECTOR, now);
             directorChanges.begin(id, DirectorChangeKind.STAND_IN, person, director, now, until);

@@ -61,7 +61,7 @@ class ReleaseVoteListener {
     private void notifyAdministrators(ModelRelease release, String event) {
         inAppNotifications.withdraw(LAPSED, null, Map.of("path", release.path()));
         inAppNotifications.put(
-                people.having(Role.ADMINISTRATOR).stream()
+                people.withRole(Role.ADMINISTRATOR).stream()
                         .map(it -> InAppNotifications.key("owner", it.id()))
                         .toList(),
                 event,

@@ -85,7 +85,7 @@ class WithdrawRelease implements InputCommand<ModelRelease, ReasonRequest, Model
     public ModelRelease execute(ModelRelease release, ReasonRequest input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         check.validate();
-        rounds.takeBack(Objects.requireNonNull(release.item()), grounds);
+        rounds.recall(Objects.requireNonNull(release.item()), grounds);
         return releaseVoteListener.end(release, ReleaseStatus.WITHDRAWN);
     }
 }

@@ -187,7 +187,7 @@ class GuidedChangePages {
             model.addAttribute("stale", true);
             response.setStatus(stale.status().value());
         }
-        model.addAttribute("form", typed.again(errors, messages, LocaleContextHolder.getLocale()));
+        model.addAttribute("form", typed.redisplay(errors, messages, LocaleContextHolder.getLocale()));
         return VIEW;
     }
 

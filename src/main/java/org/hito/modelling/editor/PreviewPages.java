@@ -93,7 +93,7 @@ class PreviewPages {
                                     .isEmpty())
                             .toList()
                     : List.of();
-            model.addAttribute("form", typed.again(errors, messages, locale))
+            model.addAttribute("form", typed.redisplay(errors, messages, locale))
                     .addAttribute("accepted", check && errors.isEmpty());
         });
         return "modelling/editor/preview";

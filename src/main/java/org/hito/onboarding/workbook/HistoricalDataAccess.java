@@ -59,7 +59,7 @@ public class HistoricalDataAccess implements ReleaseCondition {
 
     private Permission permission(Initiative initiative) {
         return access.permission(initiative, TeamRole.DIRECTOR)
-                .and(initiative.status().work());
+                .and(initiative.status().workPermission());
     }
 
     @Override

@@ -139,7 +139,7 @@ public class ReadAgreement implements OverviewFollowUps {
     }
 
     @Override
-    public List<Line> beside(Initiative initiative) {
+    public List<Line> linesFor(Initiative initiative) {
         String path = "/initiatives/" + initiative.id() + "/agreement";
         if (agreementTable.last(initiative.id()).isEmpty()) {
             return initiative.milestone(Phase.STRUCTURING).status().approved()

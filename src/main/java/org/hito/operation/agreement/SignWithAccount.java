@@ -82,7 +82,7 @@ class SignWithAccount
 
     @Override
     public Permission permission(Member member) {
-        return initiatives.status(member.initiative()).work();
+        return initiatives.status(member.initiative()).workPermission();
     }
 
     @Override

@@ -33,7 +33,7 @@ class ReportCommentRules {
     Permission permission(StoredRow comment) {
         Initiative initiative = initiatives.get(comment.initiative());
         return access.permission(initiative, TeamRole.DIRECTOR)
-                .and(initiative.status().work());
+                .and(initiative.status().workPermission());
     }
 
     List<FieldError> duplicate(StoredRow comment, Answers answers) {

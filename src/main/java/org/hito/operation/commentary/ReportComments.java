@@ -44,7 +44,7 @@ public class ReportComments {
     /** The initiatives for which a page offers the comment form to the current user. */
     public Set<UUID> writable(List<InitiativeList.Row> initiatives) {
         List<UUID> active = initiatives.stream()
-                .filter(it -> it.status().atWork())
+                .filter(it -> it.status().isActive())
                 .map(InitiativeList.Row::id)
                 .toList();
         return team.membershipsOf(people.current().id(), active).stream()

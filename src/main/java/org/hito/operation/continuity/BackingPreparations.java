@@ -65,7 +65,7 @@ public class BackingPreparations {
     /** Only the director records backings and preparations, while the initiative is active. */
     Permission permission(Initiative initiative) {
         return access.permission(initiative, TeamRole.DIRECTOR)
-                .and(initiative.status().work());
+                .and(initiative.status().workPermission());
     }
 
     @Transactional(propagation = Propagation.MANDATORY)

@@ -54,7 +54,7 @@ public class ExpiringBackings {
      */
     @Scheduled(initialDelayString = "1h", fixedDelayString = "1h")
     public void openDueTasks() {
-        items.forEach("backings", initiatives.atWork(), JobItem::ofInitiative, this::isOutdated, this::update);
+        items.forEach("backings", initiatives.activeIds(), JobItem::ofInitiative, this::isOutdated, this::update);
     }
 
     private boolean isOutdated(UUID initiative) {
@@ -65,7 +65,7 @@ public class ExpiringBackings {
     }
 
     private void update(UUID initiative) {
-        if (!initiatives.status(initiative).atWork()) {
+        if (!initiatives.status(initiative).isActive()) {
             return;
         }
         List<Backing> due = due(initiative);

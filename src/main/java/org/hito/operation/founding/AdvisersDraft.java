@@ -85,12 +85,12 @@ public class AdvisersDraft {
     /** The names of intended advisers whose firm has a seat but who have no account yet. */
     List<String> withoutAccount(UUID id) {
         Set<String> known = people.enabled().stream()
-                .map(it -> FirmsOfCluster.plain(it.displayName()))
+                .map(it -> FirmsOfCluster.normalise(it.displayName()))
                 .collect(Collectors.toSet());
         return of(id).places().stream()
                 .filter(it -> it.firm() != null
                         && !it.holder().isEmpty()
-                        && !known.contains(FirmsOfCluster.plain(it.holder())))
+                        && !known.contains(FirmsOfCluster.normalise(it.holder())))
                 .map(Place::holder)
                 .distinct()
                 .toList();
@@ -101,7 +101,7 @@ public class AdvisersDraft {
             UUID id, KnownFirms known, List<Seat> seats, Collection<UUID> free, Map<UUID, String> accounts) {
         Set<UUID> firmsLeft = new HashSet<>(free);
         Map<String, UUID> byName = new HashMap<>();
-        accounts.forEach((person, name) -> byName.putIfAbsent(FirmsOfCluster.plain(name), person));
+        accounts.forEach((person, name) -> byName.putIfAbsent(FirmsOfCluster.normalise(name), person));
         List<Place> places = new ArrayList<>();
         for (Design.Seat seat : design.advisers(id)) {
             UUID firm = known.named(seat.firm()).orElse(null);
@@ -112,7 +112,7 @@ public class AdvisersDraft {
                         seat.firm() + OpenSeats.SEPARATOR + seat.holder(),
                         seatPlaceholders.isHolder(seat.holder()) ? "" : seat.holder(),
                         seated ? firm : null,
-                        seated ? byName.remove(FirmsOfCluster.plain(seat.holder())) : null,
+                        seated ? byName.remove(FirmsOfCluster.normalise(seat.holder())) : null,
                         post(seat.post())));
             }
         }

@@ -97,10 +97,10 @@ class FoundingProgress implements MissingBodiesAndPosts {
     List<Design.Group> unformedGroups(UUID initiative) {
         Set<String> formed = groups.of(initiative).stream()
                 .map(WorkingGroup::theme)
-                .map(FirmsOfCluster::plain)
+                .map(FirmsOfCluster::normalise)
                 .collect(Collectors.toSet());
         return design.groups(initiative).stream()
-                .filter(it -> formed.add(FirmsOfCluster.plain(it.theme())))
+                .filter(it -> formed.add(FirmsOfCluster.normalise(it.theme())))
                 .toList();
     }
 }

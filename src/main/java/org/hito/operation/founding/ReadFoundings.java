@@ -145,7 +145,7 @@ public class ReadFoundings implements OverviewFollowUps {
     }
 
     @Override
-    public List<Line> beside(Initiative initiative) {
+    public List<Line> linesFor(Initiative initiative) {
         List<String> missing = foundings.of(initiative.id()).isEmpty() ? List.of() : progress.missing(initiative.id());
         if (missing.isEmpty()) {
             return List.of();

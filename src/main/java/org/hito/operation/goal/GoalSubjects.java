@@ -71,7 +71,7 @@ public class GoalSubjects implements SubjectLoader<GoalSubject> {
         if (subject.kind() == WorkKind.PROJECT) {
             return !projects.visibleAmong(List.of(subject.id())).isEmpty();
         }
-        team.mustSee(subject.initiative(), NOT_FOUND);
+        team.requireVisible(subject.initiative(), NOT_FOUND);
         return subject.kind() == WorkKind.INDICATOR || years.areReadable(subject.initiative());
     }
 

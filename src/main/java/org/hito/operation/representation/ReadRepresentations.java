@@ -55,7 +55,7 @@ public class ReadRepresentations implements OpenItemsAtClosure, SubjectLoader<Re
 
     private List<Representation> known(UUID id) {
         List<Representation> versions = representations.versions(id);
-        team.mustSee(versions.get(0).initiative(), "problem.representation-not-found");
+        team.requireVisible(versions.get(0).initiative(), "problem.representation-not-found");
         return versions;
     }
 

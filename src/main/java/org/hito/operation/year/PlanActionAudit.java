@@ -94,7 +94,7 @@ public class PlanActionAudit {
 
     /** The entry for an action that is added to a plan, with all its values. */
     public static AuditEntry added(OperatingYear operatingYear, String event, YearAction action) {
-        AuditEntry entry = about(operatingYear, event, action).with(YEAR, operatingYear.number());
+        AuditEntry entry = entry(operatingYear, event, action).with(YEAR, operatingYear.number());
         for (Field field : FIELDS) {
             entry = entry.with(field.name(), field.value().apply(action));
         }
@@ -103,7 +103,7 @@ public class PlanActionAudit {
 
     /** The entry for a change, with the values that differ. */
     public static AuditEntry changed(OperatingYear operatingYear, String event, YearAction before, YearAction after) {
-        AuditEntry entry = about(operatingYear, event, after);
+        AuditEntry entry = entry(operatingYear, event, after);
         for (Field field : FIELDS) {
             Object value = field.value().apply(after);
             if (!Objects.equals(value, field.value().apply(before))) {
@@ -114,7 +114,7 @@ public class PlanActionAudit {
     }
 
     /** The entry for a report of an action's progress. */
-    public static AuditEntry told(
+    public static AuditEntry progressEntry(
             OperatingYear year, String event, YearAction before, YearAction after, @Nullable String note) {
         return changed(year, event, before, after)
                 .with("owner", before.owner())
@@ -122,7 +122,7 @@ public class PlanActionAudit {
                 .with("note", note);
     }
 
-    public static AuditEntry about(OperatingYear operatingYear, String event, YearAction action) {
+    public static AuditEntry entry(OperatingYear operatingYear, String event, YearAction action) {
         return YearAuditWriter.of(operatingYear, event)
                 .with("action", action.name())
                 .with(ID, action.id().toString());

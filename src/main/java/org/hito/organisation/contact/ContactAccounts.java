@@ -25,7 +25,7 @@ class ContactAccounts {
     @Transactional(propagation = Propagation.MANDATORY)
     public void forget(Contact contact) {
         if (contact.account() != null) {
-            accounts.forget(contact.account());
+            accounts.erase(contact.account());
         }
     }
 }

@@ -155,10 +155,11 @@ class CorrectableContacts implements Correctable<Contact> {
         }
         TaskForms.PreparedForm form = forms.getObject()
                 .blank("record-contact", FormPrefill.of(data.removeNulls()), contact.id())
-                .showing(List.of("purpose"));
+                .withReadOnly(List.of("purpose"));
         FormSchema schema =
                 form.schema().without(RecordContactForm.OTHER_PURPOSES).conditionallyRequiring(RecordContactForm.PHONE);
-        return form.offering(person == null ? schema.without("name", "position", "mail", "phone", CONSENTED) : schema);
+        return form.withSchema(
+                person == null ? schema.without("name", "position", "mail", "phone", CONSENTED) : schema);
     }
 
     @Override

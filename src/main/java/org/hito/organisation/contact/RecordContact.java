@@ -114,7 +114,7 @@ public class RecordContact
                         .unless(
                                 access.sight(outside) != InitiativeAccess.Sight.TEAM,
                                 () -> new NotAllowed("problem.contacts-of-team"))
-                        .and(outside.status().work());
+                        .and(outside.status().workPermission());
     }
 
     @Override
@@ -128,7 +128,7 @@ public class RecordContact
 
     @Override
     public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Request request) {
-        return form.offering(form.schema().conditionallyRequiring(RecordContactForm.PHONE));
+        return form.withSchema(form.schema().conditionallyRequiring(RecordContactForm.PHONE));
     }
 
     @Override

@@ -43,7 +43,7 @@ record RecordContactForm(
         ObjectNode sent = input.raw().deepCopy();
         if (isEmpty(sent.path(MAIL))) {
             sent.remove(MAIL);
-            form = form.offering(form.schema().without(MAIL));
+            form = form.withSchema(form.schema().without(MAIL));
         }
         List<FieldError> missing =
                 isEmpty(sent.path(MAIL)) && isEmpty(sent.path(PHONE)) ? List.of(MAIL_OR_PHONE) : List.of();

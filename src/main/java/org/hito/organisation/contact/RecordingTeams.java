@@ -35,7 +35,7 @@ public class RecordingTeams {
             return List.of();
         }
         List<UUID> working = initiatives.statuses(own).entrySet().stream()
-                .filter(it -> it.getValue().work().isGranted())
+                .filter(it -> it.getValue().workPermission().isGranted())
                 .map(Map.Entry::getKey)
                 .toList();
         return initiatives.names(working).entrySet().stream()

@@ -55,7 +55,7 @@ public class ApplyRegionChanges implements ButtonCommand<Initiative, ApplyRegion
     @Override
     public Permission permission(Initiative initiative) {
         return access.permission(initiative, TeamRole.DIRECTOR)
-                .and(initiative.status().work());
+                .and(initiative.status().workPermission());
     }
 
     @Override

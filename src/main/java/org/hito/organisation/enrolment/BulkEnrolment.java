@@ -73,7 +73,7 @@ public class BulkEnrolment {
                 .unless(
                         !people.current().id().equals(initiative.directing()),
                         () -> new NotAllowed("problem.list-enrolment-director"))
-                .and(initiative.status().work());
+                .and(initiative.status().workPermission());
     }
 
     /** The initiatives in which the current user may enrol a list, by name. */

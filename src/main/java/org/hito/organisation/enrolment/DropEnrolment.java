@@ -68,7 +68,7 @@ public class DropEnrolment implements InputCommand<Enrolment, ReasonRequest, Non
     public Permission precondition(Enrolment enrolment) {
         return Permission.granted()
                 .unless(!enrolment.living(), () -> new StateConflict("problem.enrolment-over"))
-                .and(initiatives.status(enrolment.initiative()).work());
+                .and(initiatives.status(enrolment.initiative()).workPermission());
     }
 
     @Override

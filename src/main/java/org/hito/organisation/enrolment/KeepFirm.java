@@ -60,7 +60,7 @@ class KeepFirm implements InputCommand<Enrolment, ReasonRequest, None> {
         }
         Initiative initiative = initiatives.get(enrolment.initiative());
         return initiative.directing().equals(currentUser.person())
-                ? initiative.status().work()
+                ? initiative.status().workPermission()
                 : Permission.granted().unless(true, () -> access.missingRoleError(initiative.id(), TeamRole.DIRECTOR));
     }
 

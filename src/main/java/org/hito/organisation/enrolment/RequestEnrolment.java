@@ -85,7 +85,7 @@ public class RequestEnrolment implements FormCommand<Initiative, Enrolment> {
 
     @Override
     public Permission permission(Initiative initiative) {
-        return enrolments.permission(initiative.id()).and(initiative.status().work());
+        return enrolments.permission(initiative.id()).and(initiative.status().workPermission());
     }
 
     /** Starts with a firm that could be proposed. */

@@ -29,7 +29,7 @@ class ParticipantFirmNames implements FirmsOfCluster {
         Map<String, UUID> byName = new HashMap<>();
         Map<UUID, UUID> byId = new HashMap<>();
         for (ParticipantTable.FirmName it : participantTable.firmNames(initiative)) {
-            byName.put(FirmsOfCluster.plain(it.name()), it.living());
+            byName.put(FirmsOfCluster.normalise(it.name()), it.living());
             byId.put(it.known(), it.living());
         }
         return new KnownFirms(byName, byId);

@@ -59,6 +59,6 @@ class ReopeningRule {
                 : initiative.body() != null && bodies.chairedBy(person).contains(initiative.body());
         return Permission.granted()
                 .unless(!decides, () -> new NotAllowed("problem.only-decider-reopens"))
-                .and(initiative.status().work());
+                .and(initiative.status().workPermission());
     }
 }

@@ -34,11 +34,11 @@ class NoMoneyToFirms {
 
     /** Whether the payee is a firm of the cluster or a beneficiary of the project. */
     boolean benefits(Project project, String payee) {
-        String name = FirmsOfCluster.plain(payee);
+        String name = FirmsOfCluster.normalise(payee);
         return firms.of(project.initiative()).test(payee)
                 || project.partners().stream()
                         .anyMatch(it -> it.kind() == ActorKind.FIRM
-                                && FirmsOfCluster.plain(it.name()).equals(name));
+                                && FirmsOfCluster.normalise(it.name()).equals(name));
     }
 
     private static FieldError error(String field) {

@@ -130,7 +130,7 @@ class RecordInitiativeExpense implements FormCommand<Initiative, RecordInitiativ
                 .schema()
                 .withChoice(SOURCE, options)
                 .withUnits("amount", SOURCE, currencies);
-        return form.offering(
+        return form.withSchema(
                 options.isEmpty()
                         ? schema.withHelp(
                                 SOURCE,

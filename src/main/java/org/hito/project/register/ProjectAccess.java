@@ -226,7 +226,7 @@ public class ProjectAccess {
     /** The director and the professional may form working groups while the initiative is active. */
     public Permission permissionToFormGroups(UUID initiative) {
         return runs(initiative)
-                ? initiatives.status(initiative).work()
+                ? initiatives.status(initiative).workPermission()
                 : Permission.granted().unless(true, () -> new NotAllowed("problem.only-team-forms-groups"));
     }
 
@@ -242,7 +242,7 @@ public class ProjectAccess {
                 .filter(it -> it.initiative().equals(initiative))
                 .toList();
         if (mine.isEmpty() || seesWorkOf(initiative)) {
-            access.atWork(initiative);
+            access.requireWorkAccess(initiative);
             return groups.of(initiative);
         }
         return mine;
@@ -293,7 +293,7 @@ public class ProjectAccess {
                         () -> access.seesMoreThanName(initiative)
                                 ? new NotAllowed("problem.only-members-propose")
                                 : new NotFound("problem.initiative-not-found"))
-                .and(initiative.status().work());
+                .and(initiative.status().workPermission());
     }
 
     /** The team and the project's working group may correct or annul it while the initiative is active. */
@@ -302,7 +302,7 @@ public class ProjectAccess {
                 .unless(
                         !inTeam(project.initiative()) && !inGroup(project),
                         () -> new NotAllowed("problem.only-members-correct-project"))
-                .and(initiatives.status(project.initiative()).work());
+                .and(initiatives.status(project.initiative()).workPermission());
     }
 
     /** Whether the current user is in the initiative's team or in one of its open working groups. */

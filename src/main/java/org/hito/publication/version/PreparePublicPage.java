@@ -111,7 +111,7 @@ public class PreparePublicPage
     public Permission precondition(Initiative it) {
         return initiatives
                 .status(it.id())
-                .work()
+                .workPermission()
                 .unless(
                         table.of(it.id()).stream().anyMatch(one -> one.status() == VersionStatus.TO_APPROVE),
                         () -> new StateConflict("problem.publication-waits"));

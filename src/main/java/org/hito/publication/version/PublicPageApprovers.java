@@ -38,7 +38,7 @@ public class PublicPageApprovers {
                 return List.of(chair);
             }
         }
-        return people.having(Role.ADMINISTRATOR).stream()
+        return people.withRole(Role.ADMINISTRATOR).stream()
                 .map(PersonView::id)
                 .filter(it -> !it.equals(version.preparedBy()))
                 .map(it -> InAppNotifications.key("owner", it))

@@ -59,7 +59,7 @@ public class SubmitPublicPage implements ButtonCommand<PageVersion, PageVersion>
     @Override
     public Permission permission(PageVersion it) {
         return access.permission(initiatives.get(it.initiative()), TeamRole.DIRECTOR)
-                .and(initiatives.status(it.initiative()).work())
+                .and(initiatives.status(it.initiative()).workPermission())
                 .unless(
                         it.status() != VersionStatus.PREPARED,
                         () -> new StateConflict("problem.publication-is." + it.status()))

@@ -88,7 +88,7 @@ class RequestTasks implements TaskScopes, TaskSubjects, TaskAside {
     }
 
     @Override
-    public List<Section> beside(TaskFacts task) {
+    public List<Section> sectionsFor(TaskFacts task) {
         if (!covers(task.process())) {
             return List.of();
         }

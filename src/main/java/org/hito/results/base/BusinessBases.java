@@ -144,7 +144,7 @@ public class BusinessBases implements SubjectLoader<RegisterExtract> {
     @Override
     public RegisterExtract find(Target target) {
         RegisterExtract extract = table.find(target.id(NOT_FOUND)).orElseThrow(() -> new NotFound(NOT_FOUND));
-        team.mustSee(extract.initiative(), NOT_FOUND);
+        team.requireVisible(extract.initiative(), NOT_FOUND);
         return extract;
     }
 

@@ -77,7 +77,7 @@ public class ChangeBaseline implements FormCommand<Indicator, None> {
 
     @Override
     public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Indicator indicator) {
-        return form.offering(form.schema().inUnit(indicator.unit()));
+        return form.withSchema(form.schema().inUnit(indicator.unit()));
     }
 
     @Override

@@ -62,7 +62,7 @@ public class MeasurementImporter implements Importer {
     @Override
     public ImportSchema authorisedSchema(@Nullable UUID scope) {
         UUID initiative = Objects.requireNonNull(scope);
-        access.mustRecord(initiative);
+        access.requireRecorder(initiative);
         return new MeasurementSchema(texts, indicators.of(initiative));
     }
 

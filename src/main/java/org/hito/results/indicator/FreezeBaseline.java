@@ -40,7 +40,7 @@ class FreezeBaseline implements FormCommand<Indicator, None> {
 
     @Override
     public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Indicator indicator) {
-        return form.offering(form.schema().inUnit(indicator.unit()));
+        return form.withSchema(form.schema().inUnit(indicator.unit()));
     }
 
     @Override

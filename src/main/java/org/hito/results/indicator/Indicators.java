@@ -79,7 +79,7 @@ public class Indicators {
 
     private Indicator known(UUID id) {
         Indicator indicator = table.find(id).orElseThrow(() -> new NotFound(NOT_FOUND));
-        team.mustSee(indicator.initiative(), NOT_FOUND);
+        team.requireVisible(indicator.initiative(), NOT_FOUND);
         return indicator;
     }
 

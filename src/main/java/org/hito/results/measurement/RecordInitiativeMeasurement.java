@@ -76,7 +76,7 @@ class RecordInitiativeMeasurement implements FormCommand<Initiative, Measurement
     public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Initiative initiative) {
         List<Indicator> all = indicators.all(initiative.id());
         FormSchema schema = withUnits(form.schema().withChoice(INDICATOR, options(all)), all);
-        return form.offering(
+        return form.withSchema(
                 all.isEmpty()
                         ? schema.withHelp(
                                 INDICATOR,

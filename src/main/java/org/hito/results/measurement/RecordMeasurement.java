@@ -91,7 +91,7 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
 
     @Override
     public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Indicator indicator) {
-        return form.offering(form.schema().inUnit(indicator.unit()));
+        return form.withSchema(form.schema().inUnit(indicator.unit()));
     }
 
     @Override

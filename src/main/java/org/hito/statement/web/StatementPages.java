@@ -72,7 +72,7 @@ class StatementPages {
 
     @GetMapping("/initiatives/{id}/statements")
     String ofInitiative(@PathVariable String id, @RequestParam(required = false) @Nullable String after, Model model) {
-        Initiative initiative = access.atWork(Ids.ofInitiative(id));
+        Initiative initiative = access.requireWorkAccess(Ids.ofInitiative(id));
         model.addAttribute("shown", frames.of(initiative));
         model.addAttribute("page", funders.page(initiative.id(), after));
         return "statement/funders";

@@ -124,7 +124,7 @@ public class CorrectForm {
                     "problem.correction-decides-path",
                     preparedForm.schema().field(deciding.get(0)).orElseThrow().label());
         }
-        forms.mustBeCorrectable(task.row(), preparedForm, before.data(), after);
+        forms.requireCorrectable(task.row(), preparedForm, before.data(), after);
         events.publishEvent(
                 new AnswersCorrected(before, preparedForm.schema(), after, grounds, preparedForm.sentIds()));
         ListIds rowIds = preparedForm.idsOf(after);

@@ -65,7 +65,7 @@ public class CorrectRecord
 
         TaskForms.PreparedForm form() {
             TaskForms.PreparedForm form = type.form(record);
-            return form.offering(form.schema().correcting(form.initial()));
+            return form.withSchema(form.schema().correcting(form.initial()));
         }
 
         /** A read-only field takes its value from the form, and is an error if it is sent. A stored value that no longer applies is dropped. */
@@ -160,7 +160,8 @@ public class CorrectRecord
         if (!stored.type().needsGrounds()) {
             return form;
         }
-        return form.asking(new FormSchema.ExtraQuestion(GROUNDS, text("part"), text("grounds"), text("help"), true));
+        return form.withQuestion(
+                new FormSchema.ExtraQuestion(GROUNDS, text("part"), text("grounds"), text("help"), true));
     }
 
     private String text(String key) {

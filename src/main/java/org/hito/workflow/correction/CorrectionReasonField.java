@@ -25,7 +25,7 @@ public class CorrectionReasonField {
 
     public TaskForms.PreparedForm addTo(TaskForms.PreparedForm preparedForm, boolean required) {
         String help = text(required ? "help" : "help-optional");
-        return preparedForm.asking(new ExtraQuestion(KEY, text("part"), text("label"), help, required));
+        return preparedForm.withQuestion(new ExtraQuestion(KEY, text("part"), text("label"), help, required));
     }
 
     /** Removes the reason from the answers and returns it. An optional reason that was left empty becomes a standard sentence. */

@@ -78,7 +78,7 @@ public class ChangeTaskGroup implements FormCommand<TaskGroup, TaskGroup>, Versi
 
     @Override
     public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, TaskGroup group) {
-        return form.showing(List.of("key"));
+        return form.withReadOnly(List.of("key"));
     }
 
     @Override

@@ -119,7 +119,7 @@ public class AskReviewAgain
         Optional<ProcessNode> instance = running(entry);
         return review.initiative()
                 .status()
-                .work()
+                .workPermission()
                 .unless(!reviews.canBeRenewed(entry, all), () -> new StateConflict("problem.review-current"))
                 .unless(
                         tasks.openIn(review.initiative().id()).stream()
@@ -133,7 +133,7 @@ public class AskReviewAgain
                         instance.flatMap(it -> step(it, entry)).isEmpty(),
                         () -> new StateConflict("problem.review-not-repeatable"))
                 .unless(
-                        reviews.refuses(entry)
+                        reviews.isRejection(entry)
                                 && instance.filter(it -> returnsTo(it, review)).isPresent(),
                         () -> StateConflict.harmless("problem.review-returns"));
     }

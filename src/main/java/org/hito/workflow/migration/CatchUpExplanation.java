@@ -41,7 +41,7 @@ class CatchUpExplanation implements TaskAside {
     }
 
     @Override
-    public List<Section> beside(TaskFacts task) {
+    public List<Section> sectionsFor(TaskFacts task) {
         return List.of();
     }
 

@@ -103,7 +103,7 @@ public class TaskCaptions {
     }
 
     /** Returns the full captions of these open or completed tasks, by id. */
-    public Map<String, String> said(Collection<String> tasks) {
+    public Map<String, String> fullCaptions(Collection<String> tasks) {
         return tasks.isEmpty()
                 ? Map.of()
                 : of(table.all(tasks)).entrySet().stream()

@@ -84,7 +84,7 @@ public class Colleagues {
                 .unless(
                         !team.has(initiative, people.current().id()),
                         () -> new NotAllowed("problem.teamwork-only-team"))
-                .and(initiatives.status(initiative).work());
+                .and(initiatives.status(initiative).workPermission());
     }
 
     /** Notifies those of the people who belong to the team, except the current user. */

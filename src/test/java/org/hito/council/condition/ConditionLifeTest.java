@@ -492,7 +492,7 @@ class ConditionLifeTest {
 
     private MockHttpServletResponse answer(UUID person, MockHttpServletRequestBuilder request, @Nullable String body) {
         try {
-            String token = tokens.make(person).token();
+            String token = tokens.create(person).token();
             request.header("Authorization", "Bearer " + token);
             if (body != null) {
                 request.contentType("application/json").content(body);

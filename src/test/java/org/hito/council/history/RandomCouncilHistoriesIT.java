@@ -205,7 +205,7 @@ class RandomCouncilHistoriesIT {
         Minutes minutes = minutes();
         assertThat(minutes.chair()).as("%s", steps).isEqualTo(presided);
         assertVotersAreNamed(minutes);
-        assertThat(String.join(" ", minutes.spanish().words()))
+        assertThat(String.join(" ", minutes.spanish().allStrings()))
                 .as("%s", steps)
                 .contains(model.attended.stream().map(this::name).toList());
         if (!model.closedAccounts.contains(presided)) {

@@ -128,7 +128,7 @@ class MinutesEditingTest {
         assertThat(MinutesPdfText.text(minutesPdf.of(worded, "en")))
                 .contains("Discussion Ana expuso el plan.")
                 .contains("Also discussed Se agradeció a {la sede}.");
-        assertThat(worded.spanish().words()).containsAll(factsOf(drafted));
+        assertThat(worded.spanish().allStrings()).containsAll(factsOf(drafted));
         assertThat(proofs.entryHash(worded)).isNotEqualTo(proofs.entryHash(drafted));
 
         assertThatThrownBy(() -> community.run(council.chair(), () -> approve(id, drafted.digest())))

@@ -175,7 +175,7 @@ class MinutesOfSessionTest {
         byte[] pdf = minutesPdf.of(minutes, "es");
         String read = MinutesPdfText.text(pdf)
                 + MinutesPdfText.text(minutesPdf.annex(minutes, "es").content());
-        assertThat(minutes.spanish().words()).isNotEmpty().allSatisfy(word -> assertThat(
+        assertThat(minutes.spanish().allStrings()).isNotEmpty().allSatisfy(word -> assertThat(
                         MinutesPdfText.removeWhitespace(read))
                 .contains(MinutesPdfText.removeWhitespace(word)));
         assertThat(minutes.status()).isEqualTo(MinutesStatus.SIGNED);

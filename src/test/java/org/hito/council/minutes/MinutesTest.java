@@ -94,7 +94,7 @@ class MinutesTest {
         String read = MinutesPdfText.text(pdf)
                 + MinutesPdfText.text(minutesPdf.annex(minutes, "es").content());
 
-        assertThat(minutes.spanish().words()).isNotEmpty().allSatisfy(word -> assertThat(
+        assertThat(minutes.spanish().allStrings()).isNotEmpty().allSatisfy(word -> assertThat(
                         MinutesPdfText.removeWhitespace(read))
                 .contains(MinutesPdfText.removeWhitespace(word)));
         assertThat(read)
@@ -164,7 +164,7 @@ class MinutesTest {
         String read = MinutesPdfText.text(minutesPdf.of(minutes, "en"))
                 + MinutesPdfText.text(minutesPdf.annex(minutes, "en").content());
 
-        assertThat(minutes.english().words()).isNotEmpty().allSatisfy(word -> assertThat(
+        assertThat(minutes.english().allStrings()).isNotEmpty().allSatisfy(word -> assertThat(
                         MinutesPdfText.removeWhitespace(read))
                 .contains(MinutesPdfText.removeWhitespace(word)));
         assertThat(read).contains("Minutes no. 1").contains("this is their English copy");

@@ -319,7 +319,7 @@ class RoundWebTest {
     }
 
     private MockHttpServletRequestBuilder as(UUID person, MockHttpServletRequestBuilder request, String body) {
-        request.header("Authorization", "Bearer " + tokens.make(person).token());
+        request.header("Authorization", "Bearer " + tokens.create(person).token());
         return body == null ? request : request.contentType("application/json").content(body);
     }
 

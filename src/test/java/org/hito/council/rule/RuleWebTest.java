@@ -408,7 +408,7 @@ class RuleWebTest {
 
     private MockHttpServletRequestBuilder as(
             UUID person, MockHttpServletRequestBuilder request, @Nullable String body) {
-        request.header("Authorization", "Bearer " + tokens.make(person).token());
+        request.header("Authorization", "Bearer " + tokens.create(person).token());
         return body == null ? request : request.contentType("application/json").content(body);
     }
 

@@ -101,7 +101,7 @@ public class SessionClient {
     }
 
     public String token(UUID person) {
-        return tokens.make(person).token();
+        return tokens.create(person).token();
     }
 
     /** Sends the request with an existing token. */
@@ -110,7 +110,7 @@ public class SessionClient {
     }
 
     private String answer(int status, UUID person, MockHttpServletRequestBuilder request, String body) {
-        request.header("Authorization", "Bearer " + tokens.make(person).token());
+        request.header("Authorization", "Bearer " + tokens.create(person).token());
         if (body != null) {
             request.contentType("application/json").content(body);
         }

@@ -119,7 +119,9 @@ class DossierPdfTest {
                 mvc,
                 status,
                 get("/api" + path)
-                        .header("Authorization", "Bearer " + tokens.make(reader).token())
+                        .header(
+                                "Authorization",
+                                "Bearer " + tokens.create(reader).token())
                         .header("Accept-Language", language));
     }
 

@@ -117,7 +117,9 @@ class MapPagesTest {
                 mvc,
                 status,
                 get("/api" + path)
-                        .header("Authorization", "Bearer " + tokens.make(reader).token()));
+                        .header(
+                                "Authorization",
+                                "Bearer " + tokens.create(reader).token()));
     }
 
     private static String text(byte[] bytes) {

@@ -315,7 +315,7 @@ class AdvisoryOpinionTest {
     }
 
     private String send(int status, UUID person, MockHttpServletRequestBuilder request, String body) {
-        request.header("Authorization", "Bearer " + tokens.make(person).token());
+        request.header("Authorization", "Bearer " + tokens.create(person).token());
         return Answer.of(mvc, status, request, body);
     }
 

@@ -244,7 +244,7 @@ class CreationWebTest {
                         .param("initiative", stage.initiative().toString())
                         .header(
                                 "Authorization",
-                                "Bearer " + tokens.make(stage.director()).token()))
+                                "Bearer " + tokens.create(stage.director()).token()))
                 .andReturn()
                 .getResponse();
     }
@@ -330,7 +330,7 @@ class CreationWebTest {
     }
 
     private String api(int status, UUID person, MockHttpServletRequestBuilder request, String body) throws Exception {
-        request.header("Authorization", "Bearer " + tokens.make(person).token());
+        request.header("Authorization", "Bearer " + tokens.create(person).token());
         if (body != null) {
             request.contentType("application/json").content(body);
         }

@@ -336,7 +336,9 @@ class AdviserFirmsTest {
     private String send(int status, UUID person, MockHttpServletRequestBuilder request, String body) {
         return perform(
                 status,
-                request.header("Authorization", "Bearer " + tokens.make(person).token())
+                request.header(
+                                "Authorization",
+                                "Bearer " + tokens.create(person).token())
                         .contentType("application/json")
                         .content(body));
     }

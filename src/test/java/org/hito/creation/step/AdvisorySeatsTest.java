@@ -45,7 +45,7 @@ class AdvisorySeatsTest {
     void aFirmByItsFormerNameIsTheSameFirm() {
         UUID firm = UUID.randomUUID();
         KnownFirms known = new KnownFirms(
-                Map.of("hilos", firm, FirmsOfCluster.plain("Hilanderías de Antaño"), firm), Map.of(firm, firm));
+                Map.of("hilos", firm, FirmsOfCluster.normalise("Hilanderías de Antaño"), firm), Map.of(firm, firm));
 
         assertThat(AdvisorySeats.errors(
                         known, name -> false, List.of("Hilos", "Hilanderías de Antaño"), List.of("Ana", "Luis")))
@@ -59,6 +59,7 @@ class AdvisorySeatsTest {
 
     private static KnownFirms known(String... names) {
         return new KnownFirms(
-                Stream.of(names).collect(Collectors.toMap(FirmsOfCluster::plain, name -> UUID.randomUUID())), Map.of());
+                Stream.of(names).collect(Collectors.toMap(FirmsOfCluster::normalise, name -> UUID.randomUUID())),
+                Map.of());
     }
 }

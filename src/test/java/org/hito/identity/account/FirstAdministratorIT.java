@@ -94,7 +94,7 @@ class FirstAdministratorIT {
     @Test
     void firstAdministratorIsCreatedOnceAndTheSetupTokenIsDeleted() throws Exception {
         Claim claim = claim("first");
-        PersonView made = first.make(claim, "10.1.0.1");
+        PersonView made = first.create(claim, "10.1.0.1");
         assertThat(made.roles()).containsExactly(Role.ADMINISTRATOR);
         assertThat(jdbc.sql(
                                 """
@@ -107,7 +107,7 @@ class FirstAdministratorIT {
                 .containsExactly("ADMINISTRATOR");
         assertThat(Files.exists(token.file())).isFalse();
         assertThat(first.isOpen()).isFalse();
-        assertThatExceptionOfType(NotFound.class).isThrownBy(() -> first.make(claim, "10.1.0.1"));
+        assertThatExceptionOfType(NotFound.class).isThrownBy(() -> first.create(claim, "10.1.0.1"));
     }
 
     @Test
@@ -146,7 +146,7 @@ class FirstAdministratorIT {
         assertThat(signIn.byPassword("director", "hito-demo", "10.1.0.5")).isEmpty();
         assertThat(first.isOpen()).isTrue();
 
-        first.make(claim("real"), "10.1.0.5");
+        first.create(claim("real"), "10.1.0.5");
         assertThatExceptionOfType(StartupRefused.class).isThrownBy(() -> demo.run(null));
     }
 
@@ -175,22 +175,22 @@ class FirstAdministratorIT {
     void guessingIsThrottled() {
         Claim wrong = new Claim("x".repeat(43), "guesser", "Guesser", null, PASSWORD);
         for (int i = 0; i < 5; i++) {
-            assertThatExceptionOfType(InvalidAccountData.class).isThrownBy(() -> first.make(wrong, "10.1.0.3"));
+            assertThatExceptionOfType(InvalidAccountData.class).isThrownBy(() -> first.create(wrong, "10.1.0.3"));
         }
-        assertThatExceptionOfType(TooManyRequests.class).isThrownBy(() -> first.make(wrong, "10.1.0.3"));
+        assertThatExceptionOfType(TooManyRequests.class).isThrownBy(() -> first.create(wrong, "10.1.0.3"));
     }
 
     @Test
     void aWeakPasswordIsRefusedAndTheTokenStays() {
         assertThatExceptionOfType(InvalidAccountData.class)
                 .isThrownBy(() ->
-                        first.make(new Claim(claim("x").token(), "weak", "Weak", null, "password123"), "10.1.0.4"));
+                        first.create(new Claim(claim("x").token(), "weak", "Weak", null, "password123"), "10.1.0.4"));
         assertThat(Files.exists(token.file())).isTrue();
     }
 
     private boolean wins(Claim claim) {
         try {
-            first.make(claim, "10.1.0.2");
+            first.create(claim, "10.1.0.2");
             return true;
         } catch (ProblemException refused) {
             return false;

@@ -130,7 +130,7 @@ class ServiceAccountsTest {
         PersonView account = people.find(id).orElseThrow();
 
         assertThat(people.enabled()).isNotEmpty().doesNotContain(account);
-        assertThat(people.having(Role.PROFESSIONAL)).doesNotContain(account);
+        assertThat(people.withRole(Role.PROFESSIONAL)).doesNotContain(account);
         assertThat(team.of(stage.initiative()))
                 .extracting(Team.Member::person)
                 .isNotEmpty()

@@ -368,7 +368,7 @@ class TokensTest {
     void aScopeThatWasChangedInTheDatabaseDiffersFromTheAuditLog() throws Exception {
         String changed = field(create("{'name':'Excel','scope':'READ'}"), "id");
         Instant expiry = clock.instant().plusNanos(60_000_000_789L);
-        UUID intact = tokens.make(
+        UUID intact = tokens.create(
                         owner.id(), new TokenTerms(owner.id(), null, TokenScope.WORKER, expiry, List.of("b", "a")))
                 .id();
         jdbc.update("UPDATE access_token SET scope = 'WRITE' WHERE id = ?::uuid", changed);

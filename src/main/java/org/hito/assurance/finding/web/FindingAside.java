@@ -27,7 +27,7 @@ class FindingAside implements TaskAside {
     }
 
     @Override
-    public List<Section> beside(TaskFacts task) {
+    public List<Section> sectionsFor(TaskFacts task) {
         if (!task.process().equals("audit-finding")) {
             return List.of();
         }

@@ -27,7 +27,7 @@ class OpinionAside implements TaskAside {
     }
 
     @Override
-    public List<Section> beside(TaskFacts task) {
+    public List<Section> sectionsFor(TaskFacts task) {
         if (!task.process().equals("advisory-opinion")) {
             return List.of();
         }

@@ -25,7 +25,7 @@ class ConditionAside implements TaskAside {
     }
 
     @Override
-    public List<Section> beside(TaskFacts task) {
+    public List<Section> sectionsFor(TaskFacts task) {
         if (!task.process().equals("condition-follow-up")) {
             return List.of();
         }

@@ -81,11 +81,12 @@ public class ApproveMinutes implements ButtonCommand<MinutesContext, None> {
     public Permission permission(MinutesContext context) {
         Minutes minutes = context.minutes();
         Permission ready = Permission.granted()
-                .unless(!context.standing().is(SignsAs.CHAIR), () -> new NotAllowed("problem.minutes-only.CHAIR"))
+                .unless(!context.standing().includes(SignsAs.CHAIR), () -> new NotAllowed("problem.minutes-only.CHAIR"))
                 .and(context.statusIs(MinutesStatus.DRAFT));
         // The start page checks every draft, so the remaining queries run only for the chair.
         return ready.isGranted()
-                ? ready.and(minutesOnAgenda.alone(minutes)).and(draftService.commentsSettled(minutes, false))
+                ? ready.and(minutesOnAgenda.approveAlonePermission(minutes))
+                        .and(draftService.commentsSettled(minutes, false))
                 : ready;
     }
 
@@ -104,7 +105,7 @@ public class ApproveMinutes implements ButtonCommand<MinutesContext, None> {
     public void byBody(UUID id, UUID round) {
         Minutes minutes = table.lock(id);
         UUID chair = sessionLookup
-                .room(round)
+                .presence(round)
                 .map(SessionPresence::chair)
                 .or(() -> bodies.seats(minutes.body()).stream()
                         .filter(it -> it.position() == Position.CHAIR)

@@ -94,7 +94,7 @@ class MinutesForAgenda implements MinutesAwaitingApproval {
 
     /** Submits the minutes as a matter for a session only; outside a session, the person who presided approves them. */
     private UUID ask(Minutes drafted, UUID secretary) {
-        Item item = openItem.added(new Question(
+        Item item = openItem.submit(new Question(
                         drafted.body(),
                         ItemKind.STRATEGIC,
                         null,

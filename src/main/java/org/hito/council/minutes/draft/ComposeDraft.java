@@ -47,7 +47,7 @@ public class ComposeDraft {
             CanonicalMinutesText.Bilingual record, List<DraftPoint> points, List<ActionItem> tasks) {
         Map<UUID, String> names = names(tasks);
         Set<DraftPoint> renamed = points.stream()
-                .filter(it -> !it.beside() && it.isRenamed(title(record, it.number())))
+                .filter(it -> !it.outsideAgenda() && it.isRenamed(title(record, it.number())))
                 .collect(Collectors.toSet());
         return new CanonicalMinutesText.Bilingual(
                 compose(record.es(), points, renamed, tasks, new MinutesFormatter(texts, OF_RECORD, calendar, names)),
@@ -132,7 +132,7 @@ public class ComposeDraft {
                 .map(String::strip)
                 .filter(it -> !it.isEmpty())
                 .toList();
-        if (point.beside()) {
+        if (point.outsideAgenda()) {
             return discussed.isEmpty() && recommendations.isEmpty()
                     ? List.of()
                     : Stream.concat(
@@ -148,7 +148,7 @@ public class ComposeDraft {
         }
         List<Part> parts = new ArrayList<>(record);
         if (renamed) {
-            parts.set(0, record.get(0).called(draftLabels.heading(point.number(), wording.title())));
+            parts.set(0, record.get(0).withHeading(draftLabels.heading(point.number(), wording.title())));
         }
         if (!discussed.isEmpty()) {
             // After the question and before its outcome.

@@ -49,7 +49,7 @@ public class DraftTable {
     }
 
     /** Returns the generated text. */
-    String record(UUID minutes) {
+    String generatedText(UUID minutes) {
         return jdbc.sql("SELECT record FROM council_draft WHERE minutes = ?")
                 .param(minutes)
                 .query(String.class)
@@ -110,7 +110,7 @@ public class DraftTable {
                 .update();
     }
 
-    void place(UUID point, int place) {
+    void setPosition(UUID point, int place) {
         jdbc.sql("UPDATE council_draft_point SET place = ? WHERE id = ?")
                 .params(place, point)
                 .update();

@@ -199,7 +199,7 @@ public class EditMinutesPoint
     public PreparedForm adjust(PreparedForm complete, MinutesContext context) {
         PreparedForm form = bodies.get(context.minutes().body()).advisory()
                 ? complete
-                : complete.offering(complete.schema().without(RECOMMENDATIONS));
+                : complete.withSchema(complete.schema().without(RECOMMENDATIONS));
         if (context.target().variables().containsKey(BY_POINT_ID)) {
             return form;
         }

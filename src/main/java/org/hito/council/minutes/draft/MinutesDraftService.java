@@ -143,7 +143,9 @@ public class MinutesDraftService {
 
     /** Returns the title in this language; a generated title is translated. */
     public String localisedTitle(DraftPoint point, Locale language) {
-        return point.beside() ? compose.otherBusinessTitle(title(point), language) : titles.say(title(point), language);
+        return point.outsideAgenda()
+                ? compose.otherBusinessTitle(title(point), language)
+                : titles.say(title(point), language);
     }
 
     /** Returns the title to store: the stored one if the user left the displayed translation unchanged, otherwise the input. */
@@ -173,7 +175,7 @@ public class MinutesDraftService {
     }
 
     private CanonicalMinutesText.Bilingual record(UUID minutes) {
-        return canonical.read(table.record(minutes));
+        return canonical.read(table.generatedText(minutes));
     }
 
     private static NotFound unknown() {

@@ -58,7 +58,7 @@ class MovePoint implements InputCommand<MinutesContext, PointPositionRequest, Dr
         order.remove(moved);
         order.add(Math.max(0, Math.min(place - 1, order.size())), moved);
         for (int i = 0; i < order.size(); i++) {
-            table.place(order.get(i).id(), i + 1);
+            table.setPosition(order.get(i).id(), i + 1);
         }
         int now = order.indexOf(moved) + 1;
         if (now != moved.place()) {

@@ -82,7 +82,7 @@ public class CorrectMinutes implements InputCommand<MinutesContext, MinutesCorre
     public Permission permission(MinutesContext context) {
         return Permission.granted()
                 .unless(
-                        !context.standing().is(SignsAs.SECRETARY),
+                        !context.standing().includes(SignsAs.SECRETARY),
                         () -> new NotAllowed("problem.minutes-only.SECRETARY"));
     }
 

@@ -134,7 +134,7 @@ public class SignMinutes
     }
 
     private IdentityCheck checkPassword(MinutesContext context, String typed) {
-        if (!password.isOfActing(typed)) {
+        if (!password.matchesCurrentUser(typed)) {
             transaction.executeWithoutResult(status -> auditLog.wrongPassword(context.minutes()));
             throw password.wrongPasswordError();
         }

@@ -54,7 +54,7 @@ public class UnsignedMinutes {
     /** A draft is not late while it waits for a session or for the members' comments. */
     private boolean canProceed(Minutes minutes) {
         return minutes.status() != MinutesStatus.DRAFT
-                || agenda.alone(minutes)
+                || agenda.approveAlonePermission(minutes)
                         .and(drafts.commentsSettled(minutes, false))
                         .isGranted();
     }

@@ -138,7 +138,7 @@ final class PointVotes {
     /** Returns the shown hand that counts as the seat's ballot. */
     private Optional<ShownHand> hand(RollSeat seat) {
         return point.hands().stream()
-                .filter(it -> it.seat().equals(seat.seat()) && it.stands(seat.counted()))
+                .filter(it -> it.seat().equals(seat.seat()) && it.stillCounts(seat.counted()))
                 .findFirst();
     }
 
@@ -169,7 +169,7 @@ final class PointVotes {
                 : voted.roll().stream()
                         .filter(it -> it.seat().equals(hand.seat()))
                         .flatMap(it -> Stream.ofNullable(it.counted()))
-                        .filter(it -> hand.stands(it) && !it.chosen().isEmpty())
+                        .filter(it -> hand.stillCounts(it) && !it.chosen().isEmpty())
                         .map(it -> choice.named(it.chosen()))
                         .findFirst()
                         .orElse(label(hand.vote(), choice));
@@ -188,7 +188,7 @@ final class PointVotes {
         return voted.roll().stream()
                         .filter(it -> it.seat().equals(hand.seat()))
                         .flatMap(it -> Stream.ofNullable(it.counted()))
-                        .allMatch(hand::stands)
+                        .allMatch(hand::stillCounts)
                 ? ""
                 : " " + formatter.message("hand.replaced");
     }

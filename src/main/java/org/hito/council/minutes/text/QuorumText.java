@@ -45,7 +45,7 @@ final class QuorumText {
                             ? identity
                             : formatter.message(lasted() ? "remote.quorum" : "remote.no-quorum") + " " + identity);
         }
-        return formatter.section(advisory ? "roll-call" : "quorum", lines).as(MinutesText.Section.QUORUM);
+        return formatter.section(advisory ? "roll-call" : "quorum", lines).withSection(MinutesText.Section.QUORUM);
     }
 
     private String rollCall() {

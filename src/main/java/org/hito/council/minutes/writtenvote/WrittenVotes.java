@@ -83,7 +83,7 @@ public class WrittenVotes {
             return List.of(acting);
         }
         Set<UUID> ids = new LinkedHashSet<>(ofInitiative(round).toList());
-        people.having(Role.SECRETARY).forEach(it -> ids.add(it.id()));
+        people.withRole(Role.SECRETARY).forEach(it -> ids.add(it.id()));
         bodies.seats(round.item().body()).stream()
                 .map(Seat::holder)
                 .filter(Objects::nonNull)

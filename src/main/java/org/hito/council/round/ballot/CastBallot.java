@@ -192,7 +192,7 @@ public class CastBallot {
             auditLog.cast(round, cast, ballot);
             publishBallotCast(round, cast.seat());
             if (round.consentUntil() != null && ballotContent.vote() != Vote.APPROVE) {
-                consent.refuse(round, cast.seat());
+                consent.recordObjection(round, cast.seat());
             }
             endRound.closeIfSettled(round, reader.now());
         }

@@ -59,7 +59,7 @@ public class Consent {
     }
 
     /** Records an objection, made explicitly or by voting otherwise. */
-    public void refuse(Round round, RollSeat seat) {
+    public void recordObjection(Round round, RollSeat seat) {
         writer.consent(round.id(), null);
         move(round, days.endOfWorkingDay(round.rule().workingDaysOpen(), round.openedAt()));
         auditLog.consentRefused(round, seat);

@@ -50,7 +50,7 @@ public class ObjectToConsent implements ButtonCommand<RoundContext, None> {
 
     @Override
     public None execute(RoundContext context) {
-        consent.refuse(context.round(), seat(context));
+        consent.recordObjection(context.round(), seat(context));
         return None.NONE;
     }
 

@@ -276,7 +276,7 @@ public class AgendaVoteTransfers {
 
     /** Resumes the written votes that were postponed to a session that does not take place. Opens no other votes. */
     public void resumePostponed(UUID session, Collection<UUID> items) {
-        toWrittenVote(postponedVotes.to(session, items));
+        toWrittenVote(postponedVotes.waitingFor(session, items));
     }
 
     /**
@@ -290,7 +290,7 @@ public class AgendaVoteTransfers {
             Item item = rounds.item(id).orElseThrow();
             UUID initiative = item.initiative();
             locks.lock(initiative);
-            if (initiative != null && !initiatives.status(initiative).atWork()) {
+            if (initiative != null && !initiatives.status(initiative).isActive()) {
                 continue;
             }
             Optional<Round> last = rounds.last(id);

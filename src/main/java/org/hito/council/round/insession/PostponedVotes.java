@@ -77,7 +77,7 @@ class PostponedVotes {
     }
 
     /** Returns those of the matters whose written vote waits for that session. */
-    List<UUID> to(UUID session, Collection<UUID> items) {
+    List<UUID> waitingFor(UUID session, Collection<UUID> items) {
         return jdbc.sql(
                         """
                         SELECT item FROM council_round

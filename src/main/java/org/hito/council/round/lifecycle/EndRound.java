@@ -79,7 +79,7 @@ public class EndRound {
     }
 
     public void close(Round round, EndedBy by, @Nullable String grounds, Instant now) {
-        withdrawCandidates.from(round);
+        withdrawCandidates.withdrawIneligible(round);
         phoned.count(round);
         if (round.secret() && round.tally().quorum()) {
             unseal(round, now);

@@ -78,11 +78,11 @@ public class InitiativeRoundUpdater {
 
     /** Withdraws the written vote on a matter that contained an error. Ballots already cast stay on record. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void takeBack(UUID item, String grounds) {
+    public void recall(UUID item, String grounds) {
         Round round = rounds.lockLast(item).orElseThrow();
         round.withdraw(grounds, clock.instant());
         writer.end(round);
-        auditLog.takenBack(round);
+        auditLog.recalled(round);
         process.withdrawn(List.of(item));
     }
 
@@ -93,7 +93,7 @@ public class InitiativeRoundUpdater {
     }
 
     /** Whether an annual plan or report of the initiative was ever submitted to a body. */
-    public boolean askedAboutYears(UUID initiative) {
+    public boolean hasYearSubmissions(UUID initiative) {
         return rounds.isAskedAbout(initiative, ItemKind.YEAR);
     }
 

@@ -120,7 +120,7 @@ public class OpenRound {
         Round round = new Round(start, roll, Round.End.OPEN, null, false);
         writer.add(round);
         auditLog.opened(round);
-        withdrawCandidates.from(round);
+        withdrawCandidates.withdrawIneligible(round);
         events.publishEvent(new RoundOpened(round.id(), round.number(), itemId, item.initiative(), item.phase()));
         return round.roll().stream()
                 .filter(RollSeat::mayVote)

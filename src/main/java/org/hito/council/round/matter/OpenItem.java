@@ -30,12 +30,12 @@ public class OpenItem {
 
     @Transactional(propagation = Propagation.MANDATORY)
     public UUID execute(Question question) {
-        return added(question).id();
+        return submit(question).id();
     }
 
     /** Submits the matter and returns it. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public Item added(Question question) {
+    public Item submit(Question question) {
         Item item = new Item(
                 UUID.randomUUID(),
                 question.body(),

@@ -65,7 +65,7 @@ public class RecalledRounds {
         boolean adjourned = round.held();
         round.recall(grounds, clock.instant());
         writer.end(round);
-        auditLog.takenBack(round);
+        auditLog.recalled(round);
         kind.recalled(round.item(), grounds);
         Optional<String> form = kind.reopenedForm();
         if (form.isPresent()) {
@@ -90,7 +90,7 @@ public class RecalledRounds {
         }
         round.recall(null, clock.instant());
         writer.end(round);
-        auditLog.takenBack(round);
+        auditLog.recalled(round);
         return true;
     }
 }

@@ -102,7 +102,7 @@ public class PhonedVotes {
                 .update();
     }
 
-    public void object(UUID round, UUID seat, String objection, Instant at) {
+    public void recordObjection(UUID round, UUID seat, String objection, Instant at) {
         jdbc.sql("UPDATE council_phoned_vote SET objection = ?, objected_at = ? WHERE round = ? AND seat = ?")
                 .params(objection, Timestamp.from(at), round, seat)
                 .update();

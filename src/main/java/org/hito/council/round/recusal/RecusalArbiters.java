@@ -24,7 +24,7 @@ final class RecusalArbiters {
 
     static Optional<UUID> on(RoundContext context, RollSeat concerned, UUID claimant) {
         Round round = context.round();
-        SessionPresence sessionPresence = context.reader().room(round).orElse(null);
+        SessionPresence sessionPresence = context.reader().presence(round).orElse(null);
         List<RollSeat> uninvolved = round.roll().stream()
                 .filter(seat -> !seat.recused() && !seat.seat().equals(concerned.seat()) && !seat.isOf(claimant))
                 .sorted(PRECEDENCE)

@@ -77,20 +77,20 @@ class UpdateRolls {
     private void update(Round round) {
         Set<UUID> excluded = excluded(round);
         for (RollSeat before : outdated(round)) {
-            RollSeat after = before.following(round.rule().substitutes(), excluded);
+            RollSeat after = before.withCurrentOccupants(round.rule().substitutes(), excluded);
             if (!after.equals(before)) {
                 pass(round, before, after);
             }
         }
-        if (withdrawCandidates.from(round)) {
+        if (withdrawCandidates.withdrawIneligible(round)) {
             notifyVoters(round);
         }
     }
 
     private static List<RollSeat> outdated(Round round) {
         return round.roll().stream()
-                .filter(it ->
-                        !it.following(round.rule().substitutes(), Set.of()).equals(it))
+                .filter(it -> !it.withCurrentOccupants(round.rule().substitutes(), Set.of())
+                        .equals(it))
                 .toList();
     }
 
@@ -110,7 +110,7 @@ class UpdateRolls {
 
     private void pass(Round round, RollSeat before, RollSeat after) {
         round.put(after);
-        writer.pass(round, after);
+        writer.reassignSeat(round, after);
         auditLog.rollChanged(round, after);
         process.seatPassed(round.item().id(), after);
         List<UUID> newVoters = after.representatives().stream()

@@ -24,7 +24,7 @@ public class WithdrawCandidates {
     }
 
     /** The caller has locked the open round. Returns whether anybody was withdrawn. */
-    public boolean from(Round round) {
+    public boolean withdrawIneligible(Round round) {
         List<Integer> leaving = candidates.ineligible(round.item()).stream()
                 .filter(it -> !round.withdrawnOptions().contains(it))
                 .toList();

@@ -41,7 +41,7 @@ class BallotKeyStore {
         }
     }
 
-    BallotCipher make(UUID vote) {
+    BallotCipher create(UUID vote) {
         byte[] key = new byte[BallotCipher.KEY];
         random.nextBytes(key);
         try {

@@ -59,7 +59,7 @@ public class SealedVotes {
         if (begun) {
             throw new StateConflict("problem.secret-key-elsewhere");
         }
-        return keys.make(round);
+        return keys.create(round);
     }
 
     /** Removes the ballot of a seat that no longer votes. */

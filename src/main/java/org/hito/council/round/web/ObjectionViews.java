@@ -35,7 +35,7 @@ record ObjectionViews(Round round, RoundPermissions reader, Map<UUID, PersonView
         RollSeat seat = round.seat(objection.seat());
         PersonView author = people.get(objection.person());
         boolean readable = objection.person().equals(reader.person())
-                || (reader.readsBallots(round) && !reader.papersClosed(round));
+                || (reader.readsBallots(round) && !reader.documentsHidden(round));
         return new RoundView.ObjectionView(
                 seat.seat(),
                 author == null ? "" : author.displayName(),

@@ -148,7 +148,7 @@ class RoundPages {
 
     private String renderForm(Round round, Model model, TypedForm typed, List<FieldError> errors, Locale locale) {
         pageModel.fill(round, model);
-        model.addAttribute("form", typed.again(errors, messages, locale));
+        model.addAttribute("form", typed.redisplay(errors, messages, locale));
         return "council/round";
     }
 

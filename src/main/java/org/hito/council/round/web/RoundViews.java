@@ -135,7 +135,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
         Item item = round.item();
         Round.End end = round.end();
         List<String> rule = sentences(round.ruleDescription());
-        boolean documentsRestricted = reader.papersClosed(round);
+        boolean documentsRestricted = reader.documentsHidden(round);
         boolean sealed = reader.countIsSealed(round);
         List<AnswerDifference> changes = documentsRestricted ? List.of() : requests.changedSince(item);
         RoundContext context = new RoundContext(round, reader);

@@ -35,7 +35,7 @@ final class SeatViews {
         this.round = round;
         this.people = people;
         this.reader = reader.person();
-        this.documentsRestricted = reader.papersClosed(round);
+        this.documentsRestricted = reader.documentsHidden(round);
         this.ballotsRead = reader.readsBallots(round);
         this.parts = parts;
         this.calendar = calendar;

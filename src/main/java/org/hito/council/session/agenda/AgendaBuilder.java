@@ -126,7 +126,7 @@ public class AgendaBuilder {
     private Item added(UUID body, UUID secretary, NewMatter other) {
         Question question = new Question(
                 body, ItemKind.STRATEGIC, null, null, 1, other.title(), other.text(), List.of(), List.of(), secretary);
-        Item item = openItem.added(other.heard() || other.onlyInSession() ? question.atSessions() : question);
+        Item item = openItem.submit(other.heard() || other.onlyInSession() ? question.atSessions() : question);
         voteTransfers.changeSecrecy(item.id(), other.secret() && !other.heard());
         if (other.heard()) {
             voteTransfers.markInformational(item.id(), !other.last());

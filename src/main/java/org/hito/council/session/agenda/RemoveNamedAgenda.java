@@ -40,7 +40,7 @@ class RemoveNamedAgenda
 
     @Override
     public Permission permission(Selection selection) {
-        return access.convening(selection.body());
+        return access.convenePermission(selection.body());
     }
 
     @Override

@@ -132,7 +132,7 @@ public class AttendanceCorrections {
                 .filter(it -> it.seat().equals(correction.seat()))
                 .findFirst()
                 .orElseThrow(() -> new NotFound("problem.seat-not-found"));
-        SessionSeat after = before.withStays(stays(session, before, correction));
+        SessionSeat after = before.withAttendancePeriods(stays(session, before, correction));
         if (after.attendancePeriods().equals(before.attendancePeriods())) {
             throw StateConflict.harmless("problem.attendance-unchanged");
         }

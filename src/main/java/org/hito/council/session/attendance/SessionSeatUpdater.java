@@ -64,7 +64,7 @@ class SessionSeatUpdater {
     }
 
     /** The seats of the body as they are held today, with nobody present. */
-    List<SessionSeat> today(UUID body) {
+    List<SessionSeat> currentSeats(UUID body) {
         boolean substitutes = bodies.get(body).rule().substitutes();
         return bodies.seats(body).stream().map(it -> expected(it, substitutes)).toList();
     }
@@ -93,7 +93,7 @@ class SessionSeatUpdater {
 
     /** Catches the changes that publish no event, such as the end of a substitute's term. */
     @OnTheHour
-    void followAll() {
+    void updateAll() {
         items.forEach("session-seats", table.bodiesInSession(), it -> new JobItem(it, null), it -> table.lockOpenOf(it)
                 .forEach(this::follow));
     }
@@ -105,7 +105,7 @@ class SessionSeatUpdater {
     private void follow(Session session) {
         Instant now = clock.instant();
         Map<UUID, SessionSeat> before = session.seats().stream().collect(Collectors.toMap(SessionSeat::seat, it -> it));
-        List<SessionSeat> after = today(session.body()).stream()
+        List<SessionSeat> after = currentSeats(session.body()).stream()
                 .map(it -> before.getOrDefault(it.seat(), it).heldBy(it.holder(), it.substitute(), now))
                 .toList();
         if (after.equals(session.seats())) {
@@ -114,8 +114,8 @@ class SessionSeatUpdater {
         writer.attend(session.id(), after);
         auditLog.seatsChanged(session, after);
         officers.assign(session, after, Map.of(), now);
-        Map<UUID, UUID> sitting = Session.sitting(after);
-        if (!sitting.equals(session.sitting())) {
+        Map<UUID, UUID> sitting = Session.presentBySeat(after);
+        if (!sitting.equals(session.presentBySeat())) {
             session.openPoint().map(AgendaPoint::round).ifPresent(round -> noteAttendance.execute(round, sitting));
         }
     }

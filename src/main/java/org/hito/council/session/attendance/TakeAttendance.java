@@ -114,7 +114,7 @@ public class TakeAttendance {
 
     /** Returns the seats with today's holders and substitutes, as the form lists them. */
     public List<SessionSeat> seats(Session session) {
-        return session.seats().isEmpty() ? sessionSeatUpdater.today(session.body()) : session.seats();
+        return session.seats().isEmpty() ? sessionSeatUpdater.currentSeats(session.body()) : session.seats();
     }
 
     /** Records the attendance and returns true if that begins the session. */
@@ -157,7 +157,7 @@ public class TakeAttendance {
         officers.assign(session, after, Map.of(), clock.instant());
         session.openPoint()
                 .map(AgendaPoint::round)
-                .ifPresent(round -> noteAttendance.execute(round, Session.sitting(after)));
+                .ifPresent(round -> noteAttendance.execute(round, Session.presentBySeat(after)));
     }
 
     private static void mustBePossible(SessionSeat seat, AttendanceMode mode) {

@@ -183,7 +183,7 @@ public class ConveneSession {
     @Transactional
     public UUID execute(Plan plan) {
         Body body = bodies.get(plan.body());
-        access.convening(body).require();
+        access.convenePermission(body).require();
         if (access.presides(plan.body(), plan.secretary())) {
             throw new StateConflict("problem.secretary-presides");
         }

@@ -60,7 +60,8 @@ public record OfficerSuccession(Session session, List<SessionSeat> seats, Set<UU
         List<UUID> present = present(seats).toList();
         return Stream.of(
                         Stream.ofNullable(named),
-                        regularChair(seats).filter(it -> !session.sitting().containsValue(it)),
+                        regularChair(seats)
+                                .filter(it -> !session.presentBySeat().containsValue(it)),
                         session.officers().current(Office.CHAIR).stream(),
                         present.stream().filter(it -> !it.equals(secretary)))
                 .flatMap(it -> it)

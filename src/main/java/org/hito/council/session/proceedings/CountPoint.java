@@ -75,7 +75,7 @@ public class CountPoint implements ButtonCommand<PointContext, None>, SubjectLoa
 
     @Override
     public Permission permission(PointContext context) {
-        SessionRoles sessionRoles = context.standing();
+        SessionRoles sessionRoles = context.roles();
         Round round = sessionRoles.voting();
         Permission voting = context.parent()
                 .organiser()
@@ -142,6 +142,6 @@ public class CountPoint implements ButtonCommand<PointContext, None>, SubjectLoa
                 && round.roll().stream()
                         .filter(it -> it.seat().equals(hand.seat()))
                         .map(RollSeat::counted)
-                        .anyMatch(hand::stands);
+                        .anyMatch(hand::stillCounts);
     }
 }

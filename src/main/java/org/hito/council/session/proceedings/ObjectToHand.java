@@ -57,7 +57,7 @@ class ObjectToHand implements InputCommand<PointContext, SessionTextRequest, Non
         boolean recorded = seat(context)
                 .filter(seat -> context.point().hands().stream()
                         .anyMatch(it -> it.seat().equals(seat.seat())
-                                && seat.wasAttendedBy(context.standing().person(), it.at())))
+                                && seat.wasAttendedBy(context.roles().person(), it.at())))
                 .isPresent();
         return context.open().unless(!recorded, () -> new StateConflict("problem.no-hand"));
     }
@@ -72,7 +72,7 @@ class ObjectToHand implements InputCommand<PointContext, SessionTextRequest, Non
         objections.addInTime(
                 Objects.requireNonNull(context.point().round()),
                 seat.seat(),
-                context.standing().person(),
+                context.roles().person(),
                 objection,
                 now);
         auditLog.objected(context.session(), context.point(), seat, objection);
@@ -80,6 +80,6 @@ class ObjectToHand implements InputCommand<PointContext, SessionTextRequest, Non
     }
 
     private static Optional<SessionSeat> seat(PointContext context) {
-        return context.session().seatFor(context.standing().person());
+        return context.session().seatFor(context.roles().person());
     }
 }

@@ -109,13 +109,13 @@ public class OpenPoint implements InputCommand<PointContext, SessionTextRequest,
         int number = point.number();
         rounds.mustWait(point.item());
         if (point.heard()) {
-            int presentCount = session.sitting().size();
+            int presentCount = session.presentBySeat().size();
             writer.openWithoutVote(id, number, presentCount);
-            auditLog.takenUp(session, point, presentCount);
+            auditLog.informationalPointOpened(session, point, presentCount);
             return;
         }
         writer.point(id, number, AgendaStatus.OPEN);
-        Round round = rounds.open(point.item(), session.sitting());
+        Round round = rounds.open(point.item(), session.presentBySeat());
         Tally tally = round.tally();
         writer.voted(id, number, round.id(), tally.present(), tally.quorumNeeded());
         auditLog.pointOpened(session, point, round.id(), tally.present(), tally.quorumNeeded(), round.open());

@@ -62,8 +62,8 @@ public class ShowOfHandsRecorder {
                 .and(context.open())
                 .and(context.initiativeActive())
                 .unless(context.point().heard(), () -> new StateConflict("problem.point-heard"))
-                .unless(context.standing().secret(), () -> new StateConflict("problem.secret-vote"))
-                .and(context.standing().conductOfVote(requests));
+                .unless(context.roles().secret(), () -> new StateConflict("problem.secret-vote"))
+                .and(context.roles().conductOfVote(requests));
     }
 
     @Transactional
@@ -93,7 +93,8 @@ public class ShowOfHandsRecorder {
                 .findFirst()
                 .orElseThrow(() -> new NotFound("problem.seat-not-found"));
         boolean byHand = Objects.equals(rolled.voter(), seat.person())
-                && point.hands().stream().anyMatch(it -> it.seat().equals(seat.seat()) && it.stands(rolled.ballot()));
+                && point.hands().stream()
+                        .anyMatch(it -> it.seat().equals(seat.seat()) && it.stillCounts(rolled.ballot()));
         return Permission.granted()
                 .unless(!seat.present(), () -> new StateConflict("problem.seat-not-present", seat.institution()))
                 .unless(!rolled.votesInRoom(), () -> new StateConflict("problem.seat-does-not-vote"))

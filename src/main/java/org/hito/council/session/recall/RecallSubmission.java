@@ -101,7 +101,7 @@ public class RecallSubmission
         Optional<Recallable> kind = kind(item);
         return (initiative == null
                         ? Permission.granted()
-                        : initiatives.status(initiative).work())
+                        : initiatives.status(initiative).workPermission())
                 .unless(
                         kind.isEmpty(),
                         () -> new StateConflict(

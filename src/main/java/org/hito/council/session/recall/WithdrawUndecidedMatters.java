@@ -91,7 +91,7 @@ public class WithdrawUndecidedMatters {
     }
 
     private void takeBack(UUID item, String grounds) {
-        updater.takeBack(item, grounds);
+        updater.recall(item, grounds);
         rounds.last(item).ifPresent(it -> events.publishEvent(new RoundRecalled(it.id(), item)));
     }
 }

@@ -81,7 +81,7 @@ class ObjectToVote
         Instant now = context.reader().now();
         if (round.open()) {
             UUID seat = mine(round, person).orElseThrow().seat();
-            votes.object(round.id(), seat, grounds, now);
+            votes.recordObjection(round.id(), seat, grounds, now);
             objections.addInTime(round.id(), seat, person, grounds, now);
             auditLog.phone(
                     round, round.seatFor(person).orElseThrow(), CouncilAuditEvents.VOTE_PHONED_OBJECTED, grounds);

@@ -89,7 +89,7 @@ public class RecordedHands {
         return round.roll().stream()
                 .filter(it -> it.seat().equals(hand.seat()))
                 .flatMap(it -> Stream.ofNullable(it.counted()))
-                .filter(it -> hand.stands(it) && !it.person().equals(hand.recordedBy()))
+                .filter(it -> hand.stillCounts(it) && !it.person().equals(hand.recordedBy()))
                 .map(it -> new Hand(it.person(), round, it, hand.recordedBy()));
     }
 }

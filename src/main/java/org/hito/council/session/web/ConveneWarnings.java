@@ -51,7 +51,7 @@ class ConveneWarnings {
     /** An invalid date or time produces no warning. */
     List<String> of(UUID id, @Nullable String date, @Nullable String time) {
         Body body = bodies.get(id);
-        access.convening(body).require();
+        access.convenePermission(body).require();
         return Stream.concat(quorumUnreachable(body).stream(), timePassed(date, time).stream())
                 .map(it -> it.in(texts, LocaleContextHolder.getLocale()))
                 .toList();

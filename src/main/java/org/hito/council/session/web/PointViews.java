@@ -227,7 +227,7 @@ class PointViews {
                 round.roll().stream()
                         .filter(it -> it.seat().equals(hand.seat()))
                         .map(RollSeat::counted)
-                        .anyMatch(it -> !hand.stands(it)),
+                        .anyMatch(it -> !hand.stillCounts(it)),
                 mine);
     }
 
@@ -241,7 +241,7 @@ class PointViews {
                 : round.roll().stream()
                         .filter(it -> it.seat().equals(hand.seat()))
                         .flatMap(it -> Stream.ofNullable(it.counted()))
-                        .filter(it -> hand.stands(it) && !it.chosen().isEmpty())
+                        .filter(it -> hand.stillCounts(it) && !it.chosen().isEmpty())
                         .map(it -> choice.named(it.chosen()))
                         .findFirst()
                         .orElse(null);

@@ -44,7 +44,7 @@ class SavedAgendaApi {
 
     private UUID convened(String id) {
         Body body = bodies.get(Ids.of(id));
-        access.convening(body).require();
+        access.convenePermission(body).require();
         return body.id();
     }
 }

@@ -46,10 +46,10 @@ class SessionAgendaSection {
             model.addAttribute(
                     "late", noticePeriod.isLate(bodies.get(session.body()).rule(), session.planned()));
         }
-        if (session.status().ahead()) {
+        if (session.status().upcomingOrRunning()) {
             model.addAttribute(
                     "lastClosing", deadline.latest(bodies.get(session.body()).rule()));
         }
-        model.addAttribute("agreed", session.status().ahead() ? earlierActionItems.of(session) : List.of());
+        model.addAttribute("agreed", session.status().upcomingOrRunning() ? earlierActionItems.of(session) : List.of());
     }
 }

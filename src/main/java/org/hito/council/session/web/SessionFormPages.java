@@ -94,7 +94,7 @@ class SessionFormPages {
         FormSchema schema = form.schema().without("others.heard", "others.onlyInSession", "others.secret");
         boolean nothingWaits =
                 schema.field("items").filter(it -> it.options().isEmpty()).isPresent();
-        return form.offering(nothingWaits ? schema.without("items", "others.before") : schema);
+        return form.withSchema(nothingWaits ? schema.without("items", "others.before") : schema);
     }
 
     /** @param chosen the saved agenda that prefills the form, or null for the default one */

@@ -266,7 +266,7 @@ public record SessionView(
     }
 
     public boolean ahead() {
-        return status.ahead();
+        return status.upcomingOrRunning();
     }
 
     /** The key of the session's status badge. */

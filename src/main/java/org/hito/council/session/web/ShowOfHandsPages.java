@@ -76,7 +76,7 @@ class ShowOfHandsPages {
         model.addAttribute("rows", handsForm.seats());
         TypedForm typed = TypedForm.of(handsForm.schema(), handsForm.initial(), params);
         if (typed.isEdit()) {
-            return show(model, typed.again(List.of(), messages, locale));
+            return show(model, typed.redisplay(List.of(), messages, locale));
         }
         UUID session = context.session().id();
         try {
@@ -88,7 +88,7 @@ class ShowOfHandsPages {
             return "redirect:/sessions/" + session;
         } catch (FormInvalid invalid) {
             response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
-            return show(model, typed.again(invalid.fieldErrors(), messages, locale));
+            return show(model, typed.redisplay(invalid.fieldErrors(), messages, locale));
         }
     }
 

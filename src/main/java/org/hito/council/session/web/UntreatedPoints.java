@@ -43,7 +43,7 @@ public class UntreatedPoints {
             return "council.session.close.deferred";
         }
         RoundView.Named initiative = point.initiative();
-        return initiative == null || initiatives.status(initiative.id()).atWork()
+        return initiative == null || initiatives.status(initiative.id()).isActive()
                 ? "council.session.close.written"
                 : "council.session.close.paused";
     }

@@ -25,6 +25,6 @@ class DirectionApi {
     @GetMapping
     @Operation(summary = "Read who directs an initiative")
     DirectionJson direction(@PathVariable String id) {
-        return views.view(new DirectedInitiative(access.known(Ids.ofInitiative(id))));
+        return views.view(new DirectedInitiative(access.requireNameAccess(Ids.ofInitiative(id))));
     }
 }

@@ -61,7 +61,7 @@ class DirectionPages {
 
     @GetMapping
     String direction(@PathVariable String id, Model model) {
-        Initiative initiative = access.known(Ids.ofInitiative(id));
+        Initiative initiative = access.requireNameAccess(Ids.ofInitiative(id));
         DirectedInitiative subject = new DirectedInitiative(initiative);
         model.addAttribute("shown", views.view(subject));
         if (access.seesMoreThanName(initiative)) {

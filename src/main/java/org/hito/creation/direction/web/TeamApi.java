@@ -31,7 +31,7 @@ class TeamApi {
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
         return PageOf.of(
-                roster.of(access.known(Ids.ofInitiative(id))),
+                roster.of(access.requireNameAccess(Ids.ofInitiative(id))),
                 after,
                 PageLimit.of(limit),
                 it -> it.role() + "." + it.person());

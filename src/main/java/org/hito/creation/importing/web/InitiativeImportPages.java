@@ -110,7 +110,7 @@ class InitiativeImportPages {
         model.addAttribute(
                 "imports",
                 access.permission(initiative, TeamRole.DIRECTOR)
-                        .and(initiative.status().work())
+                        .and(initiative.status().workPermission())
                         .isGranted());
         model.addAttribute("asks", commands.permits(RequestImportConfirmation.class, subject));
         return "creation/arrival";

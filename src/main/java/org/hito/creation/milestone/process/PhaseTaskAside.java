@@ -47,7 +47,7 @@ class PhaseTaskAside implements TaskAside {
     }
 
     @Override
-    public List<Section> beside(TaskFacts task) {
+    public List<Section> sectionsFor(TaskFacts task) {
         Optional<Phase> phase = PhaseModels.phase(task.process());
         if (phase.isEmpty() || task.initiative() == null) {
             return List.of();

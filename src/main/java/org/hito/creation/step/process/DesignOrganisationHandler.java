@@ -58,7 +58,7 @@ class DesignOrganisationHandler implements FormHandler<DesignOrganisationForm> {
     }
 
     @Override
-    public List<FieldError> between(TaskFacts task, Answers answers) {
+    public List<FieldError> validateAcrossFields(TaskFacts task, Answers answers) {
         return seats.errors(task.initiativeId(), named(answers, "firm"), named(answers, "holder"));
     }
 

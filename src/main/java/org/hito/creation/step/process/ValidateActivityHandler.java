@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 class ValidateActivityHandler implements FormHandler<ValidateActivityForm> {
 
     @Override
-    public Set<String> decidedAnew() {
+    public Set<String> neverPrefilled() {
         return Set.of("activityValidated", "whatToChange");
     }
 

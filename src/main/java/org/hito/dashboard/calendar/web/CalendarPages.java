@@ -95,7 +95,7 @@ class CalendarPages {
         model.addAttribute("today", calendar.today());
         model.addAttribute("most", most);
         model.addAttribute("next", day != null && found.size() > seen + most ? String.valueOf(seen + most) : null);
-        model.addAttribute("since", feedTokens.since().orElse(null));
+        model.addAttribute("since", feedTokens.createdAt().orElse(null));
         offerExport(model, day == null ? shown.atDay(1) : day, day == null ? shown.atEndOfMonth() : day);
         return "dashboard/calendar";
     }

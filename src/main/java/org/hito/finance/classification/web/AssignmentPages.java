@@ -117,7 +117,7 @@ class AssignmentPages {
     }
 
     private String show(String id, Selection selection, Model model) {
-        Initiative initiative = access.atWork(Ids.ofInitiative(id));
+        Initiative initiative = access.requireWorkAccess(Ids.ofInitiative(id));
         team.memberPermission(initiative).require();
         List<LedgerEntry> expenses =
                 entries

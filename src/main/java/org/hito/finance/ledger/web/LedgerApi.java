@@ -41,7 +41,7 @@ class LedgerApi {
             @ParameterObject LedgerFilter filter,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
-        UUID initiative = access.atWork(Ids.ofInitiative(id)).id();
+        UUID initiative = access.requireWorkAccess(Ids.ofInitiative(id)).id();
         return entries.page(initiative, filter, after, PageLimit.of(limit)).map(LedgerEntryJson::of);
     }
 

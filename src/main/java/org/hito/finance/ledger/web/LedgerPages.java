@@ -57,7 +57,7 @@ class LedgerPages {
 
     @GetMapping("/initiatives/{id}/movements")
     String ofInitiative(@PathVariable String id, LedgerFilter filter, Model model) {
-        Initiative initiative = access.atWork(Ids.ofInitiative(id));
+        Initiative initiative = access.requireWorkAccess(Ids.ofInitiative(id));
         model.addAttribute("initiative", frames.of(initiative));
         boolean mayRecord = team.memberPermission(initiative).isGranted();
         model.addAttribute("mayRecord", mayRecord);

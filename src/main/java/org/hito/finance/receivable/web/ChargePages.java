@@ -73,7 +73,7 @@ class ChargePages {
                 .map(Ids::ofInitiative)
                 .orElse(null);
         ChargeReader.Filter filter = new ChargeReader.Filter(of, null, Set.of());
-        Initiative selected = of == null ? null : access.atWork(of);
+        Initiative selected = of == null ? null : access.requireWorkAccess(of);
         model.addAttribute("initiative", selected == null ? null : frames.of(selected));
         RecordList<Charge> list = lists.of("charges", charges.source(filter));
         columns(list, of == null);

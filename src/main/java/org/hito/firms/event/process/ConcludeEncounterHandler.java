@@ -61,7 +61,7 @@ class ConcludeEncounterHandler implements FormHandler<ConcludeEncounterForm> {
     }
 
     @Override
-    public List<FieldError> between(TaskFacts task, Answers answers) {
+    public List<FieldError> validateAcrossFields(TaskFacts task, Answers answers) {
         return answers.text(HELD).filter(Held.NO.name()::equals).isPresent()
                 ? conclude.notHeld(UUID.fromString(task.businessKey()), HELD)
                 : List.of();

@@ -59,7 +59,7 @@ class FirmEventTasks implements TaskScopes, TaskSubjects, TaskAside {
     }
 
     @Override
-    public List<Section> beside(TaskFacts task) {
+    public List<Section> sectionsFor(TaskFacts task) {
         // A completed task outlives an annulled event.
         if (!task.process().equals(FirmEventModel.ID)
                 || firmEvents

@@ -36,7 +36,7 @@ class PlanMeetingsHandler implements FormHandler<PlanMeetingsForm> {
     }
 
     @Override
-    public List<FieldError> between(TaskFacts task, Answers answers) {
+    public List<FieldError> validateAcrossFields(TaskFacts task, Answers answers) {
         return plan.between(answers);
     }
 

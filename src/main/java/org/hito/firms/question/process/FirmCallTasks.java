@@ -110,7 +110,7 @@ class FirmCallTasks implements TaskScopes, TaskSubjects, TaskAside {
     }
 
     @Override
-    public List<Section> beside(TaskFacts task) {
+    public List<Section> sectionsFor(TaskFacts task) {
         return question(task).map(this::background).toList();
     }
 

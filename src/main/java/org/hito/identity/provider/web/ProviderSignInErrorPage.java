@@ -57,7 +57,7 @@ class ProviderSignInErrorPage {
                 .addObject("account", account.label())
                 .addObject(
                         "ask",
-                        people.having(Role.ADMINISTRATOR).stream()
+                        people.withRole(Role.ADMINISTRATOR).stream()
                                 .limit(ASKED)
                                 .map(PersonView::displayName)
                                 .toList());

@@ -46,7 +46,7 @@ class AppointDirectorHandler implements FormHandler<AppointDirectorForm> {
     }
 
     @Override
-    public List<FieldError> between(TaskFacts task, Answers answers) {
+    public List<FieldError> validateAcrossFields(TaskFacts task, Answers answers) {
         return answers.day("since").map(it -> answers.notBefore("until", it)).orElse(List.of());
     }
 

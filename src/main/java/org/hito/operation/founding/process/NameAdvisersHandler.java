@@ -118,7 +118,7 @@ class NameAdvisersHandler implements FormHandler<NameAdvisersForm> {
     }
 
     @Override
-    public List<FieldError> between(TaskFacts task, Answers answers) {
+    public List<FieldError> validateAcrossFields(TaskFacts task, Answers answers) {
         List<FieldError> errors = new ArrayList<>();
         Set<String> named = new HashSet<>();
         List<Answers> rows = answers.rows("seats");

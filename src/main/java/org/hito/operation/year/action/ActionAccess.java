@@ -82,7 +82,7 @@ public class ActionAccess implements SubjectLoader<PlannedAction> {
                 .anyMatch(it -> it.person().equals(person) && it.role() != TeamRole.SECRETARY);
         Permission permission =
                 Permission.granted().unless(!works, () -> new NotAllowed("problem.only-team-tells-actions"));
-        return goesOn(operatingYear, permission);
+        return acceptsReports(operatingYear, permission);
     }
 
     /** The director and the professional change an approved plan, also before its year begins. */
@@ -95,14 +95,14 @@ public class ActionAccess implements SubjectLoader<PlannedAction> {
     }
 
     /** Whether the year's actions accept reports from anybody now. */
-    Permission goesOn(OperatingYear operatingYear) {
-        return goesOn(operatingYear, Permission.granted());
+    Permission acceptsReports(OperatingYear operatingYear) {
+        return acceptsReports(operatingYear, Permission.granted());
     }
 
-    private Permission goesOn(OperatingYear operatingYear, Permission permission) {
+    private Permission acceptsReports(OperatingYear operatingYear, Permission permission) {
         return permission
                 .unless(
-                        !initiatives.status(operatingYear.initiative()).atWork(),
+                        !initiatives.status(operatingYear.initiative()).isActive(),
                         () -> new StateConflict(
                                 "problem.initiative-is." + initiatives.status(operatingYear.initiative())))
                 .unless(

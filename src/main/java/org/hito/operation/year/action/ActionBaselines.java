@@ -62,6 +62,6 @@ public class ActionBaselines {
                 action.indicator().strip(),
                 action.baseline(),
                 calendar.dayOf(baselineAt),
-                text.paper(YearDocument.Kind.PLAN, operatingYear.number())));
+                text.documentTitle(YearDocument.Kind.PLAN, operatingYear.number())));
     }
 }

@@ -87,8 +87,8 @@ class ActionHandover {
                                 todos.raise(
                                         "leaver " + leaver + " " + year.id(),
                                         initiative,
-                                        text.say("operation.todo.leaver", String.valueOf(year.number())),
-                                        text.say(
+                                        text.message("operation.todo.leaver", String.valueOf(year.number())),
+                                        text.message(
                                                 "operation.todo.leaver.details",
                                                 name(leaver),
                                                 String.join("\n", moved)));
@@ -105,7 +105,7 @@ class ActionHandover {
         for (YearAction action : owned) {
             links.withdrawIfAny(new PlannedAction(year, action));
             actions.reassign(action.id(), to);
-            auditLog.record(PlanActionAudit.about(year, OperationAuditEvents.ACTION_HANDED_OVER, action)
+            auditLog.record(PlanActionAudit.entry(year, OperationAuditEvents.ACTION_HANDED_OVER, action)
                     .with(PlanActionAudit.OWNER, to));
         }
         return owned.stream().map(it -> "• " + it.name()).toList();

@@ -125,8 +125,8 @@ public class ActionLinks {
                 .orElseThrow(() -> new NotFound(GONE));
         OperatingYear year = operatingYearRepository.get(found.year());
         YearAction action = actions.of(year.id()).stream()
-                .filter(it ->
-                        it.id().equals(found.action()) && access.goesOn(year).isGranted())
+                .filter(it -> it.id().equals(found.action())
+                        && access.acceptsReports(year).isGranted())
                 .findFirst()
                 .orElseThrow(() -> new NotFound(GONE));
         return new LinkedAction(year, action);

@@ -41,6 +41,6 @@ public class ContinuedProgress {
     private void store(OperatingYear year, YearAction action, int progress) {
         YearAction advanced = action.progressed(progress, null);
         actions.change(advanced);
-        auditLog.record(PlanActionAudit.told(year, OperationAuditEvents.ACTION_TOLD, action, advanced, null));
+        auditLog.record(PlanActionAudit.progressEntry(year, OperationAuditEvents.ACTION_TOLD, action, advanced, null));
     }
 }

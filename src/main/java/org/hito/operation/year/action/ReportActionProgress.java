@@ -184,7 +184,7 @@ public class ReportActionProgress
         baselines.freezeIfStarting(operatingYear, action, progress);
         YearAction reported = action.progressed(progress, note).begunBy(communityCalendar.today());
         actions.change(reported);
-        auditLog.record(PlanActionAudit.told(operatingYear, event, action, reported, note));
+        auditLog.record(PlanActionAudit.progressEntry(operatingYear, event, action, reported, note));
         continued.follow(operatingYear, action, reported);
         predecessors.logEarlyStarts(operatingYear, action.ahead() && progress > 0 ? List.of(id) : List.of());
     }

@@ -51,7 +51,7 @@ class ActionCorrections {
                 .shownOn(YEAR_PAGE + "#action-{it.id}")
                 .listedOn(YEAR_PAGE)
                 .readableBy(row -> {
-                    team.mustSee(row.initiative(), "problem.not-found");
+                    team.requireVisible(row.initiative(), "problem.not-found");
                     return visibleYears.areReadable(row.initiative());
                 })
                 .writableBy(row -> access.permissionToChange(year.apply(row))

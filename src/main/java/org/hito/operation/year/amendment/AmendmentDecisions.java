@@ -78,7 +78,7 @@ public class AmendmentDecisions implements FinalDecisions, Recallable {
             todos.raise(
                     "revise " + document.id(),
                     year.initiative(),
-                    text.say("operation.todo.revise", String.valueOf(year.number())),
+                    text.message("operation.todo.revise", String.valueOf(year.number())),
                     Objects.requireNonNullElse(remarks, ""));
         }
     }

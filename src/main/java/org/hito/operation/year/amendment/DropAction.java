@@ -75,7 +75,7 @@ public class DropAction implements InputCommand<PlannedAction, ReasonRequest, No
                 ActionAccess.in(actions.of(year.id()), subject.action().id());
         edits.release(year, action.id());
         actions.drop(action.id(), calendar.today());
-        auditLog.record(PlanActionAudit.about(year, OperationAuditEvents.ACTION_DROPPED, action)
+        auditLog.record(PlanActionAudit.entry(year, OperationAuditEvents.ACTION_DROPPED, action)
                 .with(PlanActionAudit.DROPPED_ON, calendar.today().toString())
                 .with("grounds", grounds));
         edits.changed(year);

@@ -88,8 +88,8 @@ public class PlanEdits {
             todos.raise(
                     key,
                     year.initiative(),
-                    text.say("operation.todo.amend", String.valueOf(year.number())),
-                    text.say("operation.todo.amend.details"));
+                    text.message("operation.todo.amend", String.valueOf(year.number())),
+                    text.message("operation.todo.amend.details"));
         }
         todos.setDone(key, !needed);
     }

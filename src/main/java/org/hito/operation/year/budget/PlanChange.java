@@ -22,7 +22,7 @@ public record PlanChange(
         DROPPED
     }
 
-    public PlanChange because(@Nullable String reason) {
+    public PlanChange withReason(@Nullable String reason) {
         return new PlanChange(action, name, kind, approved, current, reason);
     }
 }

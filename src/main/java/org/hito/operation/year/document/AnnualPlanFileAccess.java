@@ -30,7 +30,7 @@ class AnnualPlanFileAccess implements ReadGrant {
 
     @Override
     public boolean mayRead(DocumentView document) {
-        List<YearDocument> naming = documents.naming(document.initiative(), document.id());
+        List<YearDocument> naming = documents.containingFile(document.initiative(), document.id());
         return !naming.isEmpty()
                 && access.sight(initiatives.get(document.initiative())).submittedOnly()
                 && naming.stream()

@@ -44,7 +44,7 @@ public class WaivedStepsNote {
                 .orElse(Instant.MIN);
         return all.stream()
                 .filter(it -> !it.at().isBefore(reported))
-                .map(it -> "\n" + text.say(LINE, it.step(), it.grounds()))
+                .map(it -> "\n" + text.message(LINE, it.step(), it.grounds()))
                 .collect(Collectors.joining());
     }
 }

@@ -111,7 +111,7 @@ public class YearDocuments implements FrozenDocuments, FrozenDocumentRenderer {
     }
 
     /** The documents of an initiative that contain this file. */
-    List<YearDocument> naming(UUID initiative, UUID document) {
+    List<YearDocument> containingFile(UUID initiative, UUID document) {
         return jdbc.sql(
                         """
                         SELECT p.* FROM operation_paper p JOIN operation_year y ON y.id = p.year

@@ -72,7 +72,7 @@ public class YearSubmissionTexts implements TitleTemplates {
     @Override
     public List<String> nameTemplates(Locale language) {
         return Stream.of(YearDocument.Kind.values())
-                .map(kind -> paper(kind, "{0}", language))
+                .map(kind -> documentTitle(kind, "{0}", language))
                 .toList();
     }
 
@@ -80,56 +80,56 @@ public class YearSubmissionTexts implements TitleTemplates {
         return messages.getMessage("operation.item.title." + kind, null, language) + " ";
     }
 
-    public String paper(YearDocument.Kind kind, int year) {
-        return paper(kind, String.valueOf(year), LocaleContextHolder.getLocale());
+    public String documentTitle(YearDocument.Kind kind, int year) {
+        return documentTitle(kind, String.valueOf(year), LocaleContextHolder.getLocale());
     }
 
-    private String paper(YearDocument.Kind kind, String year, Locale language) {
+    private String documentTitle(YearDocument.Kind kind, String year, Locale language) {
         return messages.getMessage("operation.item.paper." + kind, new Object[] {year}, language);
     }
 
     public String plan(YearView year) {
         List<String> lines = new ArrayList<>();
-        lines.add(say("operation.item.goal", String.valueOf(year.goal())));
+        lines.add(message("operation.item.goal", String.valueOf(year.goal())));
         year.actions().stream()
                 .limit(ACTIONS)
-                .map(it -> "• " + say("operation.item.action", it.name(), it.owner()))
+                .map(it -> "• " + message("operation.item.action", it.name(), it.owner()))
                 .forEach(lines::add);
         if (year.actions().size() > ACTIONS) {
-            lines.add(say("operation.item.more", year.actions().size() - ACTIONS));
+            lines.add(message("operation.item.more", year.actions().size() - ACTIONS));
         }
         if (year.currentBudget() != null && year.currentBudget().signum() > 0) {
-            lines.add(say("operation.item.cost", pesos(year.currentBudget())));
+            lines.add(message("operation.item.cost", pesos(year.currentBudget())));
         }
         return String.join("\n", lines);
     }
 
     public String amendmentTitle(String initiative, int year) {
-        return say(AMENDMENT) + " " + initiative + ", " + year;
+        return message(AMENDMENT) + " " + initiative + ", " + year;
     }
 
     /** The largest changes come first. The document has all of them. */
     public String amendment(YearView plan, @Nullable String oldGoal, String grounds) {
         List<String> lines = new ArrayList<>();
-        lines.add(say("operation.item.budget", pesos(plan.approvedBudget()), pesos(plan.currentBudget())));
+        lines.add(message("operation.item.budget", pesos(plan.approvedBudget()), pesos(plan.currentBudget())));
         if (!Objects.equals(plan.goal(), oldGoal)) {
-            lines.add(say("operation.item.new-goal", String.valueOf(plan.goal())));
+            lines.add(message("operation.item.new-goal", String.valueOf(plan.goal())));
         }
         plan.changes().stream()
                 .sorted(Comparator.comparing(
                         it -> it.current().subtract(it.approved()).abs().negate()))
                 .limit(ACTIONS)
                 .map(it -> "• "
-                        + say(
+                        + message(
                                 "operation.item.change." + it.kind(),
                                 it.name(),
                                 pesos(it.kind() == PlanChange.Kind.ADDED ? it.current() : it.approved()),
                                 pesos(it.current())))
                 .forEach(lines::add);
         if (plan.changes().size() > ACTIONS) {
-            lines.add(say("operation.item.more", plan.changes().size() - ACTIONS));
+            lines.add(message("operation.item.more", plan.changes().size() - ACTIONS));
         }
-        lines.add(say("operation.item.grounds", grounds));
+        lines.add(message("operation.item.grounds", grounds));
         return lines.stream().map(it -> it.replaceAll("\\s+", " ")).collect(Collectors.joining("\n"));
     }
 
@@ -141,22 +141,22 @@ public class YearSubmissionTexts implements TitleTemplates {
     public String report(YearView year) {
         List<String> lines = new ArrayList<>(List.of(
                 String.valueOf(year.summary()),
-                say("operation.item.done", year.done(), year.actions().size())));
+                message("operation.item.done", year.done(), year.actions().size())));
         for (PeriodCash it : Objects.requireNonNullElse(year.money(), List.<PeriodCash>of())) {
-            lines.add(say(
+            lines.add(message(
                     it.projects() ? "operation.item.money.projects" : "operation.item.money",
                     amounts.of(it.received(), it.currency()),
                     amounts.of(it.spent(), it.currency()),
                     amounts.of(it.closing(), it.currency())));
             if (it.unfunded().signum() > 0) {
-                lines.add(say("operation.item.money.unfunded", amounts.of(it.unfunded(), it.currency())));
+                lines.add(message("operation.item.money.unfunded", amounts.of(it.unfunded(), it.currency())));
             }
         }
-        lines.add(say("operation.item.outcomes"));
+        lines.add(message("operation.item.outcomes"));
         return String.join("\n", lines);
     }
 
-    public String say(String key, Object... args) {
+    public String message(String key, Object... args) {
         return messages.getMessage(key, args, LocaleContextHolder.getLocale());
     }
 }

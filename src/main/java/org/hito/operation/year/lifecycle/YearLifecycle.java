@@ -100,7 +100,7 @@ public class YearLifecycle {
         operatingYearRepository.before(operatingYear).ifPresent(it -> edits.checkNextPlan(it, plan));
         actions.plan(id, plan);
         replaced.forEach(
-                it -> auditLog.record(PlanActionAudit.about(operatingYear, SharedAuditEvents.ACTION_REMOVED, it)));
+                it -> auditLog.record(PlanActionAudit.entry(operatingYear, SharedAuditEvents.ACTION_REMOVED, it)));
         plan.forEach(it -> auditLog.record(PlanActionAudit.added(operatingYear, SharedAuditEvents.ACTION_PLANNED, it)));
         events.publishEvent(ActionsContinued.match(replaced.isEmpty() ? unfinished : replaced, planned));
     }

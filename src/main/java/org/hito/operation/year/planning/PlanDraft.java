@@ -95,11 +95,11 @@ public class PlanDraft {
                 .map(PersonView::displayName)
                 .orElse("");
         read.factors(before).stream().filter(YearView.FactorRating::weak).forEach(it -> {
-            String factor = text.say("operation.factor." + it.factor());
+            String factor = text.message("operation.factor." + it.factor());
             draft.add(YearAction.planned(
                     StrategicAxis.LEADERSHIP_STRATEGY,
-                    text.say("operation.weak.action", factor),
-                    text.say("operation.weak.deliverable"),
+                    text.message("operation.weak.action", factor),
+                    text.message("operation.weak.deliverable"),
                     director,
                     operatingYear.first(),
                     operatingYear.last(),

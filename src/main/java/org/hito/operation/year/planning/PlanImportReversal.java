@@ -94,7 +94,7 @@ class PlanImportReversal implements ImportReversal {
                 kept.put(operatingYear.id(), KeptReason.USED);
             } else {
                 plan.forEach(it ->
-                        auditLog.record(PlanActionAudit.about(operatingYear, SharedAuditEvents.ACTION_REMOVED, it)));
+                        auditLog.record(PlanActionAudit.entry(operatingYear, SharedAuditEvents.ACTION_REMOVED, it)));
                 auditLog.record(ImportedPlans.removed(operatingYear).with("grounds", grounds));
                 if (replaced == null) {
                     removal.removeIfUnused("operation_year", PARTS, operatingYear.id());

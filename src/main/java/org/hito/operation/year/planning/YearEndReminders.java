@@ -93,7 +93,7 @@ public class YearEndReminders {
     }
 
     private void remind(OperatingYear year, LocalDate today) {
-        if (year.open() && initiatives.status(year.initiative()).atWork()) {
+        if (year.open() && initiatives.status(year.initiative()).isActive()) {
             remindToPlan(year, today);
             askAboutUnfinished(year);
         }
@@ -168,8 +168,10 @@ public class YearEndReminders {
                         Stream.ofNullable(year.outcome() == Outcome.RETURNED ? year.remarks() : null),
                         read.factors(year).stream()
                                 .filter(YearView.FactorRating::weak)
-                                .map(it -> text.say(
-                                        "operation.weak", text.say("operation.factor." + it.factor()), it.evidence())))
+                                .map(it -> text.message(
+                                        "operation.weak",
+                                        text.message("operation.factor." + it.factor()),
+                                        it.evidence())))
                 .collect(Collectors.joining("\n"));
         years.open(year.initiative()).stream()
                 .filter(it -> it.number() == year.number() + 1
@@ -183,7 +185,8 @@ public class YearEndReminders {
     }
 
     private String title(String occasion, OperatingYear before, OperatingYear year) {
-        return text.say("operation.todo." + occasion, String.valueOf(before.number()), String.valueOf(year.number()));
+        return text.message(
+                "operation.todo." + occasion, String.valueOf(before.number()), String.valueOf(year.number()));
     }
 
     private static boolean overlap(OperatingYear before, OperatingYear year) {

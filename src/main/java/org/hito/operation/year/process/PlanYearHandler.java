@@ -107,7 +107,7 @@ class PlanYearHandler implements FormHandler<PlanYearForm> {
     }
 
     @Override
-    public List<FieldError> between(TaskFacts task, Answers answers) {
+    public List<FieldError> validateAcrossFields(TaskFacts task, Answers answers) {
         List<FieldError> errors = new ArrayList<>();
         JsonNode rows = answers.data().path("actions");
         for (int i = 0; i < rows.size(); i++) {

@@ -72,7 +72,7 @@ class ReportQuarterHandler implements FormHandler<ReportQuarterForm> {
 
     /** An action cannot start without a baseline for its indicator. */
     @Override
-    public List<FieldError> between(TaskFacts task, Answers answers) {
+    public List<FieldError> validateAcrossFields(TaskFacts task, Answers answers) {
         OperatingYear operatingYear = operatingYearRepository.get(UUID.fromString(task.businessKey()));
         List<Optional<YearAction>> plan = actions.reportRows(operatingYear.id());
         JsonNode rows = answers.data().path("actions");

@@ -59,7 +59,7 @@ class YearTaskSidebar implements TaskAside {
     }
 
     @Override
-    public List<Section> beside(TaskFacts task) {
+    public List<Section> sectionsFor(TaskFacts task) {
         if (!task.process().equals(YearModel.ID)) {
             return List.of();
         }

@@ -146,7 +146,7 @@ public class ApprovedPlans {
                 .forEach(it -> reasons.putIfAbsent(
                         String.valueOf(it.get(PlanActionAudit.ID)), String.valueOf(it.get("grounds"))));
         return state.comparison().changes().stream()
-                .map(it -> it.because(reasons.get(it.action().toString())))
+                .map(it -> it.withReason(reasons.get(it.action().toString())))
                 .toList();
     }
 

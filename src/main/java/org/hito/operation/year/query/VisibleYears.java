@@ -114,12 +114,12 @@ public class VisibleYears {
                 .collect(Collectors.toSet());
     }
 
-    public List<YearDocument> papers(OperatingYear operatingYear) {
+    public List<YearDocument> documents(OperatingYear operatingYear) {
         return documents.of(operatingYear.id());
     }
 
     /** A frozen document as its body received it. */
-    public FrozenDocument paper(UUID initiative, int year, int number) {
+    public FrozenDocument document(UUID initiative, int year, int number) {
         return asOfReader.one(it -> it.paper().at(), () -> known(initiative, year, number));
     }
 
@@ -139,7 +139,7 @@ public class VisibleYears {
         try {
             return new FrozenDocument(document, json.readValue(document.content(), YearView.class), document.intact());
         } catch (JacksonException spoiled) {
-            throw YearDocumentChanged.unreadable(text.paper(document.kind(), year));
+            throw YearDocumentChanged.unreadable(text.documentTitle(document.kind(), year));
         }
     }
 
@@ -161,6 +161,6 @@ public class VisibleYears {
 
     /** The document's title, in the reader's language. */
     public String title(FrozenDocument document) {
-        return text.paper(document.paper().kind(), document.year().year());
+        return text.documentTitle(document.paper().kind(), document.year().year());
     }
 }

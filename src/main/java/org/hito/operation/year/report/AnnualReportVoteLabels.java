@@ -30,7 +30,8 @@ class AnnualReportVoteLabels implements VoteExplanations {
                 .ofItem(item)
                 .filter(it -> it.kind() == YearDocument.Kind.REPORT)
                 .map(it -> EnumSet.complementOf(EnumSet.of(Vote.ABSTAIN)).stream()
-                        .collect(Collectors.toMap(Function.identity(), vote -> text.say("operation.answer." + vote))))
+                        .collect(Collectors.toMap(
+                                Function.identity(), vote -> text.message("operation.answer." + vote))))
                 .orElse(Map.of());
     }
 }

@@ -52,20 +52,20 @@ public class IndicatorSummaries {
                         .filter(target -> target.by().isBefore(year.first()))
                         .map(target -> new IndicatorSummary(
                                 it.indicator().name(),
-                                text.say("operation.targets.last", day(target.by())),
+                                text.message("operation.targets.last", day(target.by())),
                                 "/indicators/" + it.indicator().id())))
                 .toList();
     }
 
     private IndicatorSummary summarise(RatedIndicator it, LocalDate since) {
         Measurement last = it.last();
-        String why = text.say(
+        String why = text.message(
                 it.reason(),
                 last == null ? "" : day(last.on()),
                 last == null ? "" : amount(last.value()),
                 amount(it.expected()),
                 it.indicator().unit());
-        String now = it.reading() == Reading.ON_COURSE ? text.say("status." + it.reading()) + ". " + why : why;
+        String now = it.reading() == Reading.ON_COURSE ? text.message("status." + it.reading()) + ". " + why : why;
         return new IndicatorSummary(
                 it.indicator().name(),
                 Stream.concat(
@@ -76,7 +76,7 @@ public class IndicatorSummaries {
     }
 
     private String ended(EndedSeries it, Indicator indicator) {
-        return text.say(
+        return text.message(
                 "results.replaced." + it.reading(),
                 day(it.last().on()),
                 amount(it.last().value()),

@@ -37,21 +37,22 @@ public class ReportDraft {
         OperatingYear of = operatingYearRepository.get(id);
         YearView year = read.of(of);
         List<String> lines = new ArrayList<>();
-        lines.add(text.say("operation.item.goal", String.valueOf(year.goal())));
+        lines.add(text.message("operation.item.goal", String.valueOf(year.goal())));
         if (year.evaluation() != null) {
-            lines.add(text.say("operation.achieved." + year.evaluation().achieved()));
+            lines.add(text.message("operation.achieved." + year.evaluation().achieved()));
             lines.add(year.evaluation().results());
             lines.add(year.evaluation().lessons());
         }
         if (year.compared() != null) {
             year.compared().stream()
-                    .map(it -> text.say("operation.compared", it.indicator(), it.said(), it.trust()))
+                    .map(it -> text.message("operation.compared", it.indicator(), it.said(), it.trust()))
                     .forEach(lines::add);
         }
         indicators.of(of).forEach(it -> lines.add(it.name() + ": " + it.said()));
         year.factors().stream()
                 .filter(YearView.FactorRating::weak)
-                .map(it -> text.say("operation.weak", text.say("operation.factor." + it.factor()), it.evidence()))
+                .map(it ->
+                        text.message("operation.weak", text.message("operation.factor." + it.factor()), it.evidence()))
                 .forEach(lines::add);
         String draft = String.join("\n", lines);
         return Excerpts.within(draft, LONGEST);

@@ -134,7 +134,7 @@ public class YearSubmissions {
         OperatingYear year = operatingYearRepository.change(id, OperatingYear::reportSubmitted);
         Optional.ofNullable(plans.of(year).pending())
                 .map(YearDocument::item)
-                .ifPresent(it -> withdrawal.withdraw(it, text.say("operation.amendment.withdrawn")));
+                .ifPresent(it -> withdrawal.withdraw(it, text.message("operation.amendment.withdrawn")));
         edits.changed(year);
         YearView report = read.toReport(year, summary);
         return item(year, draft(year, Kind.REPORT, report), text.report(report));
@@ -201,7 +201,7 @@ public class YearSubmissions {
                 kind,
                 number,
                 content,
-                new ItemDocument(text.paper(kind, year.number()), href, Sha256.hex(content)));
+                new ItemDocument(text.documentTitle(kind, year.number()), href, Sha256.hex(content)));
     }
 
     private void freeze(Draft draft, @Nullable UUID item, @Nullable UUID request) {

@@ -83,7 +83,7 @@ class YearApi {
     @GetMapping("/{year}/papers/{number}")
     @Operation(summary = "Read a document of an operating year as it was submitted")
     VisibleYears.FrozenDocument paper(@PathVariable String id, @PathVariable int year, @PathVariable int number) {
-        return years.paper(Ids.ofInitiative(id), year, number);
+        return years.document(Ids.ofInitiative(id), year, number);
     }
 
     @PostMapping("/{year}/actions/{action}/preview")

@@ -100,7 +100,7 @@ class YearPages {
                         .count());
         controls.addTo(model, operatingYear);
         model.addAttribute("dateMoves", dateMoves.in(initiative));
-        List<YearDocument> documents = years.papers(operatingYear);
+        List<YearDocument> documents = years.documents(operatingYear);
         model.addAttribute("papers", documents);
         model.addAttribute("conditions", conditions(initiative, documents));
 
@@ -135,7 +135,7 @@ class YearPages {
     @GetMapping("/initiatives/{id}/years/{year}/papers/{number}")
     String paper(@PathVariable String id, @PathVariable int year, @PathVariable int number, Model model) {
         UUID initiative = Ids.ofInitiative(id);
-        VisibleYears.FrozenDocument frozenDocument = years.paper(initiative, year, number);
+        VisibleYears.FrozenDocument frozenDocument = years.document(initiative, year, number);
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("frozen", frozenDocument);
         model.addAttribute("title", years.title(frozenDocument));

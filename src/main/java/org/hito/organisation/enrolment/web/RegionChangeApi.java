@@ -34,7 +34,7 @@ class RegionChangeApi {
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
-        Initiative initiative = access.atWork(Ids.ofInitiative(id));
+        Initiative initiative = access.requireWorkAccess(Ids.ofInitiative(id));
         return PageOf.of(
                 changes.of(initiative.id()), after, PageLimit.of(limit), RegionChanges.ChangedVerdict::organisation);
     }

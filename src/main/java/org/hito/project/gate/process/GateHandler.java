@@ -45,7 +45,7 @@ abstract class GateHandler<F extends GateForm> implements FormHandler<F> {
     }
 
     @Override
-    public List<FieldError> between(TaskFacts task, Answers answers) {
+    public List<FieldError> validateAcrossFields(TaskFacts task, Answers answers) {
         return formSupport.check(task, answers);
     }
 

@@ -53,7 +53,7 @@ class ProjectAside implements TaskAside {
     }
 
     @Override
-    public List<Section> beside(TaskFacts task) {
+    public List<Section> sectionsFor(TaskFacts task) {
         if (!PROCESSES.contains(task.process())) {
             return List.of();
         }

@@ -59,7 +59,7 @@ class FormulateProjectHandler implements FormHandler<FormulateProjectForm> {
     }
 
     @Override
-    public List<FieldError> between(TaskFacts task, Answers answers) {
+    public List<FieldError> validateAcrossFields(TaskFacts task, Answers answers) {
         List<FieldError> errors = new ArrayList<>();
         if (answers.rows("executionParts").isEmpty() && !isExecutionFunded(task)) {
             errors.add(new FieldError("executionParts", "required", Map.of("kind", "list")));

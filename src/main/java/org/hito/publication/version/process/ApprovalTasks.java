@@ -63,7 +63,7 @@ class ApprovalTasks implements TaskScopes, TaskAside {
     }
 
     @Override
-    public List<Section> beside(TaskFacts task) {
+    public List<Section> sectionsFor(TaskFacts task) {
         if (!task.process().equals(SubmitPublicPage.PROCESS)) {
             return List.of();
         }

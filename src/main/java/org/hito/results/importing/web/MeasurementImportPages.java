@@ -177,7 +177,7 @@ class MeasurementImportPages {
     /** Invalid values become a new upload, so that the user can go on to correct them. */
     private String confirm(
             UUID initiative, Confirmation sent, RedirectAttributes flash, ToIntBiFunction<Target, String> command) {
-        team.mustRecord(initiative);
+        team.requireRecorder(initiative);
         UUID upload = uploadId(sent.upload());
         MeasurementPreview preview = importer.open(initiative, upload);
         String text = text(preview);
@@ -218,7 +218,7 @@ class MeasurementImportPages {
     }
 
     private String uploadPage(UUID initiative, String text, Model model) {
-        team.mustRecord(initiative);
+        team.requireRecorder(initiative);
         model.addAttribute("shown", frames.of(initiative));
         model.addAttribute("known", indicators.of(initiative));
         model.addAttribute("text", text);

@@ -40,7 +40,7 @@ public class Reviews {
     }
 
     /** Whether the entry is a review that sent back or denied. */
-    public boolean refuses(FormEntry entry) {
+    public boolean isRejection(FormEntry entry) {
         return role(entry).refuses(entry.data());
     }
 

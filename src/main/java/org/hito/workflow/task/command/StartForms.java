@@ -61,7 +61,7 @@ public class StartForms {
     }
 
     public TaskForms.PreparedForm blank(StartableProcess process, UUID initiative) {
-        return forms.again(
+        return forms.withEarlierAnswers(
                 deployed.of(process.definition(), process.form()),
                 FormPrefill.NONE,
                 JsonNodeFactory.instance.objectNode(),

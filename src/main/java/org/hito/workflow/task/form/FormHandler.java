@@ -66,7 +66,7 @@ public interface FormHandler<F> {
     }
 
     /** The fields that are never prefilled from the previous submission, because each needs a new decision. */
-    default Set<String> decidedAnew() {
+    default Set<String> neverPrefilled() {
         return Set.of();
     }
 
@@ -105,7 +105,7 @@ public interface FormHandler<F> {
      * Validates across fields. It gets the individually valid answers even if others are invalid, so that users can fix all
      * errors at once.
      */
-    default List<FieldError> between(TaskFacts task, Answers answers) {
+    default List<FieldError> validateAcrossFields(TaskFacts task, Answers answers) {
         return List.of();
     }
 

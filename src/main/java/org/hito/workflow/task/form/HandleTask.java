@@ -34,7 +34,7 @@ public class HandleTask {
     @Transactional(readOnly = true)
     public TaskForms.PreparedForm form(String id) {
         LoadedTask task = myTasks.load(id);
-        mustBeOpen(task.row());
+        requireOpen(task.row());
         return forms.prepareForApi(task);
     }
 
@@ -68,11 +68,11 @@ public class HandleTask {
     private TaskRow open(String id) {
         table.lockInitiative(id);
         TaskRow row = myTasks.load(id).row();
-        mustBeOpen(row);
+        requireOpen(row);
         return row;
     }
 
-    static void mustBeOpen(TaskRow row) {
+    static void requireOpen(TaskRow row) {
         if (row.state() != TaskRow.State.OPEN) {
             throw StateConflict.harmless("problem.task-done");
         }

@@ -85,7 +85,7 @@ public class TaskDrafts {
     @Transactional(readOnly = true)
     public PreparedForm taggedForm(String id) {
         LoadedTask task = myTasks.load(id);
-        HandleTask.mustBeOpen(task.row());
+        HandleTask.requireOpen(task.row());
         tags.send(state(id, task.draftText()));
         return forms.prepareForApi(task);
     }
@@ -95,7 +95,7 @@ public class TaskDrafts {
     public void replace(String id, @Nullable ObjectNode data) {
         locks.lockTask(id);
         LoadedTask task = myTasks.load(id);
-        HandleTask.mustBeOpen(task.row());
+        HandleTask.requireOpen(task.row());
         if (isTaken(task)) {
             throw new StateConflict("problem.task-taken");
         }
@@ -169,7 +169,7 @@ public class TaskDrafts {
         if (row.state() == TaskRow.State.DONE && row.doneBy() != null && row.seat() == null) {
             throw StateConflict.harmless("problem.draft-done", name(row.doneBy()));
         }
-        HandleTask.mustBeOpen(row);
+        HandleTask.requireOpen(row);
         return task;
     }
 

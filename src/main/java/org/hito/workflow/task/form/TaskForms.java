@@ -143,17 +143,17 @@ public class TaskForms {
         }
 
         /** Returns a copy in which these fields are read-only. */
-        public PreparedForm showing(List<String> fields) {
+        public PreparedForm withReadOnly(List<String> fields) {
             return new PreparedForm(form, schema.withReadOnly(fields), initial, data, topic, known, rowIds);
         }
 
         /** Returns a copy with one extra question. */
-        public PreparedForm asking(ExtraQuestion question) {
+        public PreparedForm withQuestion(ExtraQuestion question) {
             return new PreparedForm(form, schema.withExtraQuestion(question), initial, data, topic, known, rowIds);
         }
 
         /** The same form with a changed schema. */
-        public PreparedForm offering(FormSchema other) {
+        public PreparedForm withSchema(FormSchema other) {
             return new PreparedForm(form, other, initial, data, topic, known, rowIds);
         }
 
@@ -260,7 +260,7 @@ public class TaskForms {
     /** The form of a task without options and initial data, which a handler may no longer know once the task has ended. */
     public PreparedForm withoutData(TaskRow row) {
         DeployedForm form = forms.of(row.processDefinition(), row.form());
-        return again(form, FormPrefill.NONE, json.createObjectNode(), new StartFormSubject(null, null));
+        return withEarlierAnswers(form, FormPrefill.NONE, json.createObjectNode(), new StartFormSubject(null, null));
     }
 
     private PreparedForm prepareOrReport(LoadedTask task, Client client) {
@@ -277,7 +277,7 @@ public class TaskForms {
         ObjectNode initial = handler.map(FormHandler::beginsWithLastEntry).orElse(true)
                 ? entered(task, form.schema())
                 : json.createObjectNode();
-        handler.ifPresent(it -> initial.remove(it.decidedAnew()));
+        handler.ifPresent(it -> initial.remove(it.neverPrefilled()));
         if (handler.isEmpty()) {
             repeatedAnswers.prefill(initial, form, row);
             readOnlyAnswers.fill(initial, form.schema(), row.businessKey());
@@ -290,7 +290,7 @@ public class TaskForms {
                 handed(form, prefill, initial, task.draft(), new StartFormSubject(null, null), known);
         return handler.map(it -> {
                     FormSchema offered = it.offered(row.facts(), preparedForm.schema());
-                    return preparedForm.offering(page ? it.pageForm(offered) : offered);
+                    return preparedForm.withSchema(page ? it.pageForm(offered) : offered);
                 })
                 .orElse(preparedForm);
     }
@@ -320,7 +320,7 @@ public class TaskForms {
                 preparedForm.initial(),
                 row.initiative(),
                 answers -> handler(row.form())
-                        .map(it -> it.between(row.facts(), answers))
+                        .map(it -> it.validateAcrossFields(row.facts(), answers))
                         .orElse(List.of()));
     }
 
@@ -332,7 +332,7 @@ public class TaskForms {
     }
 
     /** Rejects a correction that would undo something that has happened since the earlier answers. */
-    public void mustBeCorrectable(TaskRow row, PreparedForm preparedForm, ObjectNode before, ObjectNode after) {
+    public void requireCorrectable(TaskRow row, PreparedForm preparedForm, ObjectNode before, ObjectNode after) {
         handler(row.form()).ifPresent(it -> correction(
                         it, row.facts(), FormDataValidator.carriedOver(preparedForm.schema(), before), after)
                 .require());
@@ -362,7 +362,8 @@ public class TaskForms {
     }
 
     /** A form that was filled in before, with those answers. */
-    public PreparedForm again(DeployedForm form, FormPrefill prefill, ObjectNode answers, StartFormSubject topic) {
+    public PreparedForm withEarlierAnswers(
+            DeployedForm form, FormPrefill prefill, ObjectNode answers, StartFormSubject topic) {
         return handed(form, prefill, FormDataValidator.carriedOver(form.schema(), answers), null, topic, NOTHING);
     }
 

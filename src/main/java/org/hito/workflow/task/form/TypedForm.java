@@ -51,7 +51,7 @@ public record TypedForm(FormSchema schema, ObjectNode initial, MultiValueMap<Str
     }
 
     /** Builds the view that shows the form again with all its input. */
-    public FormView again(List<FieldError> errors, MessageSource messages, Locale locale) {
+    public FormView redisplay(List<FieldError> errors, MessageSource messages, Locale locale) {
         ObjectNode data = FormDataValidator.overlay(schema, HtmlFormDecoder.edit(schema, typed, initial), initial);
         return FormView.of(schema, data, errors, messages, locale);
     }

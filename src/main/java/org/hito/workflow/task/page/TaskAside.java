@@ -24,7 +24,7 @@ public interface TaskAside {
      */
     record Briefing(String template, Object content, String replacedField) {}
 
-    List<Section> beside(TaskFacts task);
+    List<Section> sectionsFor(TaskFacts task);
 
     default Optional<Briefing> briefing(TaskFacts task) {
         return Optional.empty();

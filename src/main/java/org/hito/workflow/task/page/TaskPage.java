@@ -156,7 +156,7 @@ public class TaskPage {
                 next(row),
                 task.draftSavedAt(),
                 visible.stream()
-                        .flatMap(it -> it.beside(row.facts()).stream())
+                        .flatMap(it -> it.sectionsFor(row.facts()).stream())
                         .filter(it -> !it.lines().isEmpty())
                         .toList(),
                 visible.stream()

@@ -25,7 +25,7 @@ public class SideTasks {
     }
 
     /** The names of the other open tasks of a process, and of the chamber's processes that it has called. */
-    public List<String> beside(String element, String process, String businessKey) {
+    public List<String> otherOpenNames(String element, String process, String businessKey) {
         return table.openOf(businessKey, null).stream()
                 .filter(it -> it.partOf().equals(process) && !it.element().equals(element))
                 .map(names::of)

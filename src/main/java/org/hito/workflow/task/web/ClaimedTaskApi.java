@@ -56,7 +56,7 @@ class ClaimedTaskApi {
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
         UUID initiative = Ids.ofInitiative(id);
-        access.atWork(initiative);
+        access.requireWorkAccess(initiative);
         List<TaskRow> claimed = tasks.openIn(initiative).stream()
                 .filter(it -> it.assignee() != null && it.seat() == null)
                 .sorted(Comparator.comparing(TaskRow::created).thenComparing(TaskRow::id))
