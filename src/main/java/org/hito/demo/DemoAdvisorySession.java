@@ -19,6 +19,7 @@ import org.hito.council.session.SessionList;
 import org.hito.council.session.SessionMode;
 import org.hito.council.session.SessionSeat;
 import org.hito.council.session.SessionTextRequest;
+import org.hito.council.session.agenda.NewMatter;
 import org.hito.council.session.attendance.TakeAttendance;
 import org.hito.council.session.convening.ConveneSession;
 import org.hito.council.session.proceedings.CloseSession;
@@ -102,9 +103,8 @@ class DemoAdvisorySession {
     }
 
     private void convene(Advice advice, LocalDate day) {
-        List<ConveneSession.Plan.NewMatter> agenda = advice.points().stream()
-                .map(point ->
-                        new ConveneSession.Plan.NewMatter(point.path("title").asString(), ""))
+        List<NewMatter> agenda = advice.points().stream()
+                .map(point -> new NewMatter(point.path("title").asString(), ""))
                 .toList();
         convene.execute(new ConveneSession.Plan(
                 council(advice),

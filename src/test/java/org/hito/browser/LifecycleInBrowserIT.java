@@ -12,6 +12,7 @@ import org.camunda.bpm.engine.ManagementService;
 import org.camunda.bpm.engine.runtime.Job;
 import org.hito.audit.RecordCheck;
 import org.hito.browser.Visitor.Screen;
+import org.hito.council.round.BallotContent;
 import org.hito.council.round.Condition;
 import org.hito.council.round.ballot.CastBallot;
 import org.hito.council.rule.Vote;
@@ -205,8 +206,7 @@ class LifecycleInBrowserIT {
                     person,
                     () -> castBallot.execute(
                             round,
-                            new CastBallot.BallotContent(
-                                    Vote.APPROVE_WITH_CONDITIONS, "Con estas condiciones", conditions)));
+                            new BallotContent(Vote.APPROVE_WITH_CONDITIONS, "Con estas condiciones", conditions)));
         }
     }
 

@@ -22,6 +22,7 @@ import org.hito.council.minutes.MinutesApproved;
 import org.hito.council.minutes.MinutesDrafted;
 import org.hito.council.session.SessionMode;
 import org.hito.council.session.SessionTextRequest;
+import org.hito.council.session.agenda.NewMatter;
 import org.hito.council.session.convening.CancelSession;
 import org.hito.council.session.convening.ConveneSession;
 import org.hito.council.session.convening.MoveSession;
@@ -332,7 +333,7 @@ class NotificationRulesTest {
                         "Sala Ñ",
                         "Por correo",
                         List.of(),
-                        List.of(new ConveneSession.Plan.NewMatter("Sede de la feria", "Se pide decidirla")))));
+                        List.of(new NewMatter("Sede de la feria", "Se pide decidirla")))));
     }
 
     @Test

@@ -46,6 +46,7 @@ import org.hito.council.session.SessionMode;
 import org.hito.council.session.SessionOfTask;
 import org.hito.council.session.SessionSeat;
 import org.hito.council.session.SessionTextRequest;
+import org.hito.council.session.agenda.NewMatter;
 import org.hito.council.session.attendance.TakeAttendance;
 import org.hito.council.session.convening.ConveneSession;
 import org.hito.council.session.proceedings.CloseSession;
@@ -599,7 +600,7 @@ class SmtpIT {
                         "Sala Ñ",
                         "Por correo",
                         List.of(),
-                        List.of(new ConveneSession.Plan.NewMatter("Sede de la feria", "Se pide decidirla")))));
+                        List.of(new NewMatter("Sede de la feria", "Se pide decidirla")))));
         mailJob.run();
         mailJob.run();
 

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.council.round.ballot.CastBallot.BallotContent;
 import org.hito.council.rule.Vote;
 import org.jspecify.annotations.Nullable;
 

@@ -15,7 +15,6 @@ import org.hito.council.CouncilAuditEvents;
 import org.hito.council.item.Item;
 import org.hito.council.item.LapseConsequence;
 import org.hito.council.item.SubmittedDocuments;
-import org.hito.council.round.ballot.CastBallot.BallotContent;
 import org.hito.council.rule.Choice;
 import org.hito.council.rule.ChoiceCount;
 import org.hito.council.rule.Dependence;

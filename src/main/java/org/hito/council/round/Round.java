@@ -17,7 +17,6 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.hito.council.item.Item;
 import org.hito.council.round.Ballot.Way;
-import org.hito.council.round.ballot.CastBallot.BallotContent;
 import org.hito.council.rule.BallotsShown;
 import org.hito.council.rule.Choice;
 import org.hito.council.rule.ChoiceCount;

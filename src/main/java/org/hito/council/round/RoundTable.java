@@ -13,7 +13,6 @@ import org.hito.council.body.BodyTable;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.ItemVisibilitySql;
-import org.hito.council.round.ballot.CastBallot.BallotContent;
 import org.hito.platform.AsOfTime;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotFound;

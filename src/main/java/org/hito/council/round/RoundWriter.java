@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.item.Item;
-import org.hito.council.round.ballot.CastBallot.BallotContent;
 import org.hito.council.round.secrecy.SealedVotes;
 import org.hito.platform.Rows;
 import org.hito.platform.lock.InitiativeLocks;

@@ -14,7 +14,6 @@ import org.hito.council.item.ItemDocument;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
 import org.hito.council.round.ballot.CastBallot;
-import org.hito.council.round.ballot.CastBallot.BallotContent;
 import org.hito.council.round.matter.OpenItem;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Vote;

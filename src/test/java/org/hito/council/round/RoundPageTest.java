@@ -18,7 +18,6 @@ import java.util.UUID;
 import org.hito.assurance.proof.UnpackedProof;
 import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.round.ballot.CastBallot;
-import org.hito.council.round.ballot.CastBallot.BallotContent;
 import org.hito.council.rule.Vote;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;

@@ -1,14 +1,12 @@
 package org.hito.council.round.ballot;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.council.item.Item;
 import org.hito.council.round.Ballot;
 import org.hito.council.round.Ballot.Way;
 import org.hito.council.round.BallotCast;
-import org.hito.council.round.Condition;
+import org.hito.council.round.BallotContent;
 import org.hito.council.round.CouncilAuditWriter;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
@@ -22,12 +20,10 @@ import org.hito.council.round.RoundWriter;
 import org.hito.council.round.SessionLookup;
 import org.hito.council.round.consent.Consent;
 import org.hito.council.round.lifecycle.EndRound;
-import org.hito.council.rule.Choice;
 import org.hito.council.rule.Vote;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
-import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -72,61 +68,6 @@ public class CastBallot {
         this.auditLog = auditLog;
         this.events = events;
         this.contextLoader = contextLoader;
-    }
-
-    /**
-     * The content of a ballot. The reason may be null for a plain approval and in a secret ballot.
-     *
-     * @param chosen numbers of the options, if the matter is a choice
-     * @param steps form ids of the steps that a vote to return names; any other vote names none
-     */
-    public record BallotContent(
-            Vote vote,
-            @Nullable String grounds,
-            List<Condition> conditions,
-            List<Integer> chosen,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> steps) {
-
-        public BallotContent {
-            // Stored JSON omits an empty list.
-            steps = steps == null || vote != Vote.RETURN
-                    ? List.of()
-                    : steps.stream().distinct().sorted().toList();
-        }
-
-        public BallotContent(Vote vote, @Nullable String grounds, List<Condition> conditions, List<Integer> chosen) {
-            this(vote, grounds, conditions, chosen, List.of());
-        }
-
-        public BallotContent(Vote vote, @Nullable String grounds, List<Condition> conditions) {
-            this(vote, grounds, conditions, List.of());
-        }
-
-        public BallotContent withSteps(@Nullable List<String> named) {
-            return new BallotContent(vote, grounds, conditions, chosen, Objects.requireNonNullElse(named, List.of()));
-        }
-
-        /** A blank ballot counts for the quorum, as an abstention does. */
-        public static BallotContent choosing(List<Integer> options) {
-            return new BallotContent(
-                    options.isEmpty() ? Vote.ABSTAIN : Vote.APPROVE,
-                    null,
-                    List.of(),
-                    options.stream().distinct().sorted().toList());
-        }
-
-        /** Rejects a yes-or-no ballot on a choice, and a choice on a yes-or-no matter. */
-        public void mustAnswer(@Nullable Choice choice) {
-            if (choice == null && !chosen.isEmpty()) {
-                throw new StateConflict("problem.not-a-choice");
-            }
-            if (choice != null
-                    && (!equals(choosing(chosen))
-                            || chosen.size() > choice.places()
-                            || !chosen.stream().allMatch(choice::has))) {
-                throw new StateConflict("problem.asks-to-choose");
-            }
-        }
     }
 
     /** Whether the current user may vote now. At a session the user must also be present, which is checked last. */

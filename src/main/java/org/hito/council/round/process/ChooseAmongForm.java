@@ -3,7 +3,7 @@ package org.hito.council.round.process;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.hito.council.round.ballot.CastBallot.BallotContent;
+import org.hito.council.round.BallotContent;
 import org.jspecify.annotations.Nullable;
 
 /**

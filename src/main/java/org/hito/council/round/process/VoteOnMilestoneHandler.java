@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.item.AllowedVotes;
 import org.hito.council.item.VoteExplanations;
+import org.hito.council.round.BallotContent;
 import org.hito.council.round.Round;
 import org.hito.council.round.ballot.AdoptedConditions;
 import org.hito.council.round.ballot.BallotSteps;
@@ -112,7 +113,7 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
      * are optional in a secret ballot, where typing them would show who does not approve, and in a ballot that only adopts conditions.
      */
     public List<FieldError> check(UUID item, VoteOnMilestoneForm form, BooleanSupplier secret) {
-        CastBallot.BallotContent ballotContent = form.said(List.of());
+        BallotContent ballotContent = form.said(List.of());
         boolean onlyAdopts = ballotContent.conditions().isEmpty()
                 && !adopted.ticked(item, form.adopt()).isEmpty();
         List<FieldError> errors = new ArrayList<>();
@@ -142,7 +143,7 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
         return Map.of();
     }
 
-    public CastBallot.BallotContent content(UUID item, VoteOnMilestoneForm form) {
+    public BallotContent content(UUID item, VoteOnMilestoneForm form) {
         return form.said(adopted.ticked(item, form.adopt()));
     }
 }

@@ -3,9 +3,9 @@ package org.hito.council.round.web;
 import java.util.List;
 import java.util.Locale;
 import org.hito.command.FormDataRequest;
+import org.hito.council.round.BallotContent;
 import org.hito.council.round.Round;
 import org.hito.council.round.ballot.BallotSteps;
-import org.hito.council.round.ballot.CastBallot;
 import org.hito.council.round.process.ChooseAmongForm;
 import org.hito.council.round.process.ChooseAmongHandler;
 import org.hito.council.round.process.VoteOnMilestoneForm;
@@ -115,7 +115,7 @@ class BallotForms {
     }
 
     /** Validates a ballot and returns what it says. */
-    CastBallot.BallotContent read(Round round, FormDataRequest sent) {
+    BallotContent read(Round round, FormDataRequest sent) {
         BallotForm ballotForm =
                 sent.data() != null && sent.data().has(BallotSteps.KEY) ? ballotForm(round) : withoutSteps(round);
         ObjectNode data = submission.data(sent, ballotForm.schema().id());

@@ -10,6 +10,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.command.Versioned;
+import org.hito.council.round.BallotContent;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.RoundContext;
 import org.hito.council.round.ballot.CastBallot;
@@ -64,7 +65,7 @@ class SubmitBallot implements InputCommand<RoundContext, FormDataRequest, None>,
 
     @Override
     public None execute(RoundContext context, FormDataRequest input, InputCheck check) {
-        CastBallot.BallotContent ballotContent = ballots.read(context.round(), input);
+        BallotContent ballotContent = ballots.read(context.round(), input);
         check.validate();
         castBallot.onRound(context, ballotContent);
         return None.NONE;

@@ -17,7 +17,6 @@ import org.hito.council.session.SessionContext;
 import org.hito.council.session.SessionNotifications;
 import org.hito.council.session.SessionStatus;
 import org.hito.council.session.SessionWriter;
-import org.hito.council.session.convening.ConveneSession.Plan.NewMatter;
 import org.hito.platform.Ids;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;

@@ -14,7 +14,6 @@ import org.hito.council.round.matter.OpenItem;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.AgendaStatus;
 import org.hito.council.session.Session;
-import org.hito.council.session.convening.ConveneSession.Plan.NewMatter;
 import org.hito.council.session.proposal.AgendaProposals;
 import org.hito.platform.StateConflict;
 import org.hito.platform.web.DateFormatter;

@@ -22,6 +22,7 @@ import org.hito.council.session.SessionType;
 import org.hito.council.session.SessionWriter;
 import org.hito.council.session.agenda.AgendaBuilder;
 import org.hito.council.session.agenda.AgendaBuilder.Entry;
+import org.hito.council.session.agenda.NewMatter;
 import org.hito.council.session.agenda.NoticePeriod;
 import org.hito.council.session.agenda.SessionTexts;
 import org.hito.platform.CurrentUser;
@@ -130,54 +131,6 @@ public class ConveneSession {
                     false,
                     SessionType.ORDINARY);
         }
-
-        /**
-         * A new strategic matter that needs no initiative.
-         *
-         * @param onlyInSession never voted on in writing, such as an election
-         * @param heard it is for information only, without a vote
-         * @param before it comes before the pending matters
-         * @param last it stays at the end when other items are added, and ends with its session
-         * @param presenter who presents it, or null
-         * @param minutes its planned duration, or null
-         * @param secret the ballots are secret
-         */
-        public record NewMatter(
-                String title,
-                String text,
-                boolean onlyInSession,
-                boolean heard,
-                boolean before,
-                boolean last,
-                @Nullable String presenter,
-                @Nullable Integer minutes,
-                boolean secret) {
-
-            /** With an open vote, or none. */
-            public NewMatter(
-                    String title,
-                    String text,
-                    boolean onlyInSession,
-                    boolean heard,
-                    boolean before,
-                    boolean last,
-                    @Nullable String presenter,
-                    @Nullable Integer minutes) {
-                this(title, text, onlyInSession, heard, before, last, presenter, minutes, false);
-            }
-
-            public NewMatter(String title, String text, boolean onlyInSession) {
-                this(title, text, onlyInSession, false, false, false, null, null);
-            }
-
-            public NewMatter(String title, String text) {
-                this(title, text, false);
-            }
-
-            public NewMatter withoutVote() {
-                return new NewMatter(title, text, true, true, before, last, presenter, minutes, false);
-            }
-        }
     }
 
     @Transactional
@@ -194,7 +147,7 @@ public class ConveneSession {
         List<Item> minutes = agendaBuilder.minutes(waiting);
         List<Item> matters =
                 waiting.stream().filter(it -> !minutes.contains(it)).toList();
-        boolean secondCall = plan.others().stream().allMatch(Plan.NewMatter::heard)
+        boolean secondCall = plan.others().stream().allMatch(NewMatter::heard)
                 && !matters.isEmpty()
                 && matters.stream().allMatch(it -> voteTransfers.isSecondCall(it.id()));
         agendaBuilder.postpone(itemIds, id, plan.planned(), plan.place());
@@ -214,9 +167,8 @@ public class ConveneSession {
 
     /** Orders the agenda: previous minutes, opening items, pending matters, other new items, and any other business. */
     private List<Entry> agenda(Plan plan, List<Item> minutes, List<Item> matters) {
-        List<Plan.NewMatter> first =
-                plan.others().stream().filter(Plan.NewMatter::before).toList();
-        List<Plan.NewMatter> then = new ArrayList<>(plan.others());
+        List<NewMatter> first = plan.others().stream().filter(NewMatter::before).toList();
+        List<NewMatter> then = new ArrayList<>(plan.others());
         then.removeAll(first);
         if (plan.anyOther()) {
             then.add(agendaBuilder.anyOther());

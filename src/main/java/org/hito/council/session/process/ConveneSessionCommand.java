@@ -26,6 +26,7 @@ import org.hito.council.session.agenda.DefaultAgendas.AgendaTemplate;
 import org.hito.council.session.agenda.MinutesAwaitingApproval;
 import org.hito.council.session.agenda.NamedAgendas;
 import org.hito.council.session.agenda.NamedAgendas.NamedAgenda;
+import org.hito.council.session.agenda.NewMatter;
 import org.hito.council.session.agenda.NoticePeriod;
 import org.hito.council.session.agenda.SessionTexts;
 import org.hito.council.session.convening.ConveneSession;
@@ -310,8 +311,8 @@ public class ConveneSessionCommand
         }
     }
 
-    private static ConveneSession.Plan.NewMatter other(ConveneSessionForm.Other row) {
-        return new ConveneSession.Plan.NewMatter(
+    private static NewMatter other(ConveneSessionForm.Other row) {
+        return new NewMatter(
                 row.title().strip(),
                 nonBlank(row.text()).orElse(""),
                 Boolean.TRUE.equals(row.onlyInSession()),
