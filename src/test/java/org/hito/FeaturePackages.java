@@ -26,7 +26,7 @@ enum FeaturePackages implements SliceAssignment {
     SUBJECTS {
         @Override
         public SliceIdentifier getIdentifierOf(JavaClass type) {
-            String name = type.getPackageName();
+            String name = type.getPackageName().replace(DOSSIER_LAYOUT, DOSSIER);
             return ADAPTERS.contains(name.substring(name.lastIndexOf('.') + 1))
                     ? SliceIdentifier.ignore()
                     : SliceIdentifier.of(name);
@@ -38,6 +38,11 @@ enum FeaturePackages implements SliceAssignment {
 
     /** Uses all parts of its module. It cannot move below them, because stored sessions name its classes. */
     private static final String SECURITY = "org.hito.identity.web";
+
+    private static final String DOSSIER = "org.hito.creation.dossier";
+
+    /** One subject with the dossier, whose PDF is printed from this layout. */
+    private static final String DOSSIER_LAYOUT = DOSSIER + ".layout";
 
     @Override
     public String getDescription() {
