@@ -201,7 +201,7 @@ public class Initiative {
 
     /** Begins a phase, or resumes it after a return. Returns the round number of its next submission. */
     public int enter(Phase entered) {
-        mustNotBe(InitiativeStatus.CLOSED, InitiativeStatus.OPERATING);
+        requireStatusOtherThan(InitiativeStatus.CLOSED, InitiativeStatus.OPERATING);
         // When a phase is resumed after a return, the previous milestone may be under vote again because a condition
         // lapsed.
         boolean ready = phase == entered
@@ -239,7 +239,7 @@ public class Initiative {
 
     /** Sends the milestone to the council again because a condition of its approval lapsed. Running work continues. */
     public void reopen(Phase reopened) {
-        mustNotBe(InitiativeStatus.CLOSED);
+        requireStatusOtherThan(InitiativeStatus.CLOSED);
         MilestoneStatus now = milestone(reopened).status();
         if (!now.approved() && now != MilestoneStatus.RETURNED) {
             throw new StateConflict("problem.milestone-not-open", reopened.number());
@@ -292,7 +292,7 @@ public class Initiative {
 
     /** @param until day of resumption, or null until resumed by hand */
     public void hold(@Nullable LocalDate until) {
-        mustNotBe(InitiativeStatus.CLOSED, InitiativeStatus.ON_HOLD);
+        requireStatusOtherThan(InitiativeStatus.CLOSED, InitiativeStatus.ON_HOLD);
         statusBeforeHold = status;
         status = InitiativeStatus.ON_HOLD;
         heldUntil = until;
@@ -308,7 +308,7 @@ public class Initiative {
     }
 
     public void withdraw(Instant at) {
-        mustNotBe(InitiativeStatus.CLOSED);
+        requireStatusOtherThan(InitiativeStatus.CLOSED);
         close(at);
     }
 
@@ -335,7 +335,7 @@ public class Initiative {
 
     /** Throws if this milestone's planned date can no longer be changed. */
     public void requirePlannable(Phase planned) {
-        mustNotBe(InitiativeStatus.CLOSED, InitiativeStatus.OPERATING);
+        requireStatusOtherThan(InitiativeStatus.CLOSED, InitiativeStatus.OPERATING);
         if (milestone(planned).status().approved()) {
             throw new StateConflict("problem.milestone-decided", planned.number());
         }
@@ -343,7 +343,7 @@ public class Initiative {
 
     /** Names an acting director up to and including that day. */
     public void nameActingDirector(UUID person, LocalDate until) {
-        mustNotBe(InitiativeStatus.CLOSED);
+        requireStatusOtherThan(InitiativeStatus.CLOSED);
         standIn = person;
         standInUntil = until;
     }
@@ -354,7 +354,7 @@ public class Initiative {
     }
 
     public void succeededBy(UUID successor) {
-        mustNotBe(InitiativeStatus.CLOSED);
+        requireStatusOtherThan(InitiativeStatus.CLOSED);
         endActingDirectorTerm();
         director = successor;
     }
@@ -405,10 +405,10 @@ public class Initiative {
     }
 
     private void requireActive() {
-        mustNotBe(InitiativeStatus.CLOSED, InitiativeStatus.ON_HOLD);
+        requireStatusOtherThan(InitiativeStatus.CLOSED, InitiativeStatus.ON_HOLD);
     }
 
-    private void mustNotBe(InitiativeStatus... refused) {
+    private void requireStatusOtherThan(InitiativeStatus... refused) {
         if (List.of(refused).contains(status)) {
             throw new StateConflict("problem.initiative-is." + status);
         }

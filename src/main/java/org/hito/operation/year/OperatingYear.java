@@ -63,7 +63,7 @@ public record OperatingYear(
     }
 
     public OperatingYear planned(String whatFor) {
-        mustBe(YearStatus.PLANNING);
+        requireStatus(YearStatus.PLANNING);
         return with(status, reported, rests, whatFor, outcome, remarks, approvedAt, closedAt);
     }
 
@@ -75,28 +75,28 @@ public record OperatingYear(
                     ? with(YearStatus.APPROVED, reported, rests, goal, decision, newRemarks, at, closedAt)
                     : with(status, reported, rests, goal, decision, newRemarks, approvedAt, closedAt);
         }
-        mustBe(YearStatus.REPORTED);
+        requireStatus(YearStatus.REPORTED);
         return with(status, reported, rests, goal, decision, newRemarks, approvedAt, closedAt);
     }
 
     /** Throws unless the plan is approved and being carried out. */
     public OperatingYear requireUnderWay() {
-        mustBe(YearStatus.APPROVED);
+        requireStatus(YearStatus.APPROVED);
         return this;
     }
 
     public OperatingYear quarterReported() {
-        mustBe(YearStatus.APPROVED);
+        requireStatus(YearStatus.APPROVED);
         return with(status, reported + 1, rests, goal, outcome, remarks, approvedAt, closedAt);
     }
 
     public OperatingYear reportSubmitted() {
-        mustBe(YearStatus.APPROVED);
+        requireStatus(YearStatus.APPROVED);
         return with(YearStatus.REPORTED, reported, rests, goal, outcome, remarks, approvedAt, closedAt);
     }
 
     public OperatingYear reportRecalled() {
-        mustBe(YearStatus.REPORTED);
+        requireStatus(YearStatus.REPORTED);
         return with(YearStatus.APPROVED, reported, rests, goal, outcome, remarks, approvedAt, closedAt);
     }
 
@@ -170,7 +170,7 @@ public record OperatingYear(
     }
 
     public OperatingYear withPeriods(int perYear) {
-        mustBe(YearStatus.PLANNING);
+        requireStatus(YearStatus.PLANNING);
         return new OperatingYear(
                 id,
                 initiative,
@@ -214,7 +214,7 @@ public record OperatingYear(
         return first().plusYears(1).minusDays(1);
     }
 
-    private void mustBe(YearStatus expected) {
+    private void requireStatus(YearStatus expected) {
         if (status != expected) {
             throw new StateConflict("problem.year-is." + status, String.valueOf(number));
         }

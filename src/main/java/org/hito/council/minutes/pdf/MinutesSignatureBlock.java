@@ -46,12 +46,12 @@ public record MinutesSignatureBlock(String standing, List<Signed> signatures, Li
                 formatter.message("proof.checkpoint"),
                 checkpoint == null ? formatter.message("proof.later") : checkpoint));
         return new MinutesSignatureBlock(
-                standing(minutes, ahead, formatter),
+                statusLine(minutes, ahead, formatter),
                 List.of(signed(minutes, SignsAs.CHAIR, formatter), signed(minutes, SignsAs.SECRETARY, formatter)),
                 proofs);
     }
 
-    private static String standing(Minutes minutes, boolean ahead, MinutesFormatter formatter) {
+    private static String statusLine(Minutes minutes, boolean ahead, MinutesFormatter formatter) {
         Minutes.Approval approval = minutes.approval();
         if (approval == null) {
             return formatter.message(ahead ? "standing.ahead" : "standing.draft");

@@ -41,16 +41,16 @@ public class SessionTexts implements TitleTemplates {
 
     /** The title of the final agenda item, "any other business". */
     public String anyOther() {
-        return say(ANY_OTHER, OF_RECORD);
+        return message(ANY_OTHER, OF_RECORD);
     }
 
     public String textOfAnyOther() {
-        return say(ANY_OTHER + ".text", OF_RECORD);
+        return message(ANY_OTHER + ".text", OF_RECORD);
     }
 
     /** The default description of how a body is convened. It mentions mail only if mail is really sent. */
     public String notice() {
-        return say(byMail() ? NOTICE : NOTICE_HERE, OF_RECORD);
+        return message(byMail() ? NOTICE : NOTICE_HERE, OF_RECORD);
     }
 
     public boolean byMail() {
@@ -58,7 +58,7 @@ public class SessionTexts implements TitleTemplates {
     }
 
     public String lateNotice(String notice, String grounds) {
-        return say(ADDED.get(0), OF_RECORD, notice, grounds);
+        return message(ADDED.get(0), OF_RECORD, notice, grounds);
     }
 
     /** The text of a statement as it was typed, or the note of a corrected attendance in this language. */
@@ -66,41 +66,41 @@ public class SessionTexts implements TitleTemplates {
         UUID member = remark.member();
         return remark.correction() == null || member == null
                 ? remark.text()
-                : say(
+                : message(
                         "council.attendance.corrected.note",
                         language,
                         names.apply(member),
                         remark.text(),
-                        say("AttendanceChoice." + remark.correction(), language));
+                        message("AttendanceChoice." + remark.correction(), language));
     }
 
     public String movedNotice(String notice, String planned) {
-        return say(ADDED.get(1), OF_RECORD, notice, planned);
+        return message(ADDED.get(1), OF_RECORD, notice, planned);
     }
 
     /** How a session was convened, for minutes in that language. */
     public String notice(String kept, Locale language) {
         for (String key : ADDED) {
             Matcher added = Pattern.compile(
-                            "\\Q" + say(key, OF_RECORD, "\\E(.*?)\\Q", "\\E(.*)\\Q") + "\\E", Pattern.DOTALL)
+                            "\\Q" + message(key, OF_RECORD, "\\E(.*?)\\Q", "\\E(.*)\\Q") + "\\E", Pattern.DOTALL)
                     .matcher(kept);
             if (added.matches()) {
-                return say(key, language, notice(added.group(1), language), added.group(2));
+                return message(key, language, notice(added.group(1), language), added.group(2));
             }
         }
         return Stream.of(NOTICE, NOTICE_HERE)
-                .filter(it -> kept.equals(say(it, OF_RECORD)))
+                .filter(it -> kept.equals(message(it, OF_RECORD)))
                 .findFirst()
-                .map(it -> say(it, language))
+                .map(it -> message(it, language))
                 .orElse(kept);
     }
 
     @Override
     public List<String> prefixes(Locale language) {
-        return List.of(say(ANY_OTHER, language), say(ANY_OTHER + ".text", language));
+        return List.of(message(ANY_OTHER, language), message(ANY_OTHER + ".text", language));
     }
 
-    private String say(String key, Locale language, Object... arguments) {
+    private String message(String key, Locale language, Object... arguments) {
         return Objects.requireNonNull(texts.getMessage(key, arguments, language));
     }
 }

@@ -126,12 +126,12 @@ public class TakeAttendance {
         List<SessionSeat> after = new ArrayList<>();
         for (SessionSeat seat : before) {
             AttendanceChoice choice = modes.getOrDefault(seat.seat(), seat.choice());
-            mustBePossible(seat, choice.mode());
+            requirePossible(seat, choice.mode());
             rejectSecretaryAsChair(session, seat, choice.mode());
             after.add(seat.attending(choice, now));
         }
         if (begins) {
-            mustBeDue(session, after);
+            requireDue(session, after);
             writer.start(id, now);
             writer.attend(id, after);
             auditLog.opened(session, after, now);
@@ -160,7 +160,7 @@ public class TakeAttendance {
                 .ifPresent(round -> noteAttendance.execute(round, Session.presentBySeat(after)));
     }
 
-    private static void mustBePossible(SessionSeat seat, AttendanceMode mode) {
+    private static void requirePossible(SessionSeat seat, AttendanceMode mode) {
         boolean possible =
                 switch (mode) {
                     case ABSENT -> true;
@@ -181,7 +181,7 @@ public class TakeAttendance {
         }
     }
 
-    private void mustBeDue(Session session, List<SessionSeat> seats) {
+    private void requireDue(Session session, List<SessionSeat> seats) {
         boolean early = session.isEarly(clock.instant());
         boolean everybody = seats.stream().allMatch(it -> it.holder() == null || it.present());
         if (early && !everybody) {

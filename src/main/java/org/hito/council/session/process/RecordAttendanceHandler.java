@@ -134,7 +134,7 @@ class RecordAttendanceHandler implements FormHandler<RecordAttendanceForm> {
         boolean substitutes = seats.stream().anyMatch(it -> it.substitute() != null);
         return Stream.of(AttendanceChoice.values())
                 .filter(it -> !it.bySubstitute() || substitutes)
-                .map(it -> new FormOption(it.name(), say("AttendanceChoice." + it)))
+                .map(it -> new FormOption(it.name(), message("AttendanceChoice." + it)))
                 .toList();
     }
 
@@ -142,7 +142,7 @@ class RecordAttendanceHandler implements FormHandler<RecordAttendanceForm> {
         String holder = display(seat.holder(), known);
         return seat.substitute() == null
                 ? seat.institution() + " · " + holder
-                : say(
+                : message(
                         "council.session.seat-with-substitute",
                         seat.institution(),
                         holder,
@@ -154,7 +154,7 @@ class RecordAttendanceHandler implements FormHandler<RecordAttendanceForm> {
         return view == null ? "" : view.displayName();
     }
 
-    private String say(String key, Object... arguments) {
+    private String message(String key, Object... arguments) {
         return texts.getMessage(key, arguments, LocaleContextHolder.getLocale());
     }
 }

@@ -107,15 +107,16 @@ public class RecordedVoteNotices {
         inAppNotifications.withdraw(key(member), CouncilAuditEvents.VOTE_PHONED, path(round.id()));
         phoneVotes.of(round.id()).stream()
                 .filter(it -> it.person().equals(member))
-                .forEach(it -> tell(it.writtenBy(), CouncilAuditEvents.VOTE_PHONED_OBJECTED, member, path(round.id())));
+                .forEach(it -> notifyRecorder(
+                        it.writtenBy(), CouncilAuditEvents.VOTE_PHONED_OBJECTED, member, path(round.id())));
     }
 
     /** Asks whoever recorded a vote to tell the member in another way. */
     public void notMailed(UUID member, UUID recordedBy, String path) {
-        tell(recordedBy, NOT_MAILED, member, path);
+        notifyRecorder(recordedBy, NOT_MAILED, member, path);
     }
 
-    private void tell(UUID recordedBy, String event, UUID member, String path) {
+    private void notifyRecorder(UUID recordedBy, String event, UUID member, String path) {
         String name = people.find(member).map(PersonView::displayName).orElse("");
         inAppNotifications.put(List.of(key(recordedBy)), event, Map.of("name", name, "path", path), null);
     }

@@ -66,7 +66,7 @@ public class CompleteTask {
         table.lockInitiative(taskId);
         LoadedTask task = myTasks.load(taskId);
         TaskRow row = task.row();
-        mustBeOpenFor(person, row);
+        requireOpenFor(person, row);
         TaskForms.PreparedForm preparedForm = forms.prepareForApi(task);
         FormSubmission.Accepted accepted = forms.accept(row, preparedForm, FormSubmission.required(data));
         boolean secret = forms.secret(row);
@@ -104,7 +104,7 @@ public class CompleteTask {
         return row.seat() == null ? entry.with("data", accepted.data()) : entry;
     }
 
-    private void mustBeOpenFor(UUID person, TaskRow row) {
+    private void requireOpenFor(UUID person, TaskRow row) {
         if (row.state() != TaskRow.State.OPEN) {
             throw StateConflict.harmless("problem.task-done");
         }
