@@ -2,6 +2,7 @@ package org.hito;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -126,6 +127,30 @@ class ModuleRulesTest {
     @EnumSource
     void packagesAreFreeOfCycles(FeaturePackages packages) {
         slices().assignedFrom(packages).should().beFreeOfCycles().check(classes);
+    }
+
+    /** These classes are public only because the parts of their subject share them. */
+    @ParameterizedTest
+    @CsvSource({
+        "council.minutes, \\w+(Table|Writer)",
+        "council.round, Round(Table|Writer)",
+        "council.session, Session(Table|Writer|AuditWriter)",
+        "identity, Person|PersonRepository|PeopleQueries",
+        "operation.year, YearDocuments|YearAuditWriter",
+        "workflow.task, \\w+Table|TaskListSql"
+    })
+    void theStorageOfASubjectIsUsedOnlyInsideIt(String subject, String storage) {
+        String packages = "org.hito." + subject + "..";
+
+        classes()
+                .that()
+                .resideInAPackage(packages)
+                .and()
+                .haveNameMatching(".*\\.(" + storage + ")")
+                .should()
+                .onlyHaveDependentClassesThat()
+                .resideInAPackage(packages)
+                .check(classes);
     }
 
     @Test
