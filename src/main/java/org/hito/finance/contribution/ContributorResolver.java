@@ -2,17 +2,20 @@ package org.hito.finance.contribution;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import org.hito.form.FieldError;
+import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.ParticipantRegister;
+import org.hito.platform.Ids;
 import org.hito.platform.TaxId;
 import org.hito.workflow.task.form.Answers;
 import org.springframework.stereotype.Component;
 
 /**
- * Finds the organisation that a user entered as {@code contributor} in a form, by tax id or by name, and registers it if the
- * name is new.
+ * Finds the organisation that a user entered as {@code contributor} in a form, by id, tax id or name, and registers it if
+ * the name is new.
  */
 @Component
 class ContributorResolver {
@@ -25,13 +28,13 @@ class ContributorResolver {
         this.organisations = organisations;
     }
 
-    /** A tax id must belong to a registered organisation. */
+    /** An id or a tax id must belong to a registered organisation. */
     List<FieldError> check(Answers answers) {
         return answers
                 .text("contributor")
                 .map(String::strip)
-                .filter(it -> TaxId.read(it).isPresent()
-                        && organisations.withTaxId(it).isEmpty())
+                .filter(it -> Ids.find(it).isPresent() || TaxId.read(it).isPresent())
+                .filter(it -> registeredName(it).isEmpty())
                 .map(it -> FieldError.of("contributor", "option"))
                 .stream()
                 .toList();
@@ -39,8 +42,15 @@ class ContributorResolver {
 
     /** Registers an organisation whose name is new. */
     UUID resolve(UUID initiative, String typed) {
-        String name = organisations.withTaxId(typed.strip()).orElse(typed.strip());
+        String name = registeredName(typed.strip()).orElse(typed.strip());
         return Objects.requireNonNull(register.parts(initiative, List.of(name)).get(name))
                 .organisation();
+    }
+
+    private Optional<String> registeredName(String idOrTaxId) {
+        return Ids.find(idOrTaxId)
+                .flatMap(id -> organisations.known(List.of(id)).stream().findFirst())
+                .map(Organisation::name)
+                .or(() -> organisations.withTaxId(idOrTaxId));
     }
 }

@@ -136,6 +136,16 @@ class ContributionWebTest {
     }
 
     @Test
+    void anIdNamesItsOrganisationAndNeverANewOne() {
+        String organisation = text(record(cash("Fundación por Id", "12")), "$.organisation.id");
+
+        assertThat(text(record(cash(organisation, "13")), "$.organisation.id")).isEqualTo(organisation);
+        String unknown =
+                send(422, post("/api/contributions"), cash(UUID.randomUUID().toString(), "14"));
+        assertThat(text(unknown, "$.errors[0].field")).isEqualTo("contributor");
+    }
+
+    @Test
     void theTeamWritesAuditorsReadAndOthersCannotSeeAContribution() {
         String id = id(record(cash("Entidad Visible", "10")));
         UUID member = fixture.chair(stage);
