@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
@@ -242,7 +243,7 @@ public class InitiativeList {
             found.sort(Comparator.comparing(it -> late.indexOf(it.id())));
         }
         if (found.size() < rows) {
-            found.addAll(rows(
+            found.addAll(preferringOpen(
                     MINE + " AND i.id <> ALL (:late)",
                     query -> query.param("late", late.toArray(UUID[]::new)),
                     rows - found.size()));
@@ -250,9 +251,21 @@ public class InitiativeList {
         return found;
     }
 
-    /** The first initiatives, by name, of which the current user sees more than the name. */
+    /** The first initiatives, by name, of which the current user sees more than the name. Closed ones displace no other. */
     public List<Row> first(int rows) {
-        return rows(" AND seen.whole AND " + InitiativeAccess.SEES_ANY, query -> query, rows);
+        return preferringOpen(" AND seen.whole AND " + InitiativeAccess.SEES_ANY, query -> query, rows);
+    }
+
+    /** The first rows by name. If the limit is reached, closed initiatives get only the places that open ones leave. */
+    private List<Row> preferringOpen(String where, UnaryOperator<StatementSpec> bind, int most) {
+        List<Row> found = rows(where, bind, most);
+        List<Row> closed = found.stream().filter(it -> !it.status().open()).toList();
+        if (found.size() < most || closed.isEmpty()) {
+            return found;
+        }
+        return Stream.concat(rows(where + " AND i.status <> 'CLOSED'", bind, most).stream(), closed.stream())
+                .limit(most)
+                .toList();
     }
 
     public List<Row> withIds(Collection<UUID> ids) {

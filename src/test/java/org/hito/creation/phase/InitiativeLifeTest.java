@@ -7,9 +7,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.Comparator;
 import java.util.Date;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.camunda.bpm.engine.ManagementService;
 import org.camunda.bpm.engine.runtime.Job;
 import org.hito.audit.AuditStream;
@@ -29,6 +32,7 @@ import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.MilestoneStatus;
 import org.hito.initiative.Phase;
+import org.hito.initiative.list.InitiativeList;
 import org.hito.platform.MovableClock;
 import org.hito.platform.StateConflict;
 import org.hito.testing.HitoTest;
@@ -301,6 +305,26 @@ class InitiativeLifeTest {
         fitsItsHistory(stage);
         fixture.council(stage, Vote.APPROVE);
         assertThat(milestone(stage, Phase.MOBILISATION)).isEqualTo(MilestoneStatus.APPROVED);
+    }
+
+    @Test
+    void aClosedInitiativeDisplacesNoOpenOneFromAShortList(@Autowired InitiativeList list) {
+        Stage closed = Stream.of(fixture.registered(), fixture.registered())
+                .min(Comparator.comparing(it -> fixture.initiative(it).name()))
+                .orElseThrow();
+        act(
+                closed,
+                () -> commands.run(
+                        WithdrawInitiative.class,
+                        Target.of(closed.initiative()),
+                        ReasonAndDateRequest.of("Los socios se retiraron", null)));
+        UUID auditor = fixture.person("auditor", "AUDITOR");
+        List<InitiativeList.Row> all = fixture.as(auditor, () -> list.first(1000));
+        List<InitiativeList.Row> open =
+                all.stream().filter(it -> it.status().open()).toList();
+
+        assertThat(all).extracting(InitiativeList.Row::id).contains(closed.initiative());
+        assertThat(fixture.as(auditor, () -> list.first(open.size()))).isEqualTo(open);
     }
 
     @Test
