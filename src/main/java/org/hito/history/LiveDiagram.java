@@ -233,6 +233,15 @@ public class LiveDiagram {
                 all.calledAt(step.id()).stream()
                         .reduce((one, later) -> later)
                         .map(it -> lifecycle.base() + "/" + it.id())
-                        .orElse(null));
+                        .orElse(null),
+                tableOf(node, step));
+    }
+
+    private @Nullable String tableOf(ProcessNode node, Models.Step step) {
+        return models.ruleTasks(node.definitionId(), LocaleContextHolder.getLocale()).stream()
+                .filter(it -> it.id().equals(step.id()))
+                .map(Models.RuleTask::table)
+                .findFirst()
+                .orElse(null);
     }
 }

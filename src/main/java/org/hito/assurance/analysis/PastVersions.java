@@ -97,6 +97,15 @@ public class PastVersions {
                 version.kind() == Kind.FORM ? questions(form(version)) : List.of());
     }
 
+    /** The business rule tasks of a model. Forms and tables have none. */
+    public List<Models.RuleTask> ruleTasks(Version version) {
+        return version.kind() != Kind.MODEL
+                ? List.of()
+                : models.definitionId(version.key(), version.version())
+                        .map(it -> models.ruleTasks(it, locale()))
+                        .orElse(List.of());
+    }
+
     /** The file as it was deployed. */
     public Source source(String of) {
         return sources.of(of).orElseThrow(() -> new NotFound("problem.version-not-found"));

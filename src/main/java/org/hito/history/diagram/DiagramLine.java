@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param day when it ended, or since when it is active
  * @param path of its details
  * @param opens the diagram that it last called, or null
+ * @param table the key and version of the decision table that it applies, or null
  */
 public record DiagramLine(
         String id,
@@ -20,7 +21,8 @@ public record DiagramLine(
         @Nullable LocalDate day,
         StepFacts facts,
         String path,
-        @Nullable String opens) {
+        @Nullable String opens,
+        @Nullable String table) {
 
     public boolean human() {
         return kind.human();

@@ -1,5 +1,7 @@
 package org.hito.workflow.engine;
 
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +17,7 @@ import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.BaseElement;
+import org.camunda.bpm.model.bpmn.instance.BusinessRuleTask;
 import org.camunda.bpm.model.bpmn.instance.Documentation;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.hito.platform.RequestCache;
@@ -42,6 +45,9 @@ class CamundaModels implements Models {
     private final Map<String, List<Step>> steps = new ConcurrentHashMap<>();
 
     private final Map<String, List<String>> ways = new ConcurrentHashMap<>();
+
+    /** The decision tables of each definition's business rule tasks, by the task's id. */
+    private final Map<String, Map<String, String>> tables = new ConcurrentHashMap<>();
 
     /** The engine's parsed definitions, by id. They hold the names of the steps, so no file is read again. */
     private final Map<String, ProcessDefinitionEntity> running = new ConcurrentHashMap<>();
@@ -149,6 +155,36 @@ class CamundaModels implements Models {
         return steps.computeIfAbsent(processDefinitionId, id -> ModelSteps.of(model(id))).stream()
                 .map(it -> new Step(it.id(), labelIn(processDefinitionId, it.id(), locale), it.kind(), it.calls()))
                 .toList();
+    }
+
+    @Override
+    public List<RuleTask> ruleTasks(String processDefinitionId, Locale locale) {
+        return tables.computeIfAbsent(processDefinitionId, this::tablesByTask).entrySet().stream()
+                .map(it -> new RuleTask(it.getKey(), labelIn(processDefinitionId, it.getKey(), locale), it.getValue()))
+                .toList();
+    }
+
+    private Map<String, String> tablesByTask(String definitionId) {
+        Collection<BusinessRuleTask> tasks = model(definitionId).getModelElementsByType(BusinessRuleTask.class);
+        if (tasks.isEmpty()) {
+            return Map.of();
+        }
+        Map<String, String> references = new HashMap<>();
+        repository
+                .createDecisionDefinitionQuery()
+                .deploymentId(deployed(definitionId).getDeploymentId())
+                .list()
+                .forEach(it -> references.put(it.getKey(), it.getKey() + ":" + it.getVersion()));
+        Map<String, String> byTask = new LinkedHashMap<>();
+        for (BusinessRuleTask task : tasks) {
+            ModelSteps.decisionOf(task).map(references::get).ifPresent(it -> byTask.put(task.getId(), it));
+        }
+        return byTask;
+    }
+
+    @Override
+    public Optional<String> definitionId(String process, int version) {
+        return definition(process, version).map(ProcessDefinition::getId);
     }
 
     @Override

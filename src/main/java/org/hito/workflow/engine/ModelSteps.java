@@ -5,9 +5,12 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
+import org.camunda.bpm.model.bpmn.instance.BusinessRuleTask;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
@@ -28,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 /** Derives from a BPMN model the steps and paths that are shown to users. */
 final class ModelSteps {
 
+    private static final Pattern TABLE_FILE = Pattern.compile("([\\w-]+)\\.dmn\\b");
+
     private ModelSteps() {}
 
     /** Named steps in the order of the flow. */
@@ -44,6 +49,17 @@ final class ModelSteps {
                         kind(it),
                         it instanceof CallActivity call ? call.getCalledElement() : null))
                 .toList();
+    }
+
+    /**
+     * The key of the decision table that a task applies. A task that calls a delegate has no {@code decisionRef}, so its
+     * documentation names the table's file, which is named after the key.
+     */
+    static Optional<String> decisionOf(BusinessRuleTask task) {
+        return Optional.ofNullable(task.getCamundaDecisionRef()).or(() -> task.getDocumentations().stream()
+                .flatMap(it -> TABLE_FILE.matcher(it.getTextContent()).results())
+                .map(it -> it.group(1))
+                .findFirst());
     }
 
     static List<String> flowsWalked(BpmnModelInstance model, ProcessNode node) {

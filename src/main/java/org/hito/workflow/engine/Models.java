@@ -63,6 +63,19 @@ public interface Models {
     /** The steps of one version. */
     java.util.List<Step> stepsOf(String processDefinitionId, Locale locale);
 
+    /**
+     * A business rule task.
+     *
+     * @param table the key and version of its decision table, as audit entries name them: {@code phase-readiness:3}
+     */
+    record RuleTask(String id, String name, String table) {}
+
+    /** The business rule tasks of one version, each with the decision table that was deployed with it. */
+    java.util.List<RuleTask> ruleTasks(String processDefinitionId, Locale locale);
+
+    /** The id of one deployed version; empty if it does not exist. */
+    Optional<String> definitionId(String process, int version);
+
     /** The version number by which {@link #xml} finds a definition. */
     int version(String processDefinitionId);
 

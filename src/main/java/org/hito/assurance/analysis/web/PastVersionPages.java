@@ -64,6 +64,7 @@ class PastVersionPages {
                     versionComparison.version().version());
         }
         page.addAttribute("shown", versionComparison);
+        page.addAttribute("ruleTasks", versions.ruleTasks(versionComparison.version()));
         page.addAttribute("notes", notes(versionComparison.changes(), false, locale));
         page.addAttribute("removed", notes(versionComparison.changes(), true, locale));
         return "assurance/version";
