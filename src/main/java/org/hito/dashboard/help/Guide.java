@@ -4,10 +4,13 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The in-app help guide for each role. Its texts are {@code help.<slug>.<topic>.title} and {@code .steps}, with one step on
- * each line.
+ * The in-app help guides: one for the method, and one for each role. A topic's texts are
+ * {@code help.<slug>.<topic>.title} and the optional {@code .text}, {@code .steps}, {@code .council} and {@code .example},
+ * with one paragraph or list item on each line.
  */
 public enum Guide {
+    /** The manual's page on the method is generated from its English texts. Links rely on topic 1 being phase I, and so on. */
+    METHOD("overview", "mobilisation", "strategy", "structuring", "implementation", "operation"),
     DIRECTOR(
             "start",
             "create",

@@ -4,7 +4,9 @@ import java.text.Collator;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import org.hito.dashboard.help.Guide;
+import org.hito.initiative.Phase;
 import org.hito.platform.web.SearchableMessageSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
@@ -16,7 +18,14 @@ import org.springframework.web.bind.annotation.RequestParam;
 @Controller
 class HelpPages {
 
-    record Topic(String title, List<String> steps) {}
+    /** @param council what the council looks for in a phase */
+    record Topic(
+            String id,
+            String title,
+            List<String> paragraphs,
+            List<String> steps,
+            List<String> council,
+            List<String> example) {}
 
     record Term(String name, String meaning) {}
 
@@ -32,14 +41,11 @@ class HelpPages {
             model.addAttribute("guides", Guide.values());
             return "dashboard/help/index";
         }
-        List<Topic> topics = guide.topics().stream()
-                .map(it -> "help." + guide.slug() + "." + it)
-                .map(key -> new Topic(
-                        text(key + ".title", locale),
-                        text(key + ".steps", locale).lines().toList()))
-                .toList();
+        List<Topic> topics =
+                guide.topics().stream().map(it -> topic(guide, it, locale)).toList();
         model.addAttribute("guide", guide);
         model.addAttribute("topics", topics);
+        model.addAttribute("phases", Phase.values());
         return "dashboard/help/guide";
     }
 
@@ -51,6 +57,23 @@ class HelpPages {
                 .toList();
         model.addAttribute("terms", terms);
         return "dashboard/help/glossary";
+    }
+
+    private Topic topic(Guide guide, String id, Locale locale) {
+        String key = "help." + guide.slug() + "." + id;
+        return new Topic(
+                id,
+                text(key + ".title", locale),
+                lines(key + ".text", locale),
+                lines(key + ".steps", locale),
+                lines(key + ".council", locale),
+                lines(key + ".example", locale));
+    }
+
+    private List<String> lines(String key, Locale locale) {
+        return Objects.requireNonNullElse(texts.getMessage(key, null, "", locale), "")
+                .lines()
+                .toList();
     }
 
     private String text(String key, Locale locale) {
