@@ -40,7 +40,7 @@
         <include>bpmn/**</include>
         <include>forms/**</include>
         <include>src/docs/**</include>
-        <include>src/main/frontend/img/help-director-en.png</include>
+        <include>src/main/frontend/img/help-method-en.png</include>
         <include>src/test/resources/region/**</include>
       </includes>
     </fileSet>
