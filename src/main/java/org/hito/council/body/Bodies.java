@@ -62,6 +62,11 @@ public class Bodies implements SeatsOfPerson {
                 () -> RequestCache.read(new BodyOf(id), () -> table.get(id, calendar.today())));
     }
 
+    /** Keeps the body's seats and rule as they are until the transaction ends. */
+    public Body lock(UUID id) {
+        return table.lock(id, calendar.today());
+    }
+
     /** The bodies' names by id. Unknown ids are omitted. */
     public Map<UUID, String> names(Collection<UUID> ids) {
         return table.names(ids);

@@ -86,13 +86,22 @@ class AskToChoose
      */
     public record AskedView(UUID item, @Nullable UUID round) {}
 
-    /** The body does not change, so it is not locked. */
     @Override
     public Body find(Target target) {
+        return bodies.get(bodyId(target));
+    }
+
+    /** The candidates must keep their seats until the choice is stored. */
+    @Override
+    public Body lock(Target target) {
+        return bodies.lock(bodyId(target));
+    }
+
+    private static UUID bodyId(Target target) {
         if (!target.hasId()) {
             throw new BadInput("problem.missing", "body");
         }
-        return bodies.get(Ids.of(target.text("id")));
+        return Ids.of(target.text("id"));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package org.hito.council.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.delete;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.put;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.hito.council.body.Bodies;
 import org.hito.council.round.CouncilFixture;
 import org.hito.council.round.CouncilFixture.SubmittedMilestone;
@@ -21,8 +23,11 @@ import org.hito.council.session.SessionClient;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
 import org.hito.testing.HitoTest;
+import org.hito.testing.RowLocks;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Tests elections and votes between alternatives through the REST API. */
 @HitoTest
@@ -110,6 +115,27 @@ class ElectionTest {
         assertThat(bodies.chairedBy(elected)).containsExactly(council.body());
         assertThat(client.auditLogOf(council.body()))
                 .contains("council.choice-cast", "council.choice-by-hand", "council.chair-elected");
+    }
+
+    @Test
+    void aCandidateWhoLosesHerSeatAtThatMomentIsRefused(
+            @Autowired TransactionTemplate transaction, @Autowired JdbcClient jdbc) {
+        SubmittedMilestone council = fixture.council(5);
+        UUID secretary = fixture.secretary(council);
+        UUID administrator = fixture.person("admin", "ADMINISTRATOR");
+        String body = "/api/bodies/" + council.body();
+        String asked = CHAIR.formatted(
+                council.seats().get(1), council.seats().get(2), calendar.today().plusDays(60));
+
+        CompletableFuture<String> refusal = transaction.execute(status -> {
+            client.ok(administrator, delete(body + "/seats/" + council.seats().get(2) + "/holder"), null);
+            CompletableFuture<String> started =
+                    CompletableFuture.supplyAsync(() -> client.refused(422, secretary, post(body + "/choices"), asked));
+            RowLocks.awaitWaiter(jdbc);
+            return started;
+        });
+
+        assertThat(refusal).succeedsWithin(Duration.ofMinutes(1)).asString().contains("\"candidates\"");
     }
 
     @Test

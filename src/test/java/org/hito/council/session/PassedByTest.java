@@ -2,7 +2,6 @@ package org.hito.council.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.groups.Tuple.tuple;
-import static org.awaitility.Awaitility.await;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
@@ -21,6 +20,7 @@ import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
+import org.hito.testing.RowLocks;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -125,7 +125,7 @@ class PassedByTest {
                     council.director(),
                     post("/api/initiatives/" + council.initiative() + "/withdraw"),
                     "{\"grounds\":\"Nadie la sostiene\"}"));
-            await().pollInSameThread().atMost(Duration.ofMinutes(1)).until(this::blocksAnotherTransaction);
+            RowLocks.awaitWaiter(jdbc);
             assertThat(jdbc.sql("SELECT id FROM council_round WHERE id = ? FOR UPDATE SKIP LOCKED")
                             .param(round)
                             .query(UUID.class)
@@ -218,12 +218,5 @@ class PassedByTest {
 
     private String page(UUID reader, String path) {
         return Answer.of(mvc, 200, get(path).with(as.visitor(reader)));
-    }
-
-    private boolean blocksAnotherTransaction() {
-        return jdbc.sql(
-                        "SELECT count(*) > 0 FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))")
-                .query(Boolean.class)
-                .single();
     }
 }
