@@ -1,5 +1,5 @@
 // A long form one step at a time. Every way to a step, or to a field in it, is a plain link; here it also opens the step.
-import { missing, mistake } from "./mistakes.js";
+import { missing, mistake } from "./field-errors.js";
 
 const forms = () => document.querySelectorAll("form:has(.hf-step)");
 
