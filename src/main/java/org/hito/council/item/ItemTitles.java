@@ -12,9 +12,9 @@ import org.springframework.stereotype.Component;
 
 /**
  * Translates the generated parts of the titles and texts of council matters (questions put to a vote) into the user's
- * language. Titles are stored as they were submitted. Templates use it as {@code @titles}.
+ * language. Titles are stored as they were submitted. Templates use it as {@code @itemTitles}.
  */
-@Component("titles")
+@Component
 public class ItemTitles {
 
     private static final String COLON = ": ";

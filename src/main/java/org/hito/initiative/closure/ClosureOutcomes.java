@@ -17,7 +17,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /** Stores and describes the outcome of each item that was open when its initiative closed, for the item's pages and the API. */
-@Component("settled")
+@Component
 public class ClosureOutcomes {
 
     private record Row(UUID initiative, UUID thing, boolean money, ClosureOutcome.Fate fate, String keeper) {}

@@ -12,10 +12,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.util.UriUtils;
 
 /**
- * Links that open WhatsApp with a prepared message, as {@code @whatsApp}. A message has only a date and an address that
+ * Links that open WhatsApp with a prepared message, as {@code @whatsAppLinks}. A message has only a date and an address that
  * requires signing in. It names no body, matter or place, because chats get forwarded.
  */
-@Component("whatsApp")
+@Component
 public class WhatsAppLinks {
 
     private final NotificationSettings settings;
