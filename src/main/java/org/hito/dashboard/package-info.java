@@ -40,6 +40,7 @@
             "initiative :: lookup",
             "initiative :: page",
             "initiative :: schedule",
+            "initiative :: team",
             "operation",
             "operation :: commentary",
             "operation :: goal",

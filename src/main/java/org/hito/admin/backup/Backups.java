@@ -8,8 +8,10 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
+import java.util.Optional;
 import org.hito.audit.Checkpoints;
 import org.hito.identity.People;
+import org.hito.platform.BackupMonitor;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.backup.BackupFolder;
 import org.hito.platform.backup.BackupFolder.StoredBackup;
@@ -26,7 +28,7 @@ import org.springframework.stereotype.Component;
 
 /** Runs the nightly backups if a backup folder is configured, and reports their status. */
 @Component
-public class Backups {
+public class Backups implements BackupMonitor {
 
     private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
     private static final Duration LATE = Duration.ofHours(26);
@@ -87,6 +89,12 @@ public class Backups {
     public BackupStatus status() {
         people.oversight().require();
         return currentStatus();
+    }
+
+    @Override
+    public Optional<LatestBackup> latestBackup() {
+        BackupStatus status = status();
+        return Optional.ofNullable(status.at()).map(at -> new LatestBackup(at, status.megabytes(), status.late()));
     }
 
     BackupStatus currentStatus() {

@@ -32,10 +32,9 @@ import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;
 
 /**
- * Composes the brief of a matter, the summary that a council member reads before voting, for the current user. The page of a
- * vote uses it as {@code @briefs}.
+ * Composes the brief of a matter, the summary that a council member reads before voting, for the current user.
  */
-@Component("briefs")
+@Component
 public class Briefs {
 
     private static final int MAX_LINES = 3;

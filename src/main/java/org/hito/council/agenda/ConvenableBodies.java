@@ -6,11 +6,8 @@ import org.hito.council.body.Body;
 import org.hito.council.session.SessionAccess;
 import org.springframework.stereotype.Component;
 
-/**
- * Lists the councils and committees for which the current user may call a session. Templates use it as
- * {@code @convenableBodies}.
- */
-@Component("convenableBodies")
+/** Lists the councils and committees for which the current user may call a session. */
+@Component
 public class ConvenableBodies {
 
     private static final int MAX_ADVISORY = 8;

@@ -17,11 +17,8 @@ import org.hito.identity.PersonView;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/**
- * Lists the questions and answers about a matter, for users who may read its documents. Templates use it as
- * {@code @questions}.
- */
-@Component("questions")
+/** Lists the questions and answers about a matter, for users who may read its documents. */
+@Component
 public class QuestionsOfItem {
 
     /**

@@ -12,6 +12,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.Milestone;
 import org.hito.initiative.Phase;
 import org.hito.workflow.task.TaskRow;
+import org.hito.workflow.task.routing.ReleaseClaimedTask.Offer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param next the reader's next thing to do
  * @param phases the pages of all four phases
  * @param questions where its questions download as a Word file; null outside the team
+ * @param releaseOffers what the reader can do about each claimed task, by its id
  */
 public record PhaseView(
         Milestone milestone,
@@ -31,7 +33,8 @@ public record PhaseView(
         List<Check> checks,
         Map<Phase, String> phases,
         @Nullable String questions,
-        LocalDate today) {
+        LocalDate today,
+        Map<String, Offer> releaseOffers) {
 
     public record Link(String label, String url) {}
 
@@ -75,6 +78,14 @@ public record PhaseView(
     public boolean lists(TaskRow task) {
         return rows.stream().flatMap(it -> it.step().open().stream()).anyMatch(it -> it.id()
                 .equals(task.id()));
+    }
+
+    public Offer releaseOffer(TaskRow claimed) {
+        return releaseOffers.getOrDefault(claimed.id(), Offer.NOTHING);
+    }
+
+    PhaseView withReleaseOffers(Map<String, Offer> offers) {
+        return new PhaseView(milestone, count, status, next, rows, checks, phases, questions, today, offers);
     }
 
     static String questionsPath(Initiative initiative, Phase phase) {

@@ -1,6 +1,7 @@
 package org.hito.creation.progress;
 
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,8 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Phase;
 import org.hito.platform.CommunityCalendar;
+import org.hito.workflow.task.routing.ReleaseClaimedTask;
+import org.hito.workflow.task.routing.ReleaseClaimedTask.Offer;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -28,6 +31,7 @@ public class PhaseViews {
     private final PhaseStatusTexts statusTexts;
     private final CommunityCalendar calendar;
     private final MessageSource messages;
+    private final ReleaseClaimedTask release;
 
     PhaseViews(
             InitiativeAccess access,
@@ -36,7 +40,8 @@ public class PhaseViews {
             MilestoneRequirements requirements,
             PhaseStatusTexts statusTexts,
             CommunityCalendar calendar,
-            MessageSource messages) {
+            MessageSource messages,
+            ReleaseClaimedTask release) {
         this.access = access;
         this.reader = reader;
         this.stepRows = stepRows;
@@ -44,13 +49,24 @@ public class PhaseViews {
         this.statusTexts = statusTexts;
         this.calendar = calendar;
         this.messages = messages;
+        this.release = release;
     }
 
     /** The phase that leads the overview. Empty unless the initiative is in creation. */
     public Optional<PhaseView> current(Initiative initiative) {
-        return WritablePhases.current(initiative).map(it -> of(initiative, it));
+        return WritablePhases.current(initiative).map(it -> page(initiative, it));
     }
 
+    public PhaseView page(Initiative initiative, Phase phase) {
+        PhaseView view = of(initiative, phase);
+        Map<String, Offer> offers = new HashMap<>();
+        view.rows().stream()
+                .flatMap(it -> Stream.ofNullable(it.claimed()))
+                .forEach(it -> offers.put(it.id(), release.offer(it)));
+        return view.withReleaseOffers(offers);
+    }
+
+    /** Without the offers to release claimed tasks, which only the page shows. */
     public PhaseView of(Initiative initiative, Phase phase) {
         PhaseProgress progress = reader.of(initiative, phase);
         InitiativeAccess.Sight sight = access.sight(initiative);
@@ -64,7 +80,8 @@ public class PhaseViews {
                     List.of(),
                     Map.of(),
                     null,
-                    calendar.today());
+                    calendar.today(),
+                    Map.of());
         }
         List<StepRow> rows = stepRows.of(progress);
         Optional<StepRow> next = NextStepRule.among(rows);
@@ -83,7 +100,8 @@ public class PhaseViews {
                         .toList(),
                 phases,
                 sight == InitiativeAccess.Sight.TEAM ? PhaseView.questionsPath(initiative, phase) : null,
-                calendar.today());
+                calendar.today(),
+                Map.of());
     }
 
     /** Only the rows of the page. The caller checks that the user is in the team. */

@@ -30,8 +30,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * A template helper, {@code @statusMarks}, that rates a single record, such as an overdue task, with the same thresholds as
- * the initiative's status. The page has checked that the reader may see the record.
+ * Rates a single record, such as an overdue task, with the same thresholds as the initiative's status.
+ * The page has checked that the reader may see the record.
  */
 @Component
 public class StatusMarks {

@@ -1,6 +1,7 @@
 package org.hito.dashboard.web;
 
 import java.util.List;
+import org.hito.council.agenda.ConvenableBodies;
 import org.hito.council.agenda.SessionSchedule;
 import org.hito.council.body.Bodies;
 import org.hito.council.decision.DecisionFilter;
@@ -34,6 +35,7 @@ class CouncilsPage {
     private final DecisionRegister decisions;
     private final InitiativeList initiatives;
     private final InitiativeRows rows;
+    private final ConvenableBodies convenableBodies;
 
     CouncilsPage(
             SessionSchedule schedule,
@@ -42,7 +44,8 @@ class CouncilsPage {
             Bodies bodies,
             DecisionRegister decisions,
             InitiativeList initiatives,
-            InitiativeRows rows) {
+            InitiativeRows rows,
+            ConvenableBodies convenableBodies) {
         this.schedule = schedule;
         this.rounds = rounds;
         this.minutes = minutes;
@@ -50,6 +53,7 @@ class CouncilsPage {
         this.decisions = decisions;
         this.initiatives = initiatives;
         this.rows = rows;
+        this.convenableBodies = convenableBodies;
     }
 
     @GetMapping("/councils")
@@ -64,6 +68,8 @@ class CouncilsPage {
         model.addAttribute(
                 "councilNames", bodies.names(latest.stream().map(Minutes::body).toList()));
         model.addAttribute("initiatives", rows.worstFirst(initiatives.first(StartPage.RATED_INITIATIVES)));
+        model.addAttribute("convenable", convenableBodies.bodies());
+        model.addAttribute("advisoryCouncils", convenableBodies.advisory());
         return "dashboard/councils";
     }
 }

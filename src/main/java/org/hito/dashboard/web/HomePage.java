@@ -2,6 +2,7 @@ package org.hito.dashboard.web;
 
 import java.util.List;
 import java.util.UUID;
+import org.hito.council.agenda.ConvenableBodies;
 import org.hito.dashboard.Achievements;
 import org.hito.dashboard.StartPage;
 import org.hito.history.web.AuditPages;
@@ -29,6 +30,8 @@ class HomePage {
     private final Achievements achievements;
     private final RecentResults results;
     private final AuditorHome auditorHome;
+    private final InstallationSection installation;
+    private final ConvenableBodies convenableBodies;
 
     HomePage(
             StartPage start,
@@ -37,7 +40,9 @@ class HomePage {
             ForgottenPassword forgottenPassword,
             Achievements achievements,
             RecentResults results,
-            AuditorHome auditorHome) {
+            AuditorHome auditorHome,
+            InstallationSection installation,
+            ConvenableBodies convenableBodies) {
         this.start = start;
         this.rows = rows;
         this.setupChecklist = setupChecklist;
@@ -45,6 +50,8 @@ class HomePage {
         this.achievements = achievements;
         this.results = results;
         this.auditorHome = auditorHome;
+        this.installation = installation;
+        this.convenableBodies = convenableBodies;
     }
 
     @GetMapping("/")
@@ -54,6 +61,8 @@ class HomePage {
         model.addAttribute("directs", content.person().has(Role.DIRECTOR));
         model.addAttribute("administers", content.person().has(Role.ADMINISTRATOR));
         model.addAttribute("steps", content.person().has(Role.ADMINISTRATOR) ? setupChecklist.statuses() : List.of());
+        model.addAttribute("convenable", convenableBodies.bodies());
+        model.addAttribute("installation", content.admin() == null ? null : installation.load());
         HomeSummary summary = summary(content.initiatives());
         model.addAttribute("summary", summary);
         // An auditor does not act on alerts.

@@ -13,7 +13,6 @@ import org.hito.initiative.page.InitiativeFrames;
 import org.hito.initiative.page.OverviewFollowUps;
 import org.hito.initiative.schedule.MilestonePlanHistory;
 import org.hito.platform.Ids;
-import org.hito.platform.web.DateFormatter;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -29,11 +28,11 @@ class InitiativePage {
     private final InitiativeOverview initiativeOverview;
     private final TeamAccess team;
     private final MilestonePlanHistory plan;
-    private final DateFormatter dateFormatter;
     private final ObjectProvider<OverviewFollowUps> followUps;
     private final ObjectProvider<ClosureSummaries> closureSummaries;
     private final InitiativeStatusSection status;
     private final PhaseViews phaseViews;
+    private final InitiativeWorkSection work;
 
     InitiativePage(
             InitiativeAccess access,
@@ -41,21 +40,21 @@ class InitiativePage {
             InitiativeOverview initiativeOverview,
             TeamAccess team,
             MilestonePlanHistory plan,
-            DateFormatter dateFormatter,
             ObjectProvider<OverviewFollowUps> followUps,
             ObjectProvider<ClosureSummaries> closureSummaries,
             InitiativeStatusSection status,
-            PhaseViews phaseViews) {
+            PhaseViews phaseViews,
+            InitiativeWorkSection work) {
         this.access = access;
         this.frames = frames;
         this.initiativeOverview = initiativeOverview;
         this.team = team;
         this.plan = plan;
-        this.dateFormatter = dateFormatter;
         this.followUps = followUps;
         this.closureSummaries = closureSummaries;
         this.status = status;
         this.phaseViews = phaseViews;
+        this.work = work;
     }
 
     @GetMapping("/initiatives/{id}")
@@ -65,11 +64,13 @@ class InitiativePage {
         model.addAttribute("phases", frames.line(initiative));
         PhaseView phase = phaseViews.current(initiative).orElse(null);
         model.addAttribute("phaseView", phase);
-        model.addAttribute("glance", initiativeOverview.of(initiative, task -> phase == null || !phase.lists(task)));
+        InitiativeOverview.Summary summary =
+                initiativeOverview.of(initiative, task -> phase == null || !phase.lists(task));
+        model.addAttribute("glance", summary);
+        work.addTo(model, initiative, summary.steps());
         status.addTo(model, initiative);
         model.addAttribute("records", team.mayRecord(initiative));
         model.addAttribute("maySpend", team.memberPermission(initiative).isGranted());
-        model.addAttribute("today", dateFormatter.today());
         List<MilestonePlanHistory.Dates> dates = plan.of(initiative);
         model.addAttribute("dates", dates);
         model.addAttribute("replannable", dates.stream().anyMatch(it -> it.reached() == null));

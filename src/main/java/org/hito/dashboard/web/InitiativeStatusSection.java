@@ -1,11 +1,19 @@
 package org.hito.dashboard.web;
 
+import java.util.List;
 import org.hito.dashboard.OperatingSummary;
 import org.hito.dashboard.status.Health;
 import org.hito.dashboard.status.InitiativeHealth;
+import org.hito.dashboard.status.Level;
+import org.hito.dashboard.status.StatusMarks;
 import org.hito.finance.totals.FundingPeriod;
 import org.hito.finance.totals.FundingPeriods;
 import org.hito.initiative.Initiative;
+import org.hito.initiative.schedule.DateMove;
+import org.hito.initiative.schedule.DateMoves;
+import org.hito.operation.plan.YearAction;
+import org.hito.operation.year.RunningYear;
+import org.hito.operation.year.YearStatus;
 import org.hito.platform.web.DateFormatter;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
@@ -14,27 +22,55 @@ import org.springframework.ui.Model;
 @Component
 class InitiativeStatusSection {
 
+    /** @param moves the changes of its due date, oldest first */
+    public record NextAction(YearAction action, List<DateMove> moves, Level level) {}
+
     private final InitiativeHealth health;
     private final OperatingSummary operating;
     private final DateFormatter dateFormatter;
     private final FundingPeriods periods;
+    private final DateMoves dateMoves;
+    private final StatusMarks marks;
 
     InitiativeStatusSection(
-            InitiativeHealth health, OperatingSummary operating, DateFormatter dateFormatter, FundingPeriods periods) {
+            InitiativeHealth health,
+            OperatingSummary operating,
+            DateFormatter dateFormatter,
+            FundingPeriods periods,
+            DateMoves dateMoves,
+            StatusMarks marks) {
         this.health = health;
         this.operating = operating;
         this.dateFormatter = dateFormatter;
         this.periods = periods;
+        this.dateMoves = dateMoves;
+        this.marks = marks;
     }
 
     void addTo(Model model, Initiative initiative) {
         Health status = health.of(initiative.id());
         model.addAttribute("health", status);
+        model.addAttribute("today", dateFormatter.today());
         var operation = operating.of(initiative);
         model.addAttribute("operating", operation.orElse(null));
+        operation.ifPresent(it -> model.addAttribute("nextActions", nextActions(initiative, it)));
         if (operation.isPresent() || !status.money().isEmpty()) {
             addFunds(initiative, status, model);
         }
+    }
+
+    /** Empty until the year's plan is approved. */
+    private List<NextAction> nextActions(Initiative initiative, OperatingSummary.View operation) {
+        RunningYear running = operation.running();
+        if (running == null || running.year().status() == YearStatus.PLANNING) {
+            return List.of();
+        }
+        return operation.actions().stream()
+                .map(action -> {
+                    List<DateMove> moves = dateMoves.in(initiative.id()).of(action.id());
+                    return new NextAction(action, moves, marks.action(action, moves));
+                })
+                .toList();
     }
 
     /** The money is that of the current year, and of all years once the initiative has ended. */

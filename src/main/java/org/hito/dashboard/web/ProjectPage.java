@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.hito.command.Commands;
-import org.hito.dashboard.next.NextSteps;
 import org.hito.document.DocumentView;
 import org.hito.document.Documents;
 import org.hito.finance.ledger.Spending;
@@ -46,7 +45,7 @@ class ProjectPage {
     private final Spendings spendings;
     private final Documents documents;
     private final Commands commands;
-    private final NextSteps nextSteps;
+    private final NextStepRows nextSteps;
     private final ProjectHistory history;
     private final HistoryLineGrouper historyLineGrouper;
     private final TeamAccess team;
@@ -58,7 +57,7 @@ class ProjectPage {
             Spendings spendings,
             Documents documents,
             Commands commands,
-            NextSteps nextSteps,
+            NextStepRows nextSteps,
             ProjectHistory history,
             HistoryLineGrouper historyLineGrouper,
             TeamAccess team,

@@ -1,6 +1,8 @@
 package org.hito.workflow.teamwork;
 
 import java.util.List;
+import java.util.Set;
+import java.util.UUID;
 import org.hito.document.DocumentView;
 import org.hito.platform.PageOf;
 import org.springframework.util.unit.DataSize;
@@ -11,6 +13,8 @@ import org.springframework.util.unit.DataSize;
  *
  * @param thread the path that lists all comments and receives new ones
  * @param colleagues the people whom the current user can mention
+ * @param editable the ids of the comments that the current user can edit
+ * @param annullable the ids of those that the current user can annul
  */
 public record Conversation(
         String thread,
@@ -18,7 +22,9 @@ public record Conversation(
         List<DocumentView> files,
         boolean mayComment,
         List<Colleague> colleagues,
-        DataSize maxFileSize) {
+        DataSize maxFileSize,
+        Set<UUID> editable,
+        Set<UUID> annullable) {
 
     public List<DocumentView> filesOf(TeamComment comment) {
         return files.stream()

@@ -3,6 +3,7 @@ package org.hito.workflow.teamwork;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.document.Documents;
@@ -106,7 +107,7 @@ public class TeamComments implements SubjectLoader<CommentSubject> {
         return me.equals(author) || team.of(initiative).contains(new Team.Member(initiative, me, TeamRole.DIRECTOR));
     }
 
-    /** For the template of a record that has already been loaded. Null if there is nothing to read or to do. */
+    /** For the page of a record that has already been loaded. Null if there is nothing to read or to do. */
     public @Nullable Conversation latest(String kind, UUID id, @Nullable UUID initiative) {
         if (initiative == null || !colleagues.mayRead(initiative)) {
             return null;
@@ -128,8 +129,18 @@ public class TeamComments implements SubjectLoader<CommentSubject> {
                         .filter(it -> !it.id().equals(currentUser.person()))
                         .toList()
                 : List.of();
+        List<TeamComment> annullable = comments.items().stream()
+                .filter(it -> mayComment && mayAnnul(it.initiative(), it.author()))
+                .toList();
         return new Conversation(
-                thread, comments, documents.views(initiative, files), mayComment, others, uploads.getMaxFileSize());
+                thread,
+                comments,
+                documents.views(initiative, files),
+                mayComment,
+                others,
+                uploads.getMaxFileSize(),
+                annullable.stream().filter(this::isOwn).map(TeamComment::id).collect(Collectors.toSet()),
+                annullable.stream().map(TeamComment::id).collect(Collectors.toSet()));
     }
 
     @Override

@@ -65,8 +65,8 @@ class DecisionPages {
     @GetMapping("/decisions/{id}")
     String decision(@PathVariable String id, Model model) {
         Decision found = register.visible(of(id));
-        roundPage.fill(rounds.visible(found.id()), model);
-        model.addAttribute("decision", views.of(found));
+        roundPage.fillFromRegister(rounds.visible(found.id()), model);
+        model.addAttribute("decided", views.of(found));
         return "council/round";
     }
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Tells templates which links around a council's matter the reader can open. A former member or a session's secretary reads a vote
+ * Tells pages which links around a council's matter the reader can open. A former member or a session's secretary reads a vote
  * without seeing its initiative, and a recusal from one matter can hide the documents of another.
  */
 @Component

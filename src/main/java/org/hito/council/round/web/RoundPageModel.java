@@ -1,15 +1,21 @@
 package org.hito.council.round.web;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemSteps;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
+import org.hito.council.round.RoundPageSection;
+import org.hito.council.round.RoundPageSection.ShownRound;
 import org.hito.council.round.RoundStatus;
 import org.hito.council.round.SessionLookup;
+import org.hito.platform.AsOfTime;
 import org.hito.platform.CurrentUser;
+import org.hito.workflow.engine.StuckJobs;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
@@ -21,6 +27,8 @@ import org.springframework.ui.Model;
 @Component
 public class RoundPageModel {
 
+    private static final String PROCESS = "council-approval";
+
     private final RoundAccess access;
     private final RoundList list;
     private final RoundViews views;
@@ -28,6 +36,9 @@ public class RoundPageModel {
     private final ItemTitles titles;
     private final ItemSteps steps;
     private final CurrentUser currentUser;
+    private final RoundLinksLoader links;
+    private final StuckJobs stuckJobs;
+    private final List<RoundPageSection> sections;
 
     RoundPageModel(
             RoundAccess access,
@@ -36,7 +47,10 @@ public class RoundPageModel {
             SessionLookup sessions,
             ItemTitles titles,
             ItemSteps steps,
-            CurrentUser currentUser) {
+            CurrentUser currentUser,
+            RoundLinksLoader links,
+            StuckJobs stuckJobs,
+            List<RoundPageSection> sections) {
         this.access = access;
         this.list = list;
         this.views = views;
@@ -44,19 +58,41 @@ public class RoundPageModel {
         this.titles = titles;
         this.steps = steps;
         this.currentUser = currentUser;
+        this.links = links;
+        this.stuckJobs = stuckJobs;
+        this.sections = sections;
     }
 
     /** Whether the reader sees ballots that are hidden from others until the vote closes. */
-    boolean readsAhead(Round round) {
+    private boolean readsAhead(Round round) {
         return !round.ballotsAreShown() && access.audits(round);
     }
 
     /** @param needed whether the page may show a ballot that names steps */
-    StepTitles stepTitles(Round round, boolean needed) {
+    private StepTitles stepTitles(Round round, boolean needed) {
         return new StepTitles(needed ? steps.done(round.item()) : List.of());
     }
 
-    public RoundView fill(Round round, Model model) {
+    /** Fills only what the fragment {@code count} shows. */
+    void fillCount(Round round, Model model) {
+        RoundView view = views.of(round);
+        model.addAttribute("round", view);
+        model.addAttribute("stepTitles", stepTitles(round, view.namesSteps()));
+        model.addAttribute("ahead", readsAhead(round));
+        model.addAttribute("live", true);
+        sections.forEach(it -> it.addToCount(model, view.id()));
+    }
+
+    /** For the decision register, which adds the attribute {@code decided} itself. */
+    public void fillFromRegister(Round round, Model model) {
+        fill(round, true, model);
+    }
+
+    RoundView fill(Round round, Model model) {
+        return fill(round, false, model);
+    }
+
+    private RoundView fill(Round round, boolean fromRegister, Model model) {
         RoundView view = views.of(round);
         model.addAttribute("live", false);
         model.addAttribute("round", view);
@@ -75,18 +111,35 @@ public class RoundPageModel {
                         round,
                         view.open() || view.namesSteps() || others.stream().anyMatch(RoundView::namesSteps)));
         model.addAttribute("phoneSteps", view.may("phone") ? steps.repeatable(round.item()) : List.of());
+        List<RoundView> earlier = others.stream()
+                .filter(other -> other.openedAt().isBefore(view.openedAt()))
+                .toList();
+        Optional<RoundView> later = others.stream()
+                .filter(other -> other.openedAt().isAfter(view.openedAt()))
+                .findFirst();
+        model.addAttribute("earlier", earlier);
+        model.addAttribute("later", later.orElse(null));
         model.addAttribute(
-                "earlier",
-                others.stream()
-                        .filter(other -> other.openedAt().isBefore(view.openedAt()))
-                        .toList());
-        model.addAttribute(
-                "later",
-                others.stream()
-                        .filter(other -> other.openedAt().isAfter(view.openedAt()))
-                        .reduce((oldest, next) -> oldest)
-                        .orElse(null));
+                "links",
+                links.of(view, Stream.concat(earlier.stream(), later.stream()).toList()));
+        model.addAttribute("stuck", stuckJobs.blocks(PROCESS, view.item().id()));
+        addSections(view, later.isPresent(), fromRegister, model);
         return view;
+    }
+
+    private void addSections(RoundView view, boolean hasLaterRound, boolean fromRegister, Model model) {
+        ShownRound shown = new ShownRound(
+                view.id(),
+                view.item().id(),
+                view.outcome() != null,
+                view.inSession(),
+                view.outcome() == null && !hasLaterRound && AsOfTime.read() == null,
+                !view.papersClosed(),
+                fromRegister);
+        for (RoundPageSection section : sections) {
+            section.addTo(model, shown);
+            section.addToCount(model, view.id());
+        }
     }
 
     /** The page of the request that the matter is about, if the user made it. It is cancelled there, and cannot be recalled. */

@@ -35,7 +35,6 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 class RoundPages {
 
     private final RoundAccess access;
-    private final RoundViews views;
     private final BallotForms ballots;
     private final MessageSource messages;
     private final Commands commands;
@@ -44,14 +43,12 @@ class RoundPages {
 
     RoundPages(
             RoundAccess access,
-            RoundViews views,
             BallotForms ballots,
             MessageSource messages,
             Commands commands,
             RoundPageModel pageModel,
             CurrentUser currentUser) {
         this.access = access;
-        this.views = views;
         this.ballots = ballots;
         this.messages = messages;
         this.commands = commands;
@@ -85,12 +82,7 @@ class RoundPages {
     /** Refreshes the count and the roll on the open page. */
     @GetMapping("/count")
     String count(@PathVariable String id, Model model) {
-        Round round = access.visible(Ids.of(id));
-        RoundView view = views.of(round);
-        model.addAttribute("round", view);
-        model.addAttribute("stepTitles", pageModel.stepTitles(round, view.namesSteps()));
-        model.addAttribute("ahead", pageModel.readsAhead(round));
-        model.addAttribute("live", true);
+        pageModel.fillCount(access.visible(Ids.of(id)), model);
         return "council/round :: count";
     }
 
@@ -142,7 +134,7 @@ class RoundPages {
     String fields(
             @PathVariable String id, @RequestParam MultiValueMap<String, String> params, Model model, Locale locale) {
         Round round = access.visible(Ids.of(id));
-        renderForm(round, model, typed(round, params), List.of(), locale);
+        model.addAttribute("form", typed(round, params).redisplay(List.of(), messages, locale));
         return "form/fields :: fields(form=${form})";
     }
 

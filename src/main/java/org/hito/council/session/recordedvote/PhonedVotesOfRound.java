@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Lists the phone votes of a round as the current user may see them. Templates use it as {@code @phoned}. */
-@Component("phoned")
+/** Lists the phone votes of a round as the current user may see them. */
+@Component
 public class PhonedVotesOfRound {
 
     /**

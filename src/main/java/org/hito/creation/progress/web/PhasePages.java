@@ -50,7 +50,7 @@ class PhasePages {
     @GetMapping("/phases/{phase}")
     String phase(@PathVariable String id, @PathVariable String phase, Model model) {
         Initiative initiative = steps.initiative(id);
-        model.addAttribute("phaseView", views.of(initiative, phase(phase)));
+        model.addAttribute("phaseView", views.page(initiative, phase(phase)));
         model.addAttribute("initiative", frames.of(initiative));
         return "creation/phase";
     }

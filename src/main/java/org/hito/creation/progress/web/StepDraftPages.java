@@ -26,8 +26,7 @@ import org.hito.workflow.task.form.FormSubmission;
 import org.hito.workflow.task.form.TaskBrowserForm;
 import org.hito.workflow.task.form.TaskForms.PreparedForm;
 import org.hito.workflow.task.form.TypedForm;
-import org.hito.workflow.task.page.LateInput;
-import org.hito.workflow.task.page.TaskPage;
+import org.hito.workflow.task.page.TaskPageModel;
 import org.hito.workflow.teamwork.CompleteTodo;
 import org.hito.workflow.teamwork.StepTodos;
 import org.jspecify.annotations.Nullable;
@@ -59,10 +58,9 @@ class StepDraftPages {
     private final TaskBrowserForm browser;
     private final FormDraftViews draftViews;
     private final MyTasks myTasks;
-    private final TaskPage taskPage;
-    private final LateInput lateInput;
     private final StepTodos todos;
     private final Commands commands;
+    private final TaskPageModel taskPage;
 
     StepDraftPages(
             TeamSteps steps,
@@ -71,20 +69,18 @@ class StepDraftPages {
             TaskBrowserForm browser,
             FormDraftViews draftViews,
             MyTasks myTasks,
-            TaskPage taskPage,
-            LateInput lateInput,
             StepTodos todos,
-            Commands commands) {
+            Commands commands,
+            TaskPageModel taskPage) {
         this.steps = steps;
         this.drafts = drafts;
         this.view = view;
         this.browser = browser;
         this.draftViews = draftViews;
         this.myTasks = myTasks;
-        this.taskPage = taskPage;
-        this.lateInput = lateInput;
         this.todos = todos;
         this.commands = commands;
+        this.taskPage = taskPage;
     }
 
     @GetMapping
@@ -110,9 +106,7 @@ class StepDraftPages {
         Optional<String> lost = withOthers(found);
         if (lost.isPresent()) {
             response.setStatus(HttpStatus.CONFLICT.value());
-            model.addAttribute("shown", taskPage.show(lost.get()));
-            model.addAttribute("late", lateInput.of(lost.get(), typed));
-            return "workflow/task";
+            return taskPage.late(lost.get(), typed, model);
         }
         StepDraft draft = drafts.readToWrite(found);
         try {

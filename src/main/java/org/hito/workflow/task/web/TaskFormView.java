@@ -13,8 +13,8 @@ import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.form.TaskBrowserForm;
 import org.hito.workflow.task.form.TaskDrafts.Opened;
 import org.hito.workflow.task.form.TaskForms.PreparedForm;
-import org.hito.workflow.task.page.LateInput;
 import org.hito.workflow.task.page.TaskPage.TaskDetails;
+import org.hito.workflow.task.page.TaskPageModel;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -26,22 +26,21 @@ import tools.jackson.databind.node.ObjectNode;
 @Component
 class TaskFormView {
 
-    static final String PAGE = "workflow/task";
-
     private final TaskBrowserForm browser;
     private final FormDraftViews drafts;
-    private final LateInput lateInput;
+    private final TaskPageModel page;
 
-    TaskFormView(TaskBrowserForm browser, FormDraftViews drafts, LateInput lateInput) {
+    TaskFormView(TaskBrowserForm browser, FormDraftViews drafts, TaskPageModel page) {
         this.browser = browser;
         this.drafts = drafts;
-        this.lateInput = lateInput;
+        this.page = page;
     }
 
     /** The draft, or else the initial data. */
     String opened(TaskDetails task, Opened opened, Model model) {
         FormDraftView draft = drafts.opened(opened.draft(), task.draftSavedAt(), documents(task));
-        return show(task, opened, opened.draft().answers(), draft, List.of(), model);
+        addForm(task, opened, opened.draft().answers(), draft, List.of(), model);
+        return page.show(task, model);
     }
 
     /** The user's own input again. */
@@ -51,26 +50,46 @@ class TaskFormView {
             MultiValueMap<String, String> typed,
             List<FieldError> errors,
             Model model) {
+        addEditedForm(task, opened, typed, errors, model);
+        return page.show(task, model);
+    }
+
+    /** Only the fields, with the user's own input. */
+    String fields(TaskDetails task, Opened opened, MultiValueMap<String, String> typed, Model model) {
+        addEditedForm(task, opened, typed, List.of(), model);
+        return "form/fields :: fields(form=${form})";
+    }
+
+    private void addEditedForm(
+            TaskDetails task,
+            Opened opened,
+            MultiValueMap<String, String> typed,
+            List<FieldError> errors,
+            Model model) {
         PreparedForm form = opened.form();
         FormDraftView draft = drafts.edited(
                 typed, opened.draft(), task.draftSavedAt(), HtmlFormDecoder.isEdit(typed), documents(task));
-        return show(task, opened, HtmlFormDecoder.edit(form.schema(), typed, form.initial()), draft, errors, model);
+        addForm(task, opened, HtmlFormDecoder.edit(form.schema(), typed, form.initial()), draft, errors, model);
     }
 
     /** The merged draft, with what others have changed in it. */
     String reviewed(TaskDetails task, Opened opened, Merged merged, boolean interrupted, Model model) {
         FormDraftView draft = drafts.reviewed(merged, task.draftSavedAt(), interrupted, documents(task));
-        return show(task, opened, merged.draft().answers(), draft, List.of(), model);
+        addForm(task, opened, merged.draft().answers(), draft, List.of(), model);
+        return page.show(task, model);
     }
 
     /** The user's input, which the task no longer takes. */
     String late(TaskDetails task, MultiValueMap<String, String> typed, Model model) {
-        model.addAttribute("shown", task);
-        model.addAttribute("late", lateInput.of(task.task().id(), typed));
-        return PAGE;
+        return page.late(task, typed, model);
     }
 
-    private String show(
+    /** A task on which the user cannot work. */
+    String withoutForm(TaskDetails task, Model model) {
+        return page.show(task, model);
+    }
+
+    private void addForm(
             TaskDetails task,
             Opened opened,
             ObjectNode answers,
@@ -79,14 +98,12 @@ class TaskFormView {
             Model model) {
         PreparedForm form = opened.form();
         ObjectNode shown = FormDataValidator.overlay(form.schema(), answers, form.initial());
-        model.addAttribute("shown", task);
         model.addAttribute(
                 "replacedField",
                 task.briefing() == null ? null : task.briefing().replacedField());
         model.addAttribute("formDraft", opened.secret() ? null : draft);
         model.addAttribute(
                 "form", browser.view(form, shown, errors, initiative(task), LocaleContextHolder.getLocale()));
-        return PAGE;
     }
 
     private FormDocuments documents(TaskDetails task) {

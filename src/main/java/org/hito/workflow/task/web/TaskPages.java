@@ -1,6 +1,5 @@
 package org.hito.workflow.task.web;
 
-import java.util.List;
 import org.hito.command.NotACommand;
 import org.hito.platform.idempotency.Idempotency;
 import org.hito.workflow.draft.DraftInput;
@@ -42,8 +41,7 @@ class TaskPages {
     String task(@PathVariable String id, Model model) {
         TaskPage.TaskDetails task = taskPage.show(id);
         if (!task.state().workable()) {
-            model.addAttribute("shown", task);
-            return TaskFormView.PAGE;
+            return view.withoutForm(task, model);
         }
         return task.elsewhere() == null ? view.opened(task, drafts.open(id), model) : "redirect:" + task.elsewhere();
     }
@@ -67,8 +65,7 @@ class TaskPages {
     @PostMapping("/tasks/{id}/fields")
     @NotACommand(NotACommand.Reason.FORM_SUPPORT)
     String fields(@PathVariable String id, @RequestParam MultiValueMap<String, String> params, Model model) {
-        view.edited(taskPage.show(id), drafts.open(id), TypedForm.plain(params), List.of(), model);
-        return "form/fields :: fields(form=${form})";
+        return view.fields(taskPage.show(id), drafts.open(id), TypedForm.plain(params), model);
     }
 
     @PostMapping("/tasks/{id}/claim")
