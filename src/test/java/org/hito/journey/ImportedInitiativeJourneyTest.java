@@ -490,7 +490,7 @@ class ImportedInitiativeJourneyTest {
                 .at("/items/0/id")
                 .asString();
         String page = page("/decisions/" + decision);
-        Matcher link = Pattern.compile("Corrige la pregunta</dt><dd><a href=\"(/rounds/[0-9a-f-]{36})\"")
+        Matcher link = Pattern.compile("Corrige la pregunta</dt>\\s*<dd>\\s*<a href=\"(/rounds/[0-9a-f-]{36})\"")
                 .matcher(page);
         assertThat(link.find()).as(page).isTrue();
         assertThat(page(link.group(1))).contains("Confirmar la iniciativa");
