@@ -2,6 +2,7 @@ package org.hito.council.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.groups.Tuple.tuple;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.delete;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
@@ -109,6 +110,26 @@ class PassedByTest {
                 .containsExactly("LEFT_OUT");
         assertThat(agenda).doesNotContain("Nadie la sostiene");
         assertThat(differences(council)).isEmpty();
+    }
+
+    @Test
+    void aChairWhoLosesHerSeatAtThatMomentConvenesNothing() {
+        SubmittedMilestone council = fixture.council(3);
+        fixture.secretary(council);
+        UUID administrator = fixture.person("admin", "ADMINISTRATOR");
+        String plan = "{\"data\":" + client.filled(council.chair(), council.body()) + "}";
+        String holder =
+                "/api/bodies/" + council.body() + "/seats/" + council.seats().get(0) + "/holder";
+
+        CompletableFuture<String> refusal = transaction.execute(status -> {
+            client.ok(administrator, delete(holder), null);
+            CompletableFuture<String> started = CompletableFuture.supplyAsync(
+                    () -> client.refused(403, council.chair(), post("/api/sessions"), plan));
+            RowLocks.awaitWaiter(jdbc);
+            return started;
+        });
+
+        assertThat(refusal).succeedsWithin(Duration.ofMinutes(1)).asString().contains("Una sesión la convoca");
     }
 
     @Test

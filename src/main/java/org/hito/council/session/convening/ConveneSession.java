@@ -135,7 +135,7 @@ public class ConveneSession {
 
     @Transactional
     public UUID execute(Plan plan) {
-        Body body = bodies.get(plan.body());
+        Body body = bodies.lock(plan.body());
         access.convenePermission(body).require();
         if (access.presides(plan.body(), plan.secretary())) {
             throw new StateConflict("problem.secretary-presides");
