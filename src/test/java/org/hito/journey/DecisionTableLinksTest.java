@@ -72,7 +72,8 @@ class DecisionTableLinksTest {
         assertThat(links).hasSize(2).containsOnly(links.get(0));
         assertThat(links(page(reader, phase + "/steps/ServiceTask_CheckReadiness"), link))
                 .containsExactly(links.get(0));
-        assertThat(page(reader, links.get(0))).contains("Preparación para formalizar", "/versions/source");
+        assertThat(page(reader, links.get(0)))
+                .contains("Preparación para formalizar", "Empresas comprometidas: &gt;= 3", "/versions/source");
     }
 
     private void assertLeadsToTable(ProcessDefinition process, BusinessRuleTask task) {

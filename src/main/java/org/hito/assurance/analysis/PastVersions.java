@@ -39,6 +39,7 @@ public class PastVersions {
      * @param version the version that introduced the content in force at that time
      * @param other the version that it is compared with, or null for the first
      * @param questions the questions, if it is a form
+     * @param rules the rows, if it is a decision table
      */
     public record VersionComparison(
             VersionedResource thing,
@@ -46,7 +47,8 @@ public class PastVersions {
             Version version,
             @Nullable Version other,
             List<VersionChange> changes,
-            List<FormQuestion> questions) {}
+            List<FormQuestion> questions,
+            List<Decisions.Rule> rules) {}
 
     private final DeployedVersions versions;
     private final DeployedSources sources;
@@ -94,7 +96,8 @@ public class PastVersions {
                 version,
                 other,
                 other == null || other.equals(version) ? List.of() : changes(other, version),
-                version.kind() == Kind.FORM ? questions(form(version)) : List.of());
+                version.kind() == Kind.FORM ? questions(form(version)) : List.of(),
+                version.kind() == Kind.TABLE ? decisions.rules(key, version.version()) : List.of());
     }
 
     /** The business rule tasks of a model. Forms and tables have none. */
