@@ -22,6 +22,9 @@ class TemplateBeanCallsTest {
     private static final Path REMAINING_CALLS = Path.of("src/test/resources/template-bean-calls.txt");
     private static final int MAX_LINE_LENGTH = 160;
 
+    /** Lower it when you remove a call. Never raise it. */
+    private static final int LISTED_CALLS = 120;
+
     /** These beans turn their arguments into text, links or drawings. They load no record and check no permission. */
     private static final Set<String> FORMATTERS = Set.of(
             "achievementRows",
@@ -101,6 +104,11 @@ class TemplateBeanCallsTest {
         gone.removeAll(allCalls());
 
         assertThat(gone).as("Delete these lines from %s", REMAINING_CALLS).isEmpty();
+    }
+
+    @Test
+    void theListOnlyShrinks() throws IOException {
+        assertThat(listedCalls()).hasSize(LISTED_CALLS);
     }
 
     @ParameterizedTest
