@@ -224,7 +224,7 @@ public class MyTasks {
 
     /** Returns those of the tasks that the current user could do today if they were still open. */
     public Set<String> doable(Collection<String> ids) {
-        return ids.isEmpty() ? Set.of() : table.forAny(ids, audience.of(currentUser.person()));
+        return ids.isEmpty() ? Set.of() : table.addressedTo(ids, audience.of(currentUser.person()));
     }
 
     /** Returns the projects that have or had a task of this process addressed to the person by name, not by role. */

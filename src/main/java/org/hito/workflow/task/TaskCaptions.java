@@ -106,7 +106,7 @@ public class TaskCaptions {
     public Map<String, String> fullCaptions(Collection<String> tasks) {
         return tasks.isEmpty()
                 ? Map.of()
-                : of(table.all(tasks)).entrySet().stream()
+                : of(table.withIds(tasks)).entrySet().stream()
                         .collect(Collectors.toMap(
                                 Map.Entry::getKey, it -> it.getValue().said()));
     }
@@ -120,7 +120,7 @@ public class TaskCaptions {
         if (tasks.isEmpty()) {
             return Map.of();
         }
-        List<TaskRow> rows = table.all(tasks);
+        List<TaskRow> rows = table.withIds(tasks);
         Map<String, TaskCaption> things = of(rows);
         return rows.stream()
                 .collect(Collectors.toMap(
@@ -136,7 +136,7 @@ public class TaskCaptions {
         if (tasks.isEmpty()) {
             return Map.of();
         }
-        List<TaskRow> rows = table.all(tasks);
+        List<TaskRow> rows = table.withIds(tasks);
         Map<UUID, String> projectNames = projectNames(rows);
         Map<String, String> subjectsByTask = loadSubjects(rows);
         Map<String, String> captions = new HashMap<>();
@@ -155,7 +155,7 @@ public class TaskCaptions {
      * its project.
      */
     public List<UUID> ofProjects(Collection<UUID> projects) {
-        return projects.isEmpty() ? List.of() : table.ofProjects(projects);
+        return projects.isEmpty() ? List.of() : table.idsOfProjects(projects);
     }
 
     /** Runs no query if no task belongs to a project. */

@@ -55,7 +55,7 @@ public class TaskOperations {
     /** Completes a seat's open task after its action was done elsewhere, such as a directly cast ballot or a recusal. */
     public void completeForSeat(String businessKey, UUID seat) {
         for (TaskRow row : table.openOf(businessKey, seat)) {
-            table.doneElsewhere(row.id(), currentUser.get().person(), clock.instant());
+            table.markDoneElsewhere(row.id(), currentUser.get().person(), clock.instant());
             processes.completeTask(row.id(), Map.of());
         }
     }
@@ -73,7 +73,7 @@ public class TaskOperations {
                 .filter(row -> row.element().equals(element))
                 .toList();
         for (TaskRow row : open) {
-            table.doneElsewhere(row.id(), currentUser.get().person(), clock.instant());
+            table.markDoneElsewhere(row.id(), currentUser.get().person(), clock.instant());
             processes.completeTask(row.id(), facts);
         }
         return !open.isEmpty();
@@ -81,7 +81,7 @@ public class TaskOperations {
 
     /** Puts an initiative's tasks on hold, or resumes them. */
     public void hold(UUID initiative, boolean held) {
-        table.hold(initiative, held);
+        table.setHeld(initiative, held);
     }
 
     /** Releases the tasks that these people claimed in a role that they no longer have. */
@@ -139,7 +139,7 @@ public class TaskOperations {
 
     /** Transfers the tasks under a business key that are addressed to one person by name to another person, with their drafts. */
     public void transfer(String businessKey, UUID from, UUID to) {
-        table.transfer(businessKey, from, to);
+        table.changeOwner(businessKey, from, to);
     }
 
     /** Whether a task is open at one of these elements. */
@@ -155,7 +155,7 @@ public class TaskOperations {
     }
 
     public void due(String process, String businessKey, Instant due) {
-        table.due(process, businessKey, due);
+        table.setDue(process, businessKey, due);
     }
 
     /** Returns an initiative's open tasks. The caller checks that the user may see its work. */

@@ -268,7 +268,7 @@ public class TaskTable {
     }
 
     /** Looks up the process per task: for a past date, PostgreSQL would otherwise read all processes. */
-    public Set<String> runningPast(String element, Collection<String> businessKeys) {
+    public Set<String> businessKeysPastStep(String element, Collection<String> businessKeys) {
         return jdbc.sql(
                         """
                         SELECT t.business_key FROM inbox_task t
@@ -295,14 +295,14 @@ public class TaskTable {
                 .list();
     }
 
-    public List<TaskRow> all(Collection<String> tasks) {
+    public List<TaskRow> withIds(Collection<String> tasks) {
         return jdbc.sql("SELECT * FROM inbox_task WHERE id = ANY (?)")
                 .param(tasks.toArray(String[]::new))
                 .query(ROW)
                 .list();
     }
 
-    List<UUID> ofProjects(Collection<UUID> projects) {
+    List<UUID> idsOfProjects(Collection<UUID> projects) {
         return jdbc.sql("SELECT id::uuid FROM inbox_task WHERE project = ANY (?)")
                 .param(projects.toArray(UUID[]::new))
                 .query(UUID.class)
@@ -341,7 +341,7 @@ public class TaskTable {
     }
 
     /** Returns those of the tasks whose audience matches these keys. */
-    Set<String> forAny(Collection<String> tasks, Audience.PersonKeys personKeys) {
+    Set<String> addressedTo(Collection<String> tasks, Audience.PersonKeys personKeys) {
         return personKeys
                 .bind(jdbc.sql("SELECT DISTINCT task FROM inbox_audience WHERE task = ANY (:tasks) AND "
                         + personKeys.to("key")))
@@ -354,7 +354,7 @@ public class TaskTable {
      * Marks the task done, stores its answers and deletes its draft in one statement. Returns false if another user was
      * faster.
      */
-    public boolean done(
+    public boolean markDone(
             String id, UUID person, Instant at, UUID entry, DeployedForm form, String data, ListIds rowIds) {
         return jdbc.sql(
                                 """
@@ -388,7 +388,7 @@ public class TaskTable {
     }
 
     /** Marks a task done whose answers are stored elsewhere, such as a ballot. */
-    void doneElsewhere(String id, @Nullable UUID person, Instant at) {
+    void markDoneElsewhere(String id, @Nullable UUID person, Instant at) {
         jdbc.sql(
                         "UPDATE inbox_task SET state = 'DONE', done_at = :at, done_by = :person WHERE id = :id AND state = 'OPEN'")
                 .param("at", Timestamp.from(at))
@@ -398,7 +398,7 @@ public class TaskTable {
     }
 
     /** The task's own draft replaces the one that it started with. */
-    public void draft(String id, UUID person, Instant at, String data, @Nullable String mergeState) {
+    public void saveDraft(String id, UUID person, Instant at, String data, @Nullable String mergeState) {
         jdbc.sql(
                         """
                         WITH used AS (DELETE FROM inbox_step_draft s USING inbox_task t WHERE t.id = ? AND %s)
@@ -412,7 +412,7 @@ public class TaskTable {
                 .update();
     }
 
-    public Optional<TaskRow> cancelled(String id) {
+    public Optional<TaskRow> cancel(String id) {
         return jdbc.sql("UPDATE inbox_task SET state = 'CANCELLED' WHERE id = ? AND state = 'OPEN' RETURNING *")
                 .param(id)
                 .query(ROW)
@@ -420,7 +420,7 @@ public class TaskTable {
     }
 
     /** Returns false if the task is closed or another user has claimed it. */
-    public boolean assign(String id, UUID person) {
+    public boolean claim(String id, UUID person) {
         return jdbc.sql(
                                 "UPDATE inbox_task SET assignee = :person WHERE id = :id AND state = 'OPEN' AND (assignee IS NULL OR assignee = :person)")
                         .param("person", person)
@@ -484,7 +484,7 @@ public class TaskTable {
                 .update();
     }
 
-    void transfer(String businessKey, UUID from, UUID to) {
+    void changeOwner(String businessKey, UUID from, UUID to) {
         jdbc.sql(
                         """
                         WITH open AS (SELECT id FROM inbox_task WHERE state = 'OPEN' AND business_key = :key),
@@ -519,13 +519,13 @@ public class TaskTable {
 
     private record ProjectsOf(String process, String key) {}
 
-    void hold(UUID initiative, boolean held) {
+    void setHeld(UUID initiative, boolean held) {
         jdbc.sql("UPDATE inbox_task SET held = ? WHERE initiative = ? AND state = 'OPEN'")
                 .params(held, initiative)
                 .update();
     }
 
-    void due(String process, String businessKey, Instant due) {
+    void setDue(String process, String businessKey, Instant due) {
         jdbc.sql(
                         """
                         UPDATE inbox_task SET due = :due, due_order = :due

@@ -95,7 +95,7 @@ public class StartForms {
                 null,
                 process.key());
         table.insert(row, List.of(Audience.key(Audience.NAMED, person)));
-        table.done(
+        table.markDone(
                 row.id(),
                 person,
                 now,

@@ -75,7 +75,7 @@ public class CompleteTask {
         Map<String, Object> facts = forms.runHandler(row, preparedForm, accepted.data(), rowIds);
         // Truncated to the database's precision.
         Instant now = clock.instant().truncatedTo(ChronoUnit.MICROS);
-        boolean first = table.done(
+        boolean first = table.markDone(
                 taskId, person, now, UUID.randomUUID(), preparedForm.form(), kept, secret ? ListIds.NONE : rowIds);
         if (!first) {
             throw StateConflict.harmless("problem.task-done");

@@ -50,7 +50,7 @@ public class HandleTask {
     @Transactional
     public void claim(String id) {
         TaskRow row = open(id);
-        if (!table.assign(id, currentUser.person())) {
+        if (!table.claim(id, currentUser.person())) {
             throw new StateConflict("problem.task-taken");
         }
         auditLog.record(TaskRecords.entry(row, WorkflowAuditEvents.TASK_CLAIMED));

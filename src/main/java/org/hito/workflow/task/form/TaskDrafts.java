@@ -107,7 +107,7 @@ public class TaskDrafts {
             String accepted = submission
                     .acceptDraft(form.schema(), FormSubmission.required(data), form.initial())
                     .toString();
-            table.draft(id, currentUser.person(), clock.instant(), accepted, null);
+            table.saveDraft(id, currentUser.person(), clock.instant(), accepted, null);
             return state(id, accepted);
         });
     }
@@ -126,7 +126,7 @@ public class TaskDrafts {
         Merged merged = input.mergeInto(stored, person);
         if (!forms.secret(task.row()) && input.mustStore(merged, stored)) {
             Draft draft = merged.draft();
-            table.draft(id, person, clock.instant(), draft.data().toString(), draft.mergeState());
+            table.saveDraft(id, person, clock.instant(), draft.data().toString(), draft.mergeState());
         }
         return merged;
     }
@@ -135,7 +135,7 @@ public class TaskDrafts {
     @Transactional(propagation = Propagation.MANDATORY)
     public void store(String id, Draft draft) {
         requireWritable(id, true);
-        table.draft(id, currentUser.person(), clock.instant(), draft.data().toString(), draft.mergeState());
+        table.saveDraft(id, currentUser.person(), clock.instant(), draft.data().toString(), draft.mergeState());
     }
 
     private LoadedTask requireWritable(String id, boolean automatic) {

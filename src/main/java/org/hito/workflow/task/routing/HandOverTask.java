@@ -93,7 +93,7 @@ public class HandOverTask {
         }
         UUID colleague = chosen.orElseThrow().id();
         table.release(id, people.current().id());
-        table.assign(id, colleague);
+        table.claim(id, colleague);
         auditLog.record(TaskRecords.entry(task.row(), WorkflowAuditEvents.TASK_HANDED_OVER)
                 .with("person", colleague.toString()));
         notify(task.row(), colleague);

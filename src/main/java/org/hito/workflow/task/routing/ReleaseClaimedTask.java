@@ -100,7 +100,7 @@ public class ReleaseClaimedTask
 
     @Override
     public Claim find(Target target) {
-        return table.all(List.of(target.text("id"))).stream()
+        return table.withIds(List.of(target.text("id"))).stream()
                 .flatMap(task -> Stream.ofNullable(task.initiative()).map(it -> new Claim(task, initiatives.get(it))))
                 .filter(it -> permission(it).isGranted())
                 .findFirst()

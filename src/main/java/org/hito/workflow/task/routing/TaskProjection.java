@@ -76,7 +76,7 @@ public class TaskProjection implements TaskWatcher {
 
     @Override
     public void deleted(DelegateTask task) {
-        table.cancelled(task.getId()).ifPresent(it -> events.publishEvent(new TaskWithdrawn(it, Set.of())));
+        table.cancel(task.getId()).ifPresent(it -> events.publishEvent(new TaskWithdrawn(it, Set.of())));
     }
 
     @Override

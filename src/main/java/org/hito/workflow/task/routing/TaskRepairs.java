@@ -43,7 +43,7 @@ public class TaskRepairs {
     }
 
     public Optional<TaskRow> findOpen(String id) {
-        return table.all(List.of(id)).stream()
+        return table.withIds(List.of(id)).stream()
                 .filter(it -> it.state() == TaskRow.State.OPEN)
                 .findFirst();
     }
@@ -77,7 +77,7 @@ public class TaskRepairs {
     /** Moves the process on without any answer. */
     public void skip(TaskRow task) {
         lock(task);
-        table.cancelled(task.id());
+        table.cancel(task.id());
         events.publishEvent(new TaskSubmitted(task));
         processes.completeTask(task.id(), Map.of());
     }

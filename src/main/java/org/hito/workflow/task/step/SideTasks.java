@@ -21,7 +21,7 @@ public class SideTasks {
 
     /** Those of the business keys whose process is still running although this user task is done. */
     public Set<String> runningPast(String element, Collection<String> businessKeys) {
-        return businessKeys.isEmpty() ? Set.of() : table.runningPast(element, businessKeys);
+        return businessKeys.isEmpty() ? Set.of() : table.businessKeysPastStep(element, businessKeys);
     }
 
     /** The names of the other open tasks of a process, and of the chamber's processes that it has called. */
