@@ -85,6 +85,8 @@ public class MyTasks {
     private final TaskCaptions captions;
     private final People people;
     private final TaskNames taskNames;
+    private final TaskQueries queries;
+    private final TaskHolders taskHolders;
 
     MyTasks(
             TaskTable table,
@@ -92,19 +94,23 @@ public class MyTasks {
             CurrentUser currentUser,
             TaskCaptions captions,
             People people,
-            TaskNames taskNames) {
+            TaskNames taskNames,
+            TaskQueries queries,
+            TaskHolders taskHolders) {
         this.table = table;
         this.audience = audience;
         this.currentUser = currentUser;
         this.captions = captions;
         this.people = people;
         this.taskNames = taskNames;
+        this.queries = queries;
+        this.taskHolders = taskHolders;
     }
 
     public PageOf<TaskView> page(@Nullable UUID initiative, Scope scope, @Nullable String after, int limit) {
         UUID person = currentUser.person();
         Cursor cursor = Cursor.parse(after, 2);
-        List<TaskRow> rows = table.page(
+        List<TaskRow> rows = queries.page(
                 audience.of(person),
                 scope,
                 initiative,
@@ -126,7 +132,7 @@ public class MyTasks {
     public List<TaskView> ofDays(List<Instant> days, Set<String> without, int most) {
         UUID person = currentUser.person();
         TreeSet<Instant> begins = new TreeSet<>(days);
-        Map<Instant, List<TaskRow>> byDay = table.ofDays(audience.of(person), days, without, most).stream()
+        Map<Instant, List<TaskRow>> byDay = queries.ofDays(audience.of(person), days, without, most).stream()
                 .collect(Collectors.groupingBy(
                         it -> Objects.requireNonNull(begins.floor(Objects.requireNonNull(it.due()))),
                         TreeMap::new,
@@ -138,7 +144,7 @@ public class MyTasks {
     /** The open steps of the creation phases in the current user's teams, by due date. */
     public List<TaskView> ofPhases(int limit) {
         UUID person = currentUser.person();
-        List<TaskRow> rows = table.ofPhases(audience.of(person), limit);
+        List<TaskRow> rows = queries.ofPhases(audience.of(person), limit);
         return rows.isEmpty() ? List.of() : views(rows, person);
     }
 
@@ -167,7 +173,7 @@ public class MyTasks {
     private List<TaskRow> dueFirst() {
         UUID person = currentUser.person();
         return RequestCache.read(
-                new DueFirst(person), () -> table.page(audience.of(person), Scope.BOTH, null, null, null, SEARCHED));
+                new DueFirst(person), () -> queries.page(audience.of(person), Scope.BOTH, null, null, null, SEARCHED));
     }
 
     private record DueFirst(UUID person) {}
@@ -184,14 +190,14 @@ public class MyTasks {
     /** Returns the current user's open tasks with this business key, for the page of that record. */
     public List<TaskView> about(String businessKey) {
         List<String> open =
-                table.openOf(businessKey, null).stream().map(TaskRow::id).toList();
+                queries.openOf(businessKey, null).stream().map(TaskRow::id).toList();
         Set<String> mine = doable(open);
         return open.stream().filter(mine::contains).map(this::view).toList();
     }
 
     /** The open tasks of these initiatives that the current user may open, even if a colleague has claimed them. A seat's own tasks, such as votes, are left out. */
     public List<TaskView> openIn(Collection<UUID> initiatives) {
-        List<TaskRow> open = RequestCache.read(new OpenIn(initiatives), () -> table.openIn(initiatives));
+        List<TaskRow> open = RequestCache.read(new OpenIn(initiatives), () -> queries.openIn(initiatives));
         Set<String> mine = doable(open.stream().map(TaskRow::id).toList());
         UUID person = currentUser.person();
         List<TaskRow> rows = open.stream()
@@ -205,7 +211,7 @@ public class MyTasks {
 
     /** The business keys of the chamber's own processes in which the current user has an open task. */
     public List<String> ownProcessKeys() {
-        List<TaskRow> open = table.routed().stream()
+        List<TaskRow> open = queries.routed().stream()
                 .filter(it -> TaskAssignment.isOwn(it.partOf()))
                 .toList();
         Set<String> mine = doable(open.stream().map(TaskRow::id).toList());
@@ -218,18 +224,18 @@ public class MyTasks {
     /** Whether the acting person may complete tasks in this initiative now: holders of tasks may upload to it. */
     public boolean holdsTaskIn(UUID initiative) {
         UUID person = currentUser.person();
-        return !table.page(audience.of(person), Scope.BOTH, initiative, null, null, 1)
+        return !queries.page(audience.of(person), Scope.BOTH, initiative, null, null, 1)
                 .isEmpty();
     }
 
     /** Returns those of the tasks that the current user could do today if they were still open. */
     public Set<String> doable(Collection<String> ids) {
-        return ids.isEmpty() ? Set.of() : table.addressedTo(ids, audience.of(currentUser.person()));
+        return ids.isEmpty() ? Set.of() : taskHolders.addressedTo(ids, audience.of(currentUser.person()));
     }
 
     /** Returns the projects that have or had a task of this process addressed to the person by name, not by role. */
     public List<ProjectTasks> projectsInPerson(String process, UUID person) {
-        return table.projects(process, Audience.key(Audience.OWNER, person));
+        return queries.projects(process, Audience.key(Audience.OWNER, person));
     }
 
     /** @param withdrawn whether all of those tasks were cancelled */

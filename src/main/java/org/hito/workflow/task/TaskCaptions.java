@@ -62,26 +62,26 @@ public class TaskCaptions {
         }
     }
 
-    private final TaskTable table;
     private final TaskNames names;
     private final Initiatives initiatives;
     private final SingletonSupplier<List<ProjectNames>> projects;
     private final SingletonSupplier<List<TaskSubjects>> subjects;
     private final UnavailableTasks unavailable;
+    private final TaskQueries queries;
 
     TaskCaptions(
-            TaskTable table,
             TaskNames names,
             Initiatives initiatives,
             ObjectProvider<ProjectNames> projects,
             ObjectProvider<TaskSubjects> subjects,
-            UnavailableTasks unavailable) {
-        this.table = table;
+            UnavailableTasks unavailable,
+            TaskQueries queries) {
         this.names = names;
         this.initiatives = initiatives;
         this.projects = SingletonSupplier.of(() -> projects.stream().toList());
         this.subjects = SingletonSupplier.of(() -> subjects.stream().toList());
         this.unavailable = unavailable;
+        this.queries = queries;
     }
 
     /** Returns the captions by task id. */
@@ -106,7 +106,7 @@ public class TaskCaptions {
     public Map<String, String> fullCaptions(Collection<String> tasks) {
         return tasks.isEmpty()
                 ? Map.of()
-                : of(table.withIds(tasks)).entrySet().stream()
+                : of(queries.withIds(tasks)).entrySet().stream()
                         .collect(Collectors.toMap(
                                 Map.Entry::getKey, it -> it.getValue().said()));
     }
@@ -120,7 +120,7 @@ public class TaskCaptions {
         if (tasks.isEmpty()) {
             return Map.of();
         }
-        List<TaskRow> rows = table.withIds(tasks);
+        List<TaskRow> rows = queries.withIds(tasks);
         Map<String, TaskCaption> things = of(rows);
         return rows.stream()
                 .collect(Collectors.toMap(
@@ -136,7 +136,7 @@ public class TaskCaptions {
         if (tasks.isEmpty()) {
             return Map.of();
         }
-        List<TaskRow> rows = table.withIds(tasks);
+        List<TaskRow> rows = queries.withIds(tasks);
         Map<UUID, String> projectNames = projectNames(rows);
         Map<String, String> subjectsByTask = loadSubjects(rows);
         Map<String, String> captions = new HashMap<>();
@@ -155,7 +155,7 @@ public class TaskCaptions {
      * its project.
      */
     public List<UUID> ofProjects(Collection<UUID> projects) {
-        return projects.isEmpty() ? List.of() : table.idsOfProjects(projects);
+        return projects.isEmpty() ? List.of() : queries.idsOfProjects(projects);
     }
 
     /** Runs no query if no task belongs to a project. */

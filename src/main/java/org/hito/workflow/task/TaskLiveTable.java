@@ -21,8 +21,8 @@ final class TaskLiveTable {
 
     private TaskLiveTable() {}
 
-    static LiveTable of(TaskTable table, TaskNames names, TaskCaptions captions, Audience audience, People people) {
-        Lookup<Names> named = ids -> names(table.withIds(ids), names, captions);
+    static LiveTable of(TaskQueries queries, TaskNames names, TaskCaptions captions, Audience audience, People people) {
+        Lookup<Names> named = ids -> names(queries.withIds(ids), names, captions);
         // The page of a task opens only for those who may do it.
         return LiveTable.of("tasks", "inbox_task it", "/tasks/{it.id}")
                 .keyedByText("it.id")

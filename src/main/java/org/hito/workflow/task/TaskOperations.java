@@ -36,6 +36,8 @@ public class TaskOperations {
     private final ApplicationEventPublisher events;
     private final CurrentUser currentUser;
     private final Clock clock;
+    private final TaskQueries queries;
+    private final TaskHolders taskHolders;
 
     TaskOperations(
             TaskTable table,
@@ -43,18 +45,22 @@ public class TaskOperations {
             Processes processes,
             ApplicationEventPublisher events,
             CurrentUser currentUser,
-            Clock clock) {
+            Clock clock,
+            TaskQueries queries,
+            TaskHolders taskHolders) {
         this.table = table;
         this.audience = audience;
         this.processes = processes;
         this.events = events;
         this.currentUser = currentUser;
         this.clock = clock;
+        this.queries = queries;
+        this.taskHolders = taskHolders;
     }
 
     /** Completes a seat's open task after its action was done elsewhere, such as a directly cast ballot or a recusal. */
     public void completeForSeat(String businessKey, UUID seat) {
-        for (TaskRow row : table.openOf(businessKey, seat)) {
+        for (TaskRow row : queries.openOf(businessKey, seat)) {
             table.markDoneElsewhere(row.id(), currentUser.get().person(), clock.instant());
             processes.completeTask(row.id(), Map.of());
         }
@@ -64,12 +70,12 @@ public class TaskOperations {
     public void reassignSeat(String businessKey, UUID seat, List<UUID> people) {
         List<String> keys =
                 people.stream().map(it -> Audience.key(Audience.OWNER, it)).toList();
-        table.openOf(businessKey, seat).forEach(row -> table.changeAudience(row.id(), keys));
+        queries.openOf(businessKey, seat).forEach(row -> taskHolders.changeAudience(row.id(), keys));
     }
 
     /** Completes an element's open task after its action was done on another page. Returns false if none is open. */
     public boolean completeElsewhere(String businessKey, String element, Map<String, Object> facts) {
-        List<TaskRow> open = table.openOf(businessKey, null).stream()
+        List<TaskRow> open = queries.openOf(businessKey, null).stream()
                 .filter(row -> row.element().equals(element))
                 .toList();
         for (TaskRow row : open) {
@@ -86,18 +92,18 @@ public class TaskOperations {
 
     /** Releases the tasks that these people claimed in a role that they no longer have. */
     public void releaseClaims(Collection<UUID> people, String role, UUID holder) {
-        table.release(people, role + "@" + holder);
+        taskHolders.release(people, role + "@" + holder);
     }
 
     /** Releases every task that a person who left the team had claimed in its initiative. */
     public void releaseAllClaims(UUID person, UUID initiative) {
-        table.release(person, initiative);
+        taskHolders.release(person, initiative);
     }
 
     /** Releases the tasks of a disabled account, so that others can do them. */
     @EventListener
     public void accessClosed(PeopleRegister.AccessClosed closed) {
-        table.release(closed.person());
+        taskHolders.release(closed.person());
     }
 
     /** Returns the tasks that only this person can do, by due date. */
@@ -111,12 +117,12 @@ public class TaskOperations {
                         .toArray(String[]::new),
                 Arrays.stream(all.roles()).filter(OF_ONE::contains).toArray(String[]::new),
                 new UUID[0]);
-        return table.page(alone, MyTasks.Scope.BOTH, null, null, null, limit);
+        return queries.page(alone, MyTasks.Scope.BOTH, null, null, null, limit);
     }
 
     @Transactional(propagation = Propagation.SUPPORTS)
     public boolean hasAudience(TaskRow task, Collection<String> keys) {
-        return Set.copyOf(table.audiences(List.of(task.id())).getOrDefault(task.id(), List.of()))
+        return Set.copyOf(taskHolders.audiences(List.of(task.id())).getOrDefault(task.id(), List.of()))
                 .equals(Set.copyOf(keys));
     }
 
@@ -125,7 +131,7 @@ public class TaskOperations {
         if (hasAudience(task, keys)) {
             return false;
         }
-        table.changeAudience(task.id(), keys);
+        taskHolders.changeAudience(task.id(), keys);
         events.publishEvent(new TaskOpened(
                 task.id(),
                 task.process(),
@@ -139,19 +145,19 @@ public class TaskOperations {
 
     /** Transfers the tasks under a business key that are addressed to one person by name to another person, with their drafts. */
     public void transfer(String businessKey, UUID from, UUID to) {
-        table.changeOwner(businessKey, from, to);
+        taskHolders.changeOwner(businessKey, from, to);
     }
 
     /** Whether a task is open at one of these elements. */
     @Transactional(propagation = Propagation.SUPPORTS)
     public boolean isOpen(String businessKey, Collection<String> elements) {
-        return table.openOf(businessKey, null).stream().anyMatch(row -> elements.contains(row.element()));
+        return queries.openOf(businessKey, null).stream().anyMatch(row -> elements.contains(row.element()));
     }
 
     /** Open tasks of a process at these elements, whatever initiative they belong to. */
     @Transactional(propagation = Propagation.SUPPORTS)
     public List<TaskRow> openAt(String process, Collection<String> elements) {
-        return table.openAt(process, elements);
+        return queries.openAt(process, elements);
     }
 
     public void due(String process, String businessKey, Instant due) {
@@ -167,7 +173,7 @@ public class TaskOperations {
     /** Returns the open tasks of several initiatives, by due date. */
     @Transactional(propagation = Propagation.SUPPORTS)
     public List<TaskRow> openIn(Collection<UUID> initiatives) {
-        return RequestCache.read(new OpenIn(Set.copyOf(initiatives)), () -> table.openIn(initiatives));
+        return RequestCache.read(new OpenIn(Set.copyOf(initiatives)), () -> queries.openIn(initiatives));
     }
 
     private record OpenIn(Set<UUID> initiatives) {}
@@ -175,33 +181,33 @@ public class TaskOperations {
     /** The open and completed tasks under these business keys, oldest first. */
     @Transactional(propagation = Propagation.SUPPORTS)
     public List<TaskRow> ofRecords(Collection<String> businessKeys) {
-        return table.ofRecords(businessKeys);
+        return queries.ofRecords(businessKeys);
     }
 
     /** The open tasks of these projects, by due date. */
     @Transactional(propagation = Propagation.SUPPORTS)
     public List<TaskRow> openInProjects(Collection<UUID> projects) {
-        return table.openInProjects(projects);
+        return queries.openInProjects(projects);
     }
 
     /** Returns the audience keys by task id, such as {@code director@<initiative>} or {@code chair@<body>}. */
     @Transactional(propagation = Propagation.SUPPORTS)
     public Map<String, List<String>> audiences(Collection<String> tasks) {
-        return table.audiences(tasks);
+        return taskHolders.audiences(tasks);
     }
 
     /** Returns an initiative's open tasks that a person with this role may claim now, by due date. */
     @Transactional(propagation = Propagation.SUPPORTS)
     public List<TaskRow> openTo(String role, UUID initiative) {
         Audience.PersonKeys whoever = Audience.PersonKeys.toOne(NOBODY, Audience.key(role, initiative));
-        return table.page(whoever, MyTasks.Scope.AVAILABLE, initiative, null, null, MOST);
+        return queries.page(whoever, MyTasks.Scope.AVAILABLE, initiative, null, null, MOST);
     }
 
     /** By task: its assignee, or else the people whom its audience names one by one, as in a request. Roles are not resolved. */
     @Transactional(propagation = Propagation.SUPPORTS)
     public Map<String, Set<UUID>> namedHolders(List<TaskRow> tasks) {
         Map<String, List<String>> audiences =
-                table.audiences(tasks.stream().map(TaskRow::id).toList());
+                taskHolders.audiences(tasks.stream().map(TaskRow::id).toList());
         return tasks.stream()
                 .collect(Collectors.toMap(
                         TaskRow::id,
@@ -213,6 +219,6 @@ public class TaskOperations {
     /** The open and completed tasks of a process that went to the director because they had no other holder. */
     @Transactional(propagation = Propagation.SUPPORTS)
     public List<TaskRow> passedToDirector(String processInstance) {
-        return table.passedToDirector(processInstance);
+        return queries.passedToDirector(processInstance);
     }
 }

@@ -31,14 +31,14 @@ public class TaskRecords implements RecordDeclaration {
     private static final String STEP_FILES =
             "SELECT concat(data, merge_state) FROM inbox_step_draft WHERE initiative = CAST(:id AS uuid) AND form = :step";
 
-    private final TaskTable table;
+    private final TaskQueries queries;
     private final TaskNames names;
     private final TaskCaptions captions;
     private final Audience audience;
     private final People people;
 
-    TaskRecords(TaskTable table, TaskNames names, TaskCaptions captions, Audience audience, People people) {
-        this.table = table;
+    TaskRecords(TaskQueries queries, TaskNames names, TaskCaptions captions, Audience audience, People people) {
+        this.queries = queries;
         this.names = names;
         this.captions = captions;
         this.audience = audience;
@@ -52,7 +52,7 @@ public class TaskRecords implements RecordDeclaration {
                         .notCompared(
                                 "assignees and planned dates of tasks",
                                 "They are work planning. Who completed a step, and when, is compared.")
-                        .liveTable(TaskLiveTable.of(table, names, captions, audience, people))
+                        .liveTable(TaskLiveTable.of(queries, names, captions, audience, people))
                         .readableBy(READERS)
                         .events(
                                 WorkflowAuditEvents.TASK_CLAIMED,

@@ -5,19 +5,13 @@ import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.sql.Types;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import org.hito.form.ListIds;
 import org.hito.initiative.Team;
-import org.hito.platform.AsOfTime;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.hito.platform.lock.InitiativeLocks;
@@ -28,19 +22,14 @@ import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** SQL access to Hito's own copy (projection) of the engine's tasks, with their audiences and drafts. */
+/**
+ * Stores and loads one task in Hito's own copy (projection) of the engine's tasks, with its draft. {@link TaskQueries} lists
+ * tasks, and {@link TaskHolders} changes who may do them.
+ */
 @Component
 public class TaskTable {
 
     static final Instant NO_DUE = Instant.parse("9999-12-31T00:00:00Z");
-
-    private static final String FORMER_AUDIENCES =
-            """
-            SELECT DISTINCT t.task, key FROM unnest(?::text[]) AS t (task), unnest(coalesce(
-              (SELECT f.keys FROM inbox_former_audience f WHERE f.task = t.task AND f.until > past_read() ORDER BY f.until LIMIT 1),
-              ARRAY(SELECT a.key FROM inbox_audience a WHERE a.task = t.task))) AS key
-            ORDER BY key
-            """;
 
     /** The condition that the task {@code t} starts with the step's draft {@code s}. It never passes to outsiders alone. */
     private static final String STARTS_WITH =
@@ -61,8 +50,7 @@ public class TaskTable {
         this.locks = locks;
     }
 
-    /** Inserts the task and its audience in one statement. */
-    /** A task that opens while its initiative is on hold is on hold too. */
+    /** Inserts the task and its audience in one statement. A task that opens while its initiative is on hold is on hold too. */
     public void insert(TaskRow task, Collection<String> audience) {
         statement(
                         task,
@@ -116,53 +104,6 @@ public class TaskTable {
                 .param("partOf", task.partOf());
     }
 
-    /** The open tasks whose holders depend on groups and accounts. */
-    public List<TaskRow> routed() {
-        return jdbc.sql("SELECT * FROM inbox_task WHERE state = 'OPEN' AND routing IS NOT NULL ORDER BY id")
-                .query(ROW)
-                .list();
-    }
-
-    /** One open task for each form of each process definition. */
-    List<TaskRow> oneOpenPerForm() {
-        return jdbc.sql("SELECT DISTINCT ON (process_definition, form) * FROM inbox_task WHERE state = 'OPEN'")
-                .query(ROW)
-                .list();
-    }
-
-    public void markPerMember(String id) {
-        jdbc.sql("UPDATE inbox_task SET per_member = true WHERE id = ?")
-                .param(id)
-                .update();
-    }
-
-    /** Those who hold or have done another member's task in the same run of this step. */
-    public Set<UUID> otherMembers(String id) {
-        return jdbc.sql(
-                        """
-        SELECT coalesce(other.done_by, other.reassigned_to) FROM inbox_task t
-        JOIN inbox_task other ON other.business_key = t.business_key AND other.element = t.element AND other.id <> t.id
-        WHERE t.id = ? AND t.per_member AND (other.state = 'OPEN' OR other.done_at > t.created)
-          AND coalesce(other.done_by, other.reassigned_to) IS NOT NULL
-        """)
-                .param(id)
-                .query(UUID.class)
-                .set();
-    }
-
-    public void reassignTo(String id, UUID person) {
-        jdbc.sql("UPDATE inbox_task SET reassigned_to = ? WHERE id = ?")
-                .params(person, id)
-                .update();
-    }
-
-    public Optional<UUID> reassignedTo(String id) {
-        return jdbc.sql("SELECT reassigned_to FROM inbox_task WHERE id = ? AND reassigned_to IS NOT NULL")
-                .param(id)
-                .query(UUID.class)
-                .optional();
-    }
-
     public Optional<TaskRow> lockOpen(String id) {
         lockInitiative(id);
         return jdbc.sql("SELECT * FROM inbox_task WHERE id = ? AND state = 'OPEN' FOR UPDATE")
@@ -202,153 +143,6 @@ public class TaskTable {
     }
 
     private record One(String id) {}
-
-    List<TaskRow> page(
-            Audience.PersonKeys personKeys,
-            MyTasks.Scope scope,
-            @Nullable UUID initiative,
-            @Nullable Instant afterDue,
-            @Nullable String afterId,
-            int rows) {
-        var query = personKeys.bind(
-                jdbc.sql(TaskListSql.sql(personKeys, initiative != null, scope, afterId != null, rows)));
-        query = initiative == null ? query : query.param("initiative", initiative);
-        query = afterId == null || afterDue == null
-                ? query
-                : query.param("afterDue", Timestamp.from(afterDue)).param("afterId", afterId);
-        return query.query(ROW).list();
-    }
-
-    /** @param days the starts of consecutive days, and the end of the last */
-    List<TaskRow> ofDays(Audience.PersonKeys personKeys, List<Instant> days, Set<String> without, int rows) {
-        String[] bounds = days.stream().map(Instant::toString).toArray(String[]::new);
-        return personKeys
-                .bind(jdbc.sql(TaskListSql.ofDays(personKeys)))
-                .param("first", bounds[0])
-                .param("last", bounds[bounds.length - 1])
-                .param("begins", Arrays.copyOf(bounds, bounds.length - 1))
-                .param("ends", Arrays.copyOfRange(bounds, 1, bounds.length))
-                .param("without", without.toArray(String[]::new))
-                .param("rows", rows)
-                .query(ROW)
-                .list();
-    }
-
-    public List<TaskRow> openOf(String businessKey, @Nullable UUID seat) {
-        return jdbc.sql(
-                        "SELECT * FROM inbox_task WHERE state = 'OPEN' AND business_key = :key AND (:seat::uuid IS NULL OR seat = :seat::uuid)")
-                .param("key", businessKey)
-                .param("seat", seat)
-                .query(ROW)
-                .list();
-    }
-
-    /** The open and completed tasks under these business keys, oldest first. */
-    List<TaskRow> ofRecords(Collection<String> businessKeys) {
-        return jdbc.sql(
-                        "SELECT * FROM inbox_task WHERE business_key = ANY (?) AND state <> 'CANCELLED' ORDER BY created, id")
-                .param(businessKeys.toArray(String[]::new))
-                .query(ROW)
-                .list();
-    }
-
-    List<TaskRow> ofPhases(Audience.PersonKeys personKeys, int rows) {
-        return personKeys
-                .bind(jdbc.sql(TaskListSql.ofPhases(personKeys, rows)))
-                .query(ROW)
-                .list();
-    }
-
-    List<TaskRow> passedToDirector(String processInstance) {
-        return jdbc.sql(
-                        "SELECT * FROM inbox_task WHERE process_instance = ? AND routing = 'FALLBACK' AND state <> 'CANCELLED' ORDER BY created")
-                .param(processInstance)
-                .query(ROW)
-                .list();
-    }
-
-    /** Looks up the process per task: for a past date, PostgreSQL would otherwise read all processes. */
-    public Set<String> businessKeysPastStep(String element, Collection<String> businessKeys) {
-        return jdbc.sql(
-                        """
-                        SELECT t.business_key FROM inbox_task t
-                        JOIN LATERAL (SELECT state FROM engine_process WHERE id = t.process_instance OFFSET 0) p ON true
-                        WHERE t.business_key = ANY (?) AND t.element = ? AND p.state IN ('ACTIVE', 'SUSPENDED')
-                        GROUP BY t.business_key HAVING bool_or(t.state = 'DONE') AND NOT bool_or(t.state = 'OPEN')
-                        """)
-                .params(businessKeys.toArray(String[]::new), element)
-                .query(String.class)
-                .set();
-    }
-
-    public List<TaskRow> openIn(Collection<UUID> initiatives) {
-        return jdbc.sql("SELECT * FROM inbox_task WHERE state = 'OPEN' AND initiative = ANY (?) ORDER BY due_order, id")
-                .param(initiatives.toArray(UUID[]::new))
-                .query(ROW)
-                .list();
-    }
-
-    List<TaskRow> openInProjects(Collection<UUID> projects) {
-        return jdbc.sql("SELECT * FROM inbox_task WHERE state = 'OPEN' AND project = ANY (?) ORDER BY due_order, id")
-                .param(projects.toArray(UUID[]::new))
-                .query(ROW)
-                .list();
-    }
-
-    public List<TaskRow> withIds(Collection<String> tasks) {
-        return jdbc.sql("SELECT * FROM inbox_task WHERE id = ANY (?)")
-                .param(tasks.toArray(String[]::new))
-                .query(ROW)
-                .list();
-    }
-
-    List<UUID> idsOfProjects(Collection<UUID> projects) {
-        return jdbc.sql("SELECT id::uuid FROM inbox_task WHERE project = ANY (?)")
-                .param(projects.toArray(UUID[]::new))
-                .query(UUID.class)
-                .list();
-    }
-
-    /** Returns the audience keys by task id. */
-    public Map<String, List<String>> audiences(Collection<String> tasks) {
-        Map<String, List<String>> keys = new HashMap<>();
-        jdbc.sql(
-                        AsOfTime.read() == null
-                                ? "SELECT task, key FROM inbox_audience WHERE task = ANY (?) ORDER BY key"
-                                : FORMER_AUDIENCES)
-                .param(tasks.toArray(String[]::new))
-                .query(row -> {
-                    keys.computeIfAbsent(row.getString("task"), it -> new ArrayList<>())
-                            .add(row.getString("key"));
-                });
-        return keys;
-    }
-
-    /** Returns the tasks opened since a time for the same business key, or for the same initiative and project. */
-    public List<TaskRow> openedAfter(TaskRow done, Instant since) {
-        return jdbc.sql(
-                        """
-                        SELECT * FROM inbox_task WHERE state = 'OPEN' AND created >= :since AND (business_key = :key
-                          OR initiative = :initiative::uuid AND project IS NOT DISTINCT FROM :project::uuid)
-                        ORDER BY due_order, created, id
-                        """)
-                .param("since", Timestamp.from(since))
-                .param("key", done.businessKey())
-                .param("initiative", done.initiative())
-                .param("project", done.project())
-                .query(ROW)
-                .list();
-    }
-
-    /** Returns those of the tasks whose audience matches these keys. */
-    Set<String> addressedTo(Collection<String> tasks, Audience.PersonKeys personKeys) {
-        return personKeys
-                .bind(jdbc.sql("SELECT DISTINCT task FROM inbox_audience WHERE task = ANY (:tasks) AND "
-                        + personKeys.to("key")))
-                .param("tasks", tasks.toArray(String[]::new))
-                .query(String.class)
-                .set();
-    }
 
     /**
      * Marks the task done, stores its answers and deletes its draft in one statement. Returns false if another user was
@@ -418,106 +212,6 @@ public class TaskTable {
                 .query(ROW)
                 .optional();
     }
-
-    /** Returns false if the task is closed or another user has claimed it. */
-    public boolean claim(String id, UUID person) {
-        return jdbc.sql(
-                                "UPDATE inbox_task SET assignee = :person WHERE id = :id AND state = 'OPEN' AND (assignee IS NULL OR assignee = :person)")
-                        .param("person", person)
-                        .param("id", id)
-                        .update()
-                == 1;
-    }
-
-    public boolean release(String id, UUID person) {
-        return jdbc.sql("UPDATE inbox_task SET assignee = NULL WHERE id = ? AND state = 'OPEN' AND assignee = ?")
-                        .params(id, person)
-                        .update()
-                == 1;
-    }
-
-    void release(UUID person) {
-        jdbc.sql("UPDATE inbox_task SET assignee = NULL WHERE state = 'OPEN' AND assignee = ?")
-                .param(person)
-                .update();
-    }
-
-    void release(UUID person, UUID initiative) {
-        jdbc.sql("UPDATE inbox_task SET assignee = NULL WHERE state = 'OPEN' AND assignee = ? AND initiative = ?")
-                .params(person, initiative)
-                .update();
-    }
-
-    void release(Collection<UUID> people, String audience) {
-        jdbc.sql(
-                        """
-                        UPDATE inbox_task SET assignee = NULL WHERE state = 'OPEN' AND assignee = ANY (?)
-                          AND id IN (SELECT task FROM inbox_audience WHERE key = ?)
-                        """)
-                .params(people.toArray(UUID[]::new), audience)
-                .update();
-    }
-
-    /** Replaces the task's audience and deletes its draft. */
-    void changeAudience(String id, Collection<String> keys) {
-        changeAudience(id, keys, Set.of());
-    }
-
-    /** @param remaining the people who keep their claim and their draft */
-    public void changeAudience(String id, Collection<String> keys, Set<UUID> remaining) {
-        jdbc.sql(
-                        """
-                        WITH before AS (DELETE FROM inbox_audience WHERE task = :task AND key <> ALL (:keys)),
-                          remembered AS (INSERT INTO inbox_former_audience (task, keys)
-                            VALUES (:task, ARRAY(SELECT key FROM inbox_audience WHERE task = :task)) ON CONFLICT DO NOTHING),
-                          untaken AS (UPDATE inbox_task SET assignee = NULL WHERE id = :task AND assignee <> ALL (:remaining)),
-                          undrafted AS (DELETE FROM inbox_draft WHERE task = :task AND saved_by <> ALL (:remaining))
-                        INSERT INTO inbox_audience (task, key, due, process, project)
-                        SELECT id, wanted, CASE WHEN state = 'OPEN' AND NOT held THEN due_order END,
-                          CASE WHEN project IS NOT NULL THEN process END, project
-                        FROM inbox_task, unnest(:keys::text[]) AS wanted WHERE id = :task
-                        ON CONFLICT DO NOTHING
-                        """)
-                .param("task", id)
-                .param("remaining", remaining.toArray(UUID[]::new))
-                .param("keys", keys.toArray(String[]::new))
-                .update();
-    }
-
-    void changeOwner(String businessKey, UUID from, UUID to) {
-        jdbc.sql(
-                        """
-                        WITH open AS (SELECT id FROM inbox_task WHERE state = 'OPEN' AND business_key = :key),
-                          untaken AS (UPDATE inbox_task SET assignee = NULL WHERE id IN (SELECT id FROM open) AND assignee = :from)
-                        UPDATE inbox_audience SET key = :after WHERE key = :before AND task IN (SELECT id FROM open)
-                        """)
-                .param("key", businessKey)
-                .param("from", from)
-                .param("before", Audience.key(Audience.OWNER, from))
-                .param("after", Audience.key(Audience.OWNER, to))
-                .update();
-    }
-
-    List<TaskRow> openAt(String process, Collection<String> elements) {
-        return jdbc.sql(
-                        "SELECT * FROM inbox_task WHERE state = 'OPEN' AND process = ? AND element = ANY (?) ORDER BY id")
-                .params(process, elements.toArray(String[]::new))
-                .query(ROW)
-                .list();
-    }
-
-    List<MyTasks.ProjectTasks> projects(String process, String key) {
-        return RequestCache.read(new ProjectsOf(process, key), () -> jdbc.sql(
-                        """
-                        SELECT a.project, bool_and(t.state = 'CANCELLED') AS withdrawn FROM inbox_audience a JOIN inbox_task t ON t.id = a.task
-                        WHERE a.key = ? AND a.process = ? AND a.project IS NOT NULL GROUP BY a.project
-                        """)
-                .params(key, process)
-                .query(Rows.of(MyTasks.ProjectTasks.class))
-                .list());
-    }
-
-    private record ProjectsOf(String process, String key) {}
 
     void setHeld(UUID initiative, boolean held) {
         jdbc.sql("UPDATE inbox_task SET held = ? WHERE initiative = ? AND state = 'OPEN'")

@@ -23,16 +23,16 @@ public class UnavailableTasks {
 
     private static final Logger LOG = LoggerFactory.getLogger(UnavailableTasks.class);
 
-    private final TaskTable table;
     private final DeployedForms forms;
     private final ModelIncidents incidents;
     private final JobItems items;
+    private final TaskQueries queries;
 
-    UnavailableTasks(TaskTable table, DeployedForms forms, ModelIncidents incidents, JobItems items) {
-        this.table = table;
+    UnavailableTasks(DeployedForms forms, ModelIncidents incidents, JobItems items, TaskQueries queries) {
         this.forms = forms;
         this.incidents = incidents;
         this.items = items;
+        this.queries = queries;
     }
 
     public boolean lacksForm(TaskRow task) {
@@ -49,9 +49,9 @@ public class UnavailableTasks {
     /** Covers the tasks that an earlier version of Hito has opened. */
     @OnTheHour
     void checkAll() {
-        List<TaskRow> tasks = table.oneOpenPerForm().stream()
+        List<TaskRow> tasks = queries.oneOpenPerForm().stream()
                 .filter(this::lacksForm)
-                .flatMap(it -> table.openAt(it.process(), List.of(it.element())).stream())
+                .flatMap(it -> queries.openAt(it.process(), List.of(it.element())).stream())
                 .toList();
         items.forEach("task-forms", tasks, it -> new JobItem(it.id(), it.initiative()), this::check);
     }

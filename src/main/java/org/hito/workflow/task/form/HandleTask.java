@@ -7,6 +7,7 @@ import org.hito.platform.web.RequestPaths;
 import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.task.LoadedTask;
 import org.hito.workflow.task.MyTasks;
+import org.hito.workflow.task.TaskHolders;
 import org.hito.workflow.task.TaskRecords;
 import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.TaskTable;
@@ -22,13 +23,21 @@ public class HandleTask {
     private final TaskForms forms;
     private final AuditLog auditLog;
     private final CurrentUser currentUser;
+    private final TaskHolders taskHolders;
 
-    HandleTask(MyTasks myTasks, TaskTable table, TaskForms forms, AuditLog auditLog, CurrentUser currentUser) {
+    HandleTask(
+            MyTasks myTasks,
+            TaskTable table,
+            TaskForms forms,
+            AuditLog auditLog,
+            CurrentUser currentUser,
+            TaskHolders taskHolders) {
         this.myTasks = myTasks;
         this.table = table;
         this.forms = forms;
         this.auditLog = auditLog;
         this.currentUser = currentUser;
+        this.taskHolders = taskHolders;
     }
 
     @Transactional(readOnly = true)
@@ -50,7 +59,7 @@ public class HandleTask {
     @Transactional
     public void claim(String id) {
         TaskRow row = open(id);
-        if (!table.claim(id, currentUser.person())) {
+        if (!taskHolders.claim(id, currentUser.person())) {
             throw new StateConflict("problem.task-taken");
         }
         auditLog.record(TaskRecords.entry(row, WorkflowAuditEvents.TASK_CLAIMED));
@@ -59,7 +68,7 @@ public class HandleTask {
     @Transactional
     public void release(String id) {
         TaskRow row = open(id);
-        if (!table.release(id, currentUser.person())) {
+        if (!taskHolders.release(id, currentUser.person())) {
             throw StateConflict.harmless("problem.task-not-yours");
         }
         auditLog.record(TaskRecords.entry(row, WorkflowAuditEvents.TASK_GIVEN_BACK));

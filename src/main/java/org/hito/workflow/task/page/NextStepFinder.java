@@ -16,6 +16,7 @@ import org.hito.workflow.task.Audience;
 import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.TaskCaptions;
 import org.hito.workflow.task.TaskNames;
+import org.hito.workflow.task.TaskQueries;
 import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.TaskTable;
 import org.hito.workflow.task.form.FormHandler;
@@ -60,6 +61,7 @@ public class NextStepFinder {
     private final MessageSource messages;
     private final StepOwners owners;
     private final Team team;
+    private final TaskQueries queries;
 
     NextStepFinder(
             MyTasks myTasks,
@@ -73,7 +75,8 @@ public class NextStepFinder {
             DateFormatter dateFormatter,
             MessageSource messages,
             StepOwners owners,
-            Team team) {
+            Team team,
+            TaskQueries queries) {
         this.myTasks = myTasks;
         this.table = table;
         this.forms = forms;
@@ -86,12 +89,13 @@ public class NextStepFinder {
         this.messages = messages;
         this.owners = owners;
         this.team = team;
+        this.queries = queries;
     }
 
     /** @param done task that the acting person has just completed */
     public NextStep after(String done) {
         TaskRow row = myTasks.load(done).row();
-        List<TaskRow> open = table.openOf(row.businessKey(), null);
+        List<TaskRow> open = queries.openOf(row.businessKey(), null);
         UUID person = currentUser.person();
         UUID creating = row.createsInitiative() ? row.initiative() : null;
         Map<String, StepOwners.Owner> given = creating == null ? Map.of() : owners.byForm(creating);
@@ -115,7 +119,7 @@ public class NextStepFinder {
     private Optional<TaskRow> ahead(TaskRow done, List<TaskRow> open) {
         Instant since = done.doneAt();
         // The holder of a seat does not see the work that their answer starts.
-        List<TaskRow> opened = since == null || done.seat() != null ? List.of() : table.openedAfter(done, since);
+        List<TaskRow> opened = since == null || done.seat() != null ? List.of() : queries.openedAfter(done, since);
         return opened.stream().findFirst().or(() -> open.stream()
                 .filter(it -> !ShippedModels.hasForm(it.form()))
                 .findFirst());

@@ -20,8 +20,8 @@ import org.hito.workflow.engine.ShippedModels;
 import org.hito.workflow.region.TaskAssignment;
 import org.hito.workflow.task.LoadedTask;
 import org.hito.workflow.task.MyTasks;
+import org.hito.workflow.task.TaskQueries;
 import org.hito.workflow.task.TaskRow;
-import org.hito.workflow.task.TaskTable;
 import org.hito.workflow.task.answer.AnswerDifference;
 import org.hito.workflow.task.answer.AnswerDifferences;
 import org.hito.workflow.task.answer.DoneStep;
@@ -70,7 +70,6 @@ public class TaskContext implements ReadGrant {
     }
 
     private final MyTasks myTasks;
-    private final TaskTable table;
     private final FormEntries entries;
     private final StepAnswers answers;
     private final TaskForms forms;
@@ -78,19 +77,19 @@ public class TaskContext implements ReadGrant {
     private final Reviews reviews;
     private final AnswerDifferences differences;
     private final FormRoles roles;
+    private final TaskQueries queries;
 
     TaskContext(
             MyTasks myTasks,
-            TaskTable table,
             FormEntries entries,
             StepAnswers answers,
             TaskForms forms,
             CurrentUser currentUser,
             Reviews reviews,
             AnswerDifferences differences,
-            FormRoles roles) {
+            FormRoles roles,
+            TaskQueries queries) {
         this.myTasks = myTasks;
-        this.table = table;
         this.entries = entries;
         this.answers = answers;
         this.forms = forms;
@@ -98,6 +97,7 @@ public class TaskContext implements ReadGrant {
         this.reviews = reviews;
         this.differences = differences;
         this.roles = roles;
+        this.queries = queries;
     }
 
     /** Empty for other tasks, whose holders read the record itself. */
@@ -192,7 +192,7 @@ public class TaskContext implements ReadGrant {
 
     /** The current user's open tasks that give access to files. */
     private List<TaskRow> granting(UUID initiative) {
-        List<TaskRow> open = table.openIn(List.of(initiative)).stream()
+        List<TaskRow> open = queries.openIn(List.of(initiative)).stream()
                 .filter(this::grantsAccess)
                 .toList();
         Set<String> mine = myTasks.doable(open.stream().map(TaskRow::id).toList());

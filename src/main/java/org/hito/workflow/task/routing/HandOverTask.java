@@ -18,6 +18,7 @@ import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.task.Audience;
 import org.hito.workflow.task.LoadedTask;
 import org.hito.workflow.task.MyTasks;
+import org.hito.workflow.task.TaskHolders;
 import org.hito.workflow.task.TaskNames;
 import org.hito.workflow.task.TaskOpened;
 import org.hito.workflow.task.TaskRecords;
@@ -49,6 +50,7 @@ public class HandOverTask {
     private final AuditLog auditLog;
     private final ApplicationEventPublisher events;
     private final InputChecks checks;
+    private final TaskHolders taskHolders;
 
     HandOverTask(
             MyTasks myTasks,
@@ -59,7 +61,8 @@ public class HandOverTask {
             InAppNotifications inAppNotifications,
             AuditLog auditLog,
             ApplicationEventPublisher events,
-            InputChecks checks) {
+            InputChecks checks,
+            TaskHolders taskHolders) {
         this.myTasks = myTasks;
         this.table = table;
         this.router = router;
@@ -69,6 +72,7 @@ public class HandOverTask {
         this.auditLog = auditLog;
         this.events = events;
         this.checks = checks;
+        this.taskHolders = taskHolders;
     }
 
     /** Those to whom the current user may give the task, by name. */
@@ -92,8 +96,8 @@ public class HandOverTask {
             checks.reject("hand-over-task", List.of(FieldError.of("person", code)));
         }
         UUID colleague = chosen.orElseThrow().id();
-        table.release(id, people.current().id());
-        table.claim(id, colleague);
+        taskHolders.release(id, people.current().id());
+        taskHolders.claim(id, colleague);
         auditLog.record(TaskRecords.entry(task.row(), WorkflowAuditEvents.TASK_HANDED_OVER)
                 .with("person", colleague.toString()));
         notify(task.row(), colleague);

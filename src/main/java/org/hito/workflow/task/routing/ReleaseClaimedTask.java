@@ -21,7 +21,9 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.task.Audience;
+import org.hito.workflow.task.TaskHolders;
 import org.hito.workflow.task.TaskNames;
+import org.hito.workflow.task.TaskQueries;
 import org.hito.workflow.task.TaskRecords;
 import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.TaskTable;
@@ -54,6 +56,8 @@ public class ReleaseClaimedTask
     private final InAppNotifications inAppNotifications;
     private final AuditLog auditLog;
     private final CurrentUser currentUser;
+    private final TaskQueries queries;
+    private final TaskHolders taskHolders;
 
     ReleaseClaimedTask(
             TaskTable table,
@@ -63,7 +67,9 @@ public class ReleaseClaimedTask
             Initiatives initiatives,
             InAppNotifications inAppNotifications,
             AuditLog auditLog,
-            CurrentUser currentUser) {
+            CurrentUser currentUser,
+            TaskQueries queries,
+            TaskHolders taskHolders) {
         this.table = table;
         this.router = router;
         this.projection = projection;
@@ -72,6 +78,8 @@ public class ReleaseClaimedTask
         this.inAppNotifications = inAppNotifications;
         this.auditLog = auditLog;
         this.currentUser = currentUser;
+        this.queries = queries;
+        this.taskHolders = taskHolders;
     }
 
     /** What a list of open steps shows the director. */
@@ -100,7 +108,7 @@ public class ReleaseClaimedTask
 
     @Override
     public Claim find(Target target) {
-        return table.withIds(List.of(target.text("id"))).stream()
+        return queries.withIds(List.of(target.text("id"))).stream()
                 .flatMap(task -> Stream.ofNullable(task.initiative()).map(it -> new Claim(task, initiatives.get(it))))
                 .filter(it -> permission(it).isGranted())
                 .findFirst()
@@ -146,7 +154,7 @@ public class ReleaseClaimedTask
         check.validate();
         TaskRow task = claim.task();
         UUID absent = Objects.requireNonNull(task.assignee());
-        table.release(task.id(), absent);
+        taskHolders.release(task.id(), absent);
         auditLog.record(TaskRecords.entry(task, WorkflowAuditEvents.TASK_RELEASED)
                 .with("person", absent.toString())
                 .with("grounds", grounds));
@@ -160,7 +168,7 @@ public class ReleaseClaimedTask
     }
 
     private List<String> audience(TaskRow task) {
-        return table.audiences(List.of(task.id())).getOrDefault(task.id(), List.of());
+        return taskHolders.audiences(List.of(task.id())).getOrDefault(task.id(), List.of());
     }
 
     private List<String> otherHolders(TaskRow task, List<String> audience) {

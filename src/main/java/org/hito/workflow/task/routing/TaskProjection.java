@@ -22,6 +22,7 @@ import org.hito.workflow.engine.TaskAssignments;
 import org.hito.workflow.engine.TaskWatcher;
 import org.hito.workflow.region.TaskAssignment;
 import org.hito.workflow.task.Audience;
+import org.hito.workflow.task.TaskHolders;
 import org.hito.workflow.task.TaskOpened;
 import org.hito.workflow.task.TaskRecords;
 import org.hito.workflow.task.TaskRow;
@@ -52,6 +53,7 @@ public class TaskProjection implements TaskWatcher {
     private final ApplicationEventPublisher events;
     private final Clock clock;
     private final UnavailableTasks unavailable;
+    private final TaskHolders taskHolders;
 
     TaskProjection(
             TaskTable table,
@@ -62,7 +64,8 @@ public class TaskProjection implements TaskWatcher {
             AuditLog auditLog,
             ApplicationEventPublisher events,
             Clock clock,
-            UnavailableTasks unavailable) {
+            UnavailableTasks unavailable,
+            TaskHolders taskHolders) {
         this.table = table;
         this.router = router;
         this.assignments = assignments;
@@ -72,6 +75,7 @@ public class TaskProjection implements TaskWatcher {
         this.events = events;
         this.clock = clock;
         this.unavailable = unavailable;
+        this.taskHolders = taskHolders;
     }
 
     @Override
@@ -125,8 +129,8 @@ public class TaskProjection implements TaskWatcher {
         if (execution.getActivity().isMultiInstance()
                 && !assignment.hasDynamicForm()
                 && TaskAssignment.isExtensible(process)) {
-            table.markPerMember(row.id());
-            member.ifPresent(it -> table.reassignTo(row.id(), it));
+            taskHolders.markPerMember(row.id());
+            member.ifPresent(it -> taskHolders.reassignTo(row.id(), it));
         }
         auditLog.record(TaskRecords.entry(row, WorkflowAuditEvents.TASK_CREATED)
                 .reference(process + ":" + execution.getProcessDefinition().getVersion()));
@@ -170,9 +174,10 @@ public class TaskProjection implements TaskWatcher {
                 router.excluded(task.getProcessDefinitionId(), element, form, before.businessKey(), scope, pending));
         if (scope.requester() != null) {
             // Nobody gives a second member's approval of a request.
-            excluded.addAll(table.otherMembers(before.id()));
+            excluded.addAll(taskHolders.otherMembers(before.id()));
         }
-        Route route = table.reassignedTo(before.id())
+        Route route = taskHolders
+                .reassignedTo(before.id())
                 .filter(it -> !excluded.contains(it))
                 .flatMap(router::toPerson)
                 .orElseGet(() -> router.route(
@@ -211,14 +216,14 @@ public class TaskProjection implements TaskWatcher {
     }
 
     private void reassign(TaskRow row, List<String> audience) {
-        List<String> previous = table.audiences(List.of(row.id())).getOrDefault(row.id(), List.of());
+        List<String> previous = taskHolders.audiences(List.of(row.id())).getOrDefault(row.id(), List.of());
         if (Set.copyOf(previous).equals(Set.copyOf(audience))) {
             return;
         }
         Set<UUID> holders = router.holders(audience);
         Set<UUID> notified = router.holders(previous);
         events.publishEvent(new TaskWithdrawn(row, holders));
-        table.changeAudience(row.id(), audience, holders);
+        taskHolders.changeAudience(row.id(), audience, holders);
         auditLog.record(TaskRecords.entry(
                 row,
                 row.routing() == TaskRow.Routing.FALLBACK

@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.engine.Processes;
+import org.hito.workflow.task.TaskHolders;
+import org.hito.workflow.task.TaskQueries;
 import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.TaskSubmitted;
 import org.hito.workflow.task.TaskTable;
@@ -26,6 +28,8 @@ public class TaskRepairs {
     private final UnavailableTasks unavailable;
     private final Processes processes;
     private final ApplicationEventPublisher events;
+    private final TaskQueries queries;
+    private final TaskHolders taskHolders;
 
     TaskRepairs(
             TaskTable table,
@@ -33,17 +37,21 @@ public class TaskRepairs {
             TaskRouter router,
             UnavailableTasks unavailable,
             Processes processes,
-            ApplicationEventPublisher events) {
+            ApplicationEventPublisher events,
+            TaskQueries queries,
+            TaskHolders taskHolders) {
         this.table = table;
         this.projection = projection;
         this.router = router;
         this.unavailable = unavailable;
         this.processes = processes;
         this.events = events;
+        this.queries = queries;
+        this.taskHolders = taskHolders;
     }
 
     public Optional<TaskRow> findOpen(String id) {
-        return table.withIds(List.of(id)).stream()
+        return queries.withIds(List.of(id)).stream()
                 .filter(it -> it.state() == TaskRow.State.OPEN)
                 .findFirst();
     }
@@ -56,7 +64,7 @@ public class TaskRepairs {
     public void retry(TaskRow task) {
         lock(task);
         if (task.seat() == null) {
-            projection.announce(task, table.audiences(List.of(task.id())).getOrDefault(task.id(), List.of()));
+            projection.announce(task, taskHolders.audiences(List.of(task.id())).getOrDefault(task.id(), List.of()));
         }
     }
 
@@ -70,7 +78,7 @@ public class TaskRepairs {
     /** The person keeps the task through changes of groups and migrations, for as long as their account is open. */
     public void reassign(TaskRow task, UUID person) {
         lock(task);
-        table.reassignTo(task.id(), person);
+        taskHolders.reassignTo(task.id(), person);
         projection.refresh(task.id());
     }
 

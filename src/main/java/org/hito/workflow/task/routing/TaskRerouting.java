@@ -15,9 +15,10 @@ import org.hito.platform.scheduling.OnTheHour;
 import org.hito.workflow.assignment.TaskGroups;
 import org.hito.workflow.engine.TaskAssignments;
 import org.hito.workflow.task.Audience;
+import org.hito.workflow.task.TaskHolders;
+import org.hito.workflow.task.TaskQueries;
 import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.TaskSubmitted;
-import org.hito.workflow.task.TaskTable;
 import org.hito.workflow.task.answer.ReviewerRemovals;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
@@ -26,23 +27,26 @@ import org.springframework.stereotype.Component;
 @Component
 class TaskRerouting {
 
-    private final TaskTable table;
     private final TaskAssignments assignments;
     private final TaskProjection projection;
     private final CurrentUser currentUser;
     private final JobItems items;
+    private final TaskQueries queries;
+    private final TaskHolders taskHolders;
 
     TaskRerouting(
-            TaskTable table,
             TaskAssignments assignments,
             TaskProjection projection,
             CurrentUser currentUser,
-            JobItems items) {
-        this.table = table;
+            JobItems items,
+            TaskQueries queries,
+            TaskHolders taskHolders) {
         this.assignments = assignments;
         this.projection = projection;
         this.currentUser = currentUser;
         this.items = items;
+        this.queries = queries;
+        this.taskHolders = taskHolders;
     }
 
     @EventListener
@@ -58,7 +62,7 @@ class TaskRerouting {
     void on(TaskSubmitted event) {
         TaskRow done = event.task();
         if (assignments.excludesPeople(done.processDefinition(), done.process())) {
-            table.openOf(done.businessKey(), null).stream()
+            queries.openOf(done.businessKey(), null).stream()
                     .filter(it -> it.partOf().equals(done.partOf()))
                     .forEach(it -> projection.refresh(it.id()));
         }
@@ -74,7 +78,7 @@ class TaskRerouting {
         UUID by = currentUser.get().person();
         ReviewerRemovals.Removal removal =
                 change.joined() || by == null ? null : new ReviewerRemovals.Removal(change.role(), by);
-        table.routed().stream()
+        queries.routed().stream()
                 .filter(it -> change.initiative().equals(it.initiative()))
                 .forEach(it -> projection.refresh(it.id(), removal));
     }
@@ -91,8 +95,8 @@ class TaskRerouting {
     @EventListener
     void on(PeopleRegister.AccessClosed closed) {
         String named = Audience.key(Audience.NAMED, closed.person());
-        List<String> routed = table.routed().stream().map(TaskRow::id).toList();
-        Map<String, List<String>> audiences = table.audiences(routed);
+        List<String> routed = queries.routed().stream().map(TaskRow::id).toList();
+        Map<String, List<String>> audiences = taskHolders.audiences(routed);
         routed.stream()
                 .filter(task -> audiences.getOrDefault(task, List.of()).stream()
                         .anyMatch(key -> key.equals(named) || !key.startsWith(Audience.NAMED)))
@@ -104,12 +108,12 @@ class TaskRerouting {
     void refreshAll() {
         items.forEach(
                 "task-holders",
-                table.routed(),
+                queries.routed(),
                 it -> new JobItem(it.id(), it.initiative()),
                 it -> projection.refresh(it.id()));
     }
 
     private void refresh(Predicate<TaskRow> affected) {
-        table.routed().stream().filter(affected).map(TaskRow::id).forEach(projection::refresh);
+        queries.routed().stream().filter(affected).map(TaskRow::id).forEach(projection::refresh);
     }
 }

@@ -19,6 +19,8 @@ import org.hito.workflow.region.ReminderTask;
 import org.hito.workflow.region.TaskAssignment;
 import org.hito.workflow.task.Audience;
 import org.hito.workflow.task.TaskCaptions;
+import org.hito.workflow.task.TaskHolders;
+import org.hito.workflow.task.TaskQueries;
 import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.TaskScope;
 import org.hito.workflow.task.TaskTable;
@@ -41,6 +43,8 @@ public class Reminders {
     private final InAppNotifications inAppNotifications;
     private final AuditLog auditLog;
     private final ApplicationEventPublisher events;
+    private final TaskQueries queries;
+    private final TaskHolders taskHolders;
 
     Reminders(
             TaskTable table,
@@ -50,7 +54,9 @@ public class Reminders {
             Initiatives initiatives,
             InAppNotifications inAppNotifications,
             AuditLog auditLog,
-            ApplicationEventPublisher events) {
+            ApplicationEventPublisher events,
+            TaskQueries queries,
+            TaskHolders taskHolders) {
         this.table = table;
         this.router = router;
         this.captions = captions;
@@ -59,6 +65,8 @@ public class Reminders {
         this.inAppNotifications = inAppNotifications;
         this.auditLog = auditLog;
         this.events = events;
+        this.queries = queries;
+        this.taskHolders = taskHolders;
     }
 
     /** Sends a standard reminder if the current service task {@linkplain ReminderTask#borrowsDelegate borrows its delegate}. */
@@ -83,13 +91,13 @@ public class Reminders {
             return;
         }
         ReminderTask reminder = ReminderTask.of((ServiceTask) execution.getBpmnModelElementInstance());
-        List<TaskRow> open = table.openOf(owner.getProcessBusinessKey(), null).stream()
+        List<TaskRow> open = queries.openOf(owner.getProcessBusinessKey(), null).stream()
                 .filter(it ->
                         reminder.userTasks().isEmpty() || reminder.userTasks().contains(it.element()))
                 .toList();
         if (reminder.recipients().isEmpty() && !open.isEmpty()) {
             Map<String, List<String>> audiences =
-                    table.audiences(open.stream().map(TaskRow::id).toList());
+                    taskHolders.audiences(open.stream().map(TaskRow::id).toList());
             for (TaskRow task : open) {
                 Set<UUID> holders = task.assignee() == null
                         ? router.holders(audiences.getOrDefault(task.id(), List.of()))
