@@ -56,7 +56,7 @@ class StartRequestPages {
     @TodayOnly
     String form(@PathVariable String id, @PathVariable String type, Model model) {
         Start start = start(id, type);
-        return page.blank(start.around, start.form, model);
+        return page.open(start.around, start.form, model);
     }
 
     @PostMapping
@@ -67,7 +67,7 @@ class StartRequestPages {
             Model model,
             RedirectAttributes flash) {
         Start start = start(id, type);
-        return page.sent(start.around, start.form, sent, model, data -> {
+        return page.submit(start.around, start.form, sent, model, data -> {
             Request request =
                     commands.run(StartRequest.class, Target.NONE, new StartRequest.NewRequest(type, id, data));
             return new Redirect(request.path(), Map.of())
@@ -84,14 +84,14 @@ class StartRequestPages {
             @RequestParam MultiValueMap<String, String> typed,
             Model model) {
         Start start = start(id, type);
-        return page.fields(start.around, start.form, typed, model);
+        return page.refreshFields(start.around, start.form, typed, model);
     }
 
     @PostMapping("/draft")
     @NotACommand(NotACommand.Reason.FORM_SUPPORT)
     ResponseEntity<Object> draft(
             @PathVariable String id, @PathVariable String type, @RequestParam MultiValueMap<String, String> typed) {
-        return page.keep(start(id, type).form, typed);
+        return page.autosave(start(id, type).form, typed);
     }
 
     private Start start(String id, String type) {

@@ -58,7 +58,7 @@ class SessionFormPages {
     String convene(@PathVariable String id, @PathVariable(required = false) @Nullable String agenda, Model model) {
         UUID body = Ids.of(id);
         UUID chosen = agenda == null ? null : agendas.get(id, agenda).id();
-        return page.blank(around(body, chosen, model), form(body, chosen), model);
+        return page.open(around(body, chosen, model), form(body, chosen), model);
     }
 
     @PostMapping({"/bodies/{id}/sessions/new", "/bodies/{id}/sessions/new/{agenda}"})
@@ -70,7 +70,7 @@ class SessionFormPages {
             RedirectAttributes flash) {
         UUID body = Ids.of(id);
         UUID chosen = agenda == null ? null : agendas.get(id, agenda).id();
-        return page.sent(around(body, chosen, model), form(body, chosen), request, model, data -> {
+        return page.submit(around(body, chosen, model), form(body, chosen), request, model, data -> {
             SessionId session = forms.submit(ConveneSessionCommand.class, body, data);
             flash.addFlashAttribute("notice", "council.session.convened");
             return "redirect:/sessions/" + session.id();
@@ -81,7 +81,7 @@ class SessionFormPages {
     @PostMapping({"/bodies/{id}/sessions/new/fields", "/bodies/{id}/sessions/new/{agenda}/fields"})
     String fields(@PathVariable String id, @RequestParam MultiValueMap<String, String> params, Model model) {
         UUID body = Ids.of(id);
-        return page.fields(around(body, null, model), form(body, null), params, model);
+        return page.refreshFields(around(body, null, model), form(body, null), params, model);
     }
 
     /** The page offers only the oldest waiting items, and no voting options for an advisory council. */

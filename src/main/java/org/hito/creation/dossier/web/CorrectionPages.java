@@ -42,8 +42,8 @@ class CorrectionPages {
     String form(@PathVariable String id, @PathVariable String form, Model model) {
         UUID initiative = Ids.ofInitiative(id);
         TaskForms.PreparedForm preparedForm = dossierCorrections.form(initiative, form);
-        CommandFormPage.editing(preparedForm, model);
-        return page.blank(around(initiative, preparedForm), preparedForm, model);
+        CommandFormPage.markAsEdit(preparedForm, model);
+        return page.open(around(initiative, preparedForm), preparedForm, model);
     }
 
     @PostMapping
@@ -56,8 +56,8 @@ class CorrectionPages {
             RedirectAttributes flash) {
         UUID initiative = Ids.ofInitiative(id);
         TaskForms.PreparedForm preparedForm = dossierCorrections.form(initiative, form);
-        CommandFormPage.editing(preparedForm, model);
-        return page.sent(around(initiative, preparedForm), preparedForm, request, model, data -> {
+        CommandFormPage.markAsEdit(preparedForm, model);
+        return page.submit(around(initiative, preparedForm), preparedForm, request, model, data -> {
             String gaps = dossierCorrections
                     .execute(initiative, form, data)
                     .map(it -> " " + text(it.messageKey()))
@@ -82,7 +82,7 @@ class CorrectionPages {
             Model model) {
         UUID initiative = Ids.ofInitiative(id);
         TaskForms.PreparedForm preparedForm = dossierCorrections.form(initiative, form);
-        return page.fields(around(initiative, preparedForm), preparedForm, params, model);
+        return page.refreshFields(around(initiative, preparedForm), preparedForm, params, model);
     }
 
     /** Saves the page's automatic draft. */
@@ -90,7 +90,7 @@ class CorrectionPages {
     @NotACommand(NotACommand.Reason.FORM_SUPPORT)
     ResponseEntity<Object> draft(
             @PathVariable String id, @PathVariable String form, @RequestParam MultiValueMap<String, String> params) {
-        return page.keep(dossierCorrections.form(Ids.ofInitiative(id), form), params);
+        return page.autosave(dossierCorrections.form(Ids.ofInitiative(id), form), params);
     }
 
     private PageLayout around(UUID initiative, TaskForms.PreparedForm preparedForm) {

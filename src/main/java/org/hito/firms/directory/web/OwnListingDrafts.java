@@ -32,6 +32,6 @@ class OwnListingDrafts {
 
     @PostMapping("/firm/initiatives/{id}/listing/draft")
     ResponseEntity<Object> save(@PathVariable String id, @RequestParam MultiValueMap<String, String> params) {
-        return page.keep(commands.form(PublishOwnListing.class, Ids.ofInitiative(id)), params);
+        return page.autosave(commands.form(PublishOwnListing.class, Ids.ofInitiative(id)), params);
     }
 }

@@ -72,7 +72,7 @@ class DeliveryPages {
         ClusterService service = find(id);
         PreparedForm preparedForm = deliver.forFirm(commands.form(DeliverService.class, service.id()), firm);
         if (preparedForm.data().path("firm").asString("").equals(firm)) {
-            return page.blank(around(service), preparedForm, model);
+            return page.open(around(service), preparedForm, model);
         }
         model.addAttribute("service", service);
         model.addAttribute("q", q);
@@ -91,7 +91,7 @@ class DeliveryPages {
         ClusterService service = find(id);
         PreparedForm preparedForm =
                 deliver.forFirm(commands.form(DeliverService.class, service.id()), request.getParameter("firm"));
-        String view = page.sent(around(service), preparedForm, request, model, data -> {
+        String view = page.submit(around(service), preparedForm, request, model, data -> {
             commands.submit(DeliverService.class, service.id(), data);
             flash.addFlashAttribute("notice", "delivery.delivered");
             return "redirect:/services/" + service.id();

@@ -46,8 +46,8 @@ class RecordCorrectionPages {
     String form(HttpServletRequest request, Model model) {
         AnnullableRecord record = records.find(Target.of(request));
         CorrectionForm shown = correctRecord.form(record);
-        CommandFormPage.editing(shown.form(), model);
-        return page.blank(around(record, shown), shown.form(), model);
+        CommandFormPage.markAsEdit(shown.form(), model);
+        return page.open(around(record, shown), shown.form(), model);
     }
 
     @PostMapping
@@ -55,8 +55,8 @@ class RecordCorrectionPages {
         Target target = Target.of(request);
         AnnullableRecord record = records.find(target);
         CorrectionForm shown = correctRecord.form(record);
-        CommandFormPage.editing(shown.form(), model);
-        return page.sent(around(record, shown), shown.form(), upload, model, data -> {
+        CommandFormPage.markAsEdit(shown.form(), model);
+        return page.submit(around(record, shown), shown.form(), upload, model, data -> {
             try {
                 CorrectRecord.CorrectedRecord done =
                         commands.run(CorrectRecord.class, target, CorrectRecord.fromPage(shown.form(), data));
@@ -73,7 +73,7 @@ class RecordCorrectionPages {
     @NotACommand(NotACommand.Reason.FORM_SUPPORT)
     ResponseEntity<Object> draft(HttpServletRequest request) {
         Target target = Target.of(request);
-        return page.keep(correctRecord.form(records.find(target)).form(), target.parameters());
+        return page.autosave(correctRecord.form(records.find(target)).form(), target.parameters());
     }
 
     private static PageLayout around(AnnullableRecord record, CorrectionForm shown) {

@@ -54,7 +54,7 @@ public class CommandFormPage {
     private static final String ADOPT = "adopt";
 
     /** The error statuses that are shown with the form, because the user can fix them or should read them there. */
-    private static final Set<HttpStatus> BESIDE = Set.of(
+    private static final Set<HttpStatus> SHOWN_WITH_FORM = Set.of(
             HttpStatus.BAD_REQUEST,
             HttpStatus.CONFLICT,
             HttpStatus.UNSUPPORTED_MEDIA_TYPE,
@@ -95,7 +95,7 @@ public class CommandFormPage {
          */
         public record Warning(String text, @Nullable Crumb look, @Nullable String field) {
 
-            boolean beside(List<FieldError> errors) {
+            boolean isShownWith(List<FieldError> errors) {
                 return errors.isEmpty()
                         || field != null
                                 && errors.stream().noneMatch(it -> it.field().equals(field));
@@ -204,24 +204,24 @@ public class CommandFormPage {
     }
 
     /** Marks the form as an edit of the stored values. It keeps the version that it was opened with until it is saved. */
-    public static void editing(PreparedForm stored, Model model) {
+    public static void markAsEdit(PreparedForm stored, Model model) {
         model.addAttribute(StartFormView.VERSION, FormVersion.sent().orElseGet(() -> StaleForm.version(stored)));
     }
 
     /** Shows the initial form, or its draft if one was saved. */
-    public String blank(PageLayout pageLayout, PreparedForm preparedForm, Model model) {
+    public String open(PageLayout pageLayout, PreparedForm preparedForm, Model model) {
         return view.opened(pageLayout, preparedForm, model);
     }
 
     /** Re-renders the fields after an answer that others depend on has changed. */
-    public String fields(
+    public String refreshFields(
             PageLayout pageLayout, PreparedForm preparedForm, MultiValueMap<String, String> params, Model model) {
         view.edited(pageLayout, preparedForm, TypedForm.plain(params), List.of(), model);
         return "form/fields :: fields(form=${form})";
     }
 
     /** Autosaves the input as a draft, and returns the response for the page's script. */
-    public ResponseEntity<Object> keep(PreparedForm preparedForm, MultiValueMap<String, String> params) {
+    public ResponseEntity<Object> autosave(PreparedForm preparedForm, MultiValueMap<String, String> params) {
         DraftInput input = TypedForm.of(preparedForm, params).draftInput().savedAutomatically();
         return draftViews.autosaved(input, save(preparedForm, input));
     }
@@ -235,17 +235,17 @@ public class CommandFormPage {
      *
      * @param act runs the use case with the data and returns the next view
      */
-    public String sent(
+    public String submit(
             PageLayout pageLayout,
             PreparedForm form,
             NativeWebRequest request,
             Model model,
             Function<ObjectNode, String> act) {
-        return sent(pageLayout, form, request, model, null, act);
+        return submit(pageLayout, form, request, model, null, act);
     }
 
     /** @param question message key of the confirmation that the user has yet to give, or null */
-    String sent(
+    String submit(
             PageLayout pageLayout,
             PreparedForm form,
             NativeWebRequest request,
@@ -264,25 +264,25 @@ public class CommandFormPage {
                 return view.edited(pageLayout, preparedForm, typed, List.of(), model);
             }
             return saveDraft(pageLayout, preparedForm, typed, request, model)
-                    .orElseGet(() -> submit(pageLayout, preparedForm, typed, question, act, model));
+                    .orElseGet(() -> runCommand(pageLayout, preparedForm, typed, question, act, model));
         } catch (UnconfirmedWarnings unconfirmed) {
             // The form asks beside its fields, so a confirmation page would ask twice.
             return view.edited(pageLayout, preparedForm, typed, List.of(), model);
         } catch (StaleForm stale) {
-            answer(request, HttpStatus.CONFLICT);
+            setStatus(request, HttpStatus.CONFLICT);
             Draft draft = TypedForm.of(preparedForm, typed).draftInput().sent();
             return view.rebased(pageLayout, Idempotency.preparing(() -> drafts.rebase(stale, draft)), model);
         } catch (FormInvalid invalid) {
-            answer(request, HttpStatus.UNPROCESSABLE_CONTENT);
+            setStatus(request, HttpStatus.UNPROCESSABLE_CONTENT);
             return view.edited(pageLayout, preparedForm, typed, invalid.fieldErrors(), model);
         } catch (ProblemException refused) {
-            if (!BESIDE.contains(refused.status())) {
+            if (!SHOWN_WITH_FORM.contains(refused.status())) {
                 throw refused;
             }
             if (refused.status() == HttpStatus.CONFLICT) {
                 AfterRequest.rememberRejection(refused);
             }
-            answer(request, refused.status());
+            setStatus(request, refused.status());
             save(preparedForm, TypedForm.of(preparedForm, typed).draftInput().savedAutomatically())
                     .advance(typed);
             model.addAttribute("refused", refused);
@@ -318,14 +318,14 @@ public class CommandFormPage {
                             : view.again(pageLayout));
         }
         if (saved.needsReview()) {
-            answer(request, HttpStatus.CONFLICT);
+            setStatus(request, HttpStatus.CONFLICT);
             return Optional.of(view.reviewed(pageLayout, preparedForm, saved, true, model));
         }
         return Optional.empty();
     }
 
     /** Runs the command. The draft is deleted in its transaction. */
-    private String submit(
+    private String runCommand(
             PageLayout pageLayout,
             PreparedForm preparedForm,
             MultiValueMap<String, String> typed,
@@ -371,7 +371,7 @@ public class CommandFormPage {
         return multipart == null ? new LinkedMultiValueMap<>() : multipart.getMultiFileMap();
     }
 
-    private static void answer(NativeWebRequest request, HttpStatus status) {
+    private static void setStatus(NativeWebRequest request, HttpStatus status) {
         Objects.requireNonNull(request.getNativeResponse(HttpServletResponse.class))
                 .setStatus(status.value());
     }

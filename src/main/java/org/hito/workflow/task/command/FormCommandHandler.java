@@ -37,7 +37,7 @@ record FormCommandHandler<S, R>(
         Visit<S> visit = visit(request, model, true);
         TaskForms.PreparedForm form =
                 FormCommands.command(definition).preselect(visit.form, visit.subject, visit.target);
-        return pages.blank(visit.layout, form, model);
+        return pages.open(visit.layout, form, model);
     }
 
     String submit(HttpServletRequest request, NativeWebRequest upload, Model model, RedirectAttributes flash) {
@@ -47,7 +47,7 @@ record FormCommandHandler<S, R>(
         if (question != null) {
             model.addAttribute("consequences", definition.command().consequences(visit.subject, visit.target));
         }
-        return pages.sent(visit.layout, visit.form, upload, model, question, data -> forms.submit(
+        return pages.submit(visit.layout, visit.form, upload, model, question, data -> forms.submit(
                         definition,
                         visit.target,
                         new FormDataRequest(data, null),
@@ -58,7 +58,7 @@ record FormCommandHandler<S, R>(
     /** Redraws the fields after an answer that other fields depend on. */
     String fields(HttpServletRequest request, Model model) {
         Visit<S> visit = visit(request, model, false);
-        return pages.fields(visit.layout, visit.form, visit.target.parameters(), model);
+        return pages.refreshFields(visit.layout, visit.form, visit.target.parameters(), model);
     }
 
     private Visit<S> visit(HttpServletRequest request, Model model, boolean toFillIn) {
@@ -67,7 +67,7 @@ record FormCommandHandler<S, R>(
         S subject = definition.subjects().find(target);
         TaskForms.PreparedForm form = forms.permittedForm(definition, subject, target, toFillIn);
         if (definition.command() instanceof Edit) {
-            CommandFormPage.editing(form, model);
+            CommandFormPage.markAsEdit(form, model);
         }
         CommandForm page = FormCommands.page(definition);
         String title = definition.subjects().title(subject);

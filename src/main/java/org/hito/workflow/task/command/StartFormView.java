@@ -116,7 +116,7 @@ class StartFormView {
                 model.containsAttribute("refused")
                         ? List.of()
                         : Stream.concat(layout.warnings().apply(RowIds.removedFrom(shown)).stream(), doubts())
-                                .filter(it -> it.beside(errors))
+                                .filter(it -> it.isShownWith(errors))
                                 .toList());
         model.addAttribute("mends", !errors.isEmpty());
         model.addAttribute("topic", form.topic().toString());

@@ -42,6 +42,6 @@ class StartDraftPages {
         if (topic == null) {
             typed.remove("initiative");
         }
-        return page.keep(preparedForm, typed);
+        return page.autosave(preparedForm, typed);
     }
 }
