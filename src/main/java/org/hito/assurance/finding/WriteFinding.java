@@ -22,7 +22,7 @@ import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.task.command.CommandForm;
-import org.hito.workflow.task.command.CommandFormPage;
+import org.hito.workflow.task.command.CommandFormLayout;
 import org.hito.workflow.task.command.FormCommand;
 import org.hito.workflow.task.command.FormInput;
 import org.hito.workflow.task.form.Answers;
@@ -109,7 +109,7 @@ class WriteFinding implements FormCommand<None, Finding> {
     }
 
     @Override
-    public CommandFormPage.PageLayout layout(CommandFormPage.PageLayout standard, None none, Model model) {
+    public CommandFormLayout layout(CommandFormLayout standard, None none, Model model) {
         model.addAttribute("entryField", "entry");
         return standard;
     }

@@ -20,7 +20,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.task.command.CommandForm;
-import org.hito.workflow.task.command.CommandFormPage;
+import org.hito.workflow.task.command.CommandFormLayout;
 import org.hito.workflow.task.command.FormCommand;
 import org.hito.workflow.task.command.FormInput;
 import org.hito.workflow.task.form.Answers;
@@ -118,8 +118,7 @@ class NameDirector implements FormCommand<DirectedInitiative, DirectedInitiative
     }
 
     @Override
-    public CommandFormPage.PageLayout layout(
-            CommandFormPage.PageLayout standard, DirectedInitiative subject, Model model) {
+    public CommandFormLayout layout(CommandFormLayout standard, DirectedInitiative subject, Model model) {
         return standard.warning(
                 data -> warnings(subject.initiative(), data.path("person").asString("")));
     }

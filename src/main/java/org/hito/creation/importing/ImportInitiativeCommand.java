@@ -24,7 +24,7 @@ import org.hito.organisation.register.ParticipantTaxIds;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.command.CommandForm;
-import org.hito.workflow.task.command.CommandFormPage;
+import org.hito.workflow.task.command.CommandFormLayout;
 import org.hito.workflow.task.command.FormCommand;
 import org.hito.workflow.task.command.FormInput;
 import org.hito.workflow.task.form.Answers;
@@ -126,7 +126,7 @@ public class ImportInitiativeCommand implements FormCommand<None, Initiative> {
     }
 
     @Override
-    public CommandFormPage.PageLayout layout(CommandFormPage.PageLayout standard, None none, Model model) {
+    public CommandFormLayout layout(CommandFormLayout standard, None none, Model model) {
         model.addAttribute("before", "creation/arrival-file :: offer");
         return standard.warning(importNameWarnings::warnings);
     }

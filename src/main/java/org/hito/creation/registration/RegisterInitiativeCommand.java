@@ -23,7 +23,7 @@ import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.WorkingDays;
 import org.hito.workflow.task.command.CommandForm;
-import org.hito.workflow.task.command.CommandFormPage;
+import org.hito.workflow.task.command.CommandFormLayout;
 import org.hito.workflow.task.command.FormCommand;
 import org.hito.workflow.task.command.FormInput;
 import org.hito.workflow.task.form.Answers;
@@ -161,7 +161,7 @@ public class RegisterInitiativeCommand
     }
 
     @Override
-    public CommandFormPage.PageLayout layout(CommandFormPage.PageLayout standard, Origin origin, Model model) {
+    public CommandFormLayout layout(CommandFormLayout standard, Origin origin, Model model) {
         model.addAttribute("before", "creation/arrival-file :: existing");
         return standard;
     }

@@ -6,7 +6,7 @@ import org.hito.firms.directory.FirmAccountDirectory.Participant;
 import org.hito.identity.OpenToFirms;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.command.CommandForm;
-import org.hito.workflow.task.command.CommandFormPage;
+import org.hito.workflow.task.command.CommandFormLayout;
 import org.hito.workflow.task.command.FormCommand;
 import org.hito.workflow.task.command.FormInput;
 import org.hito.workflow.task.form.FormPrefill;
@@ -41,7 +41,7 @@ public class PublishOwnListing implements FormCommand<Participant, Listing>, Edi
     }
 
     @Override
-    public CommandFormPage.PageLayout layout(CommandFormPage.PageLayout standard, Participant own, Model model) {
+    public CommandFormLayout layout(CommandFormLayout standard, Participant own, Model model) {
         return standard.keepingDraftsAt(standard.path() + "/draft");
     }
 

@@ -19,7 +19,7 @@ import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.command.CommandForm;
-import org.hito.workflow.task.command.CommandFormPage;
+import org.hito.workflow.task.command.CommandFormLayout;
 import org.hito.workflow.task.command.FormCommand;
 import org.hito.workflow.task.command.FormInput;
 import org.hito.workflow.task.form.FormPrefill;
@@ -91,7 +91,7 @@ public class AnswerNeed implements FormCommand<Need, None> {
     }
 
     @Override
-    public CommandFormPage.PageLayout layout(CommandFormPage.PageLayout standard, Need need, Model model) {
+    public CommandFormLayout layout(CommandFormLayout standard, Need need, Model model) {
         return Needs.withFirm(standard, need);
     }
 

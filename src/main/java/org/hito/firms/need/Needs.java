@@ -13,7 +13,7 @@ import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
 import org.hito.platform.list.SqlSource;
 import org.hito.platform.past.AsOfReader;
-import org.hito.workflow.task.command.CommandFormPage;
+import org.hito.workflow.task.command.CommandFormLayout;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -113,7 +113,7 @@ public class Needs implements SubjectLoader<Need> {
     }
 
     /** Adds the firm to the subject line of a form page. */
-    public static CommandFormPage.PageLayout withFirm(CommandFormPage.PageLayout page, Need need) {
+    public static CommandFormLayout withFirm(CommandFormLayout page, Need need) {
         Need.Firm firm = need.firm();
         return firm == null ? page : page.about(firm.name() + ": " + need.what());
     }

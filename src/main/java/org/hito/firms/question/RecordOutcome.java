@@ -12,7 +12,7 @@ import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.task.command.CommandForm;
-import org.hito.workflow.task.command.CommandFormPage;
+import org.hito.workflow.task.command.CommandFormLayout;
 import org.hito.workflow.task.command.FormCommand;
 import org.hito.workflow.task.command.FormInput;
 import org.hito.workflow.task.form.FormPrefill;
@@ -66,7 +66,7 @@ public class RecordOutcome implements FormCommand<Need, None> {
     }
 
     @Override
-    public CommandFormPage.PageLayout layout(CommandFormPage.PageLayout standard, Need need, Model model) {
+    public CommandFormLayout layout(CommandFormLayout standard, Need need, Model model) {
         return Needs.withFirm(standard, need);
     }
 

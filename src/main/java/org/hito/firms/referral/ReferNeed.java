@@ -8,7 +8,7 @@ import org.hito.firms.referral.Referral.ReferralOutcome;
 import org.hito.register.AddRecord;
 import org.hito.register.Register;
 import org.hito.workflow.task.command.CommandForm;
-import org.hito.workflow.task.command.CommandFormPage;
+import org.hito.workflow.task.command.CommandFormLayout;
 import org.hito.workflow.task.command.FormInput;
 import org.springframework.http.HttpStatus;
 import org.springframework.ui.Model;
@@ -38,7 +38,7 @@ public class ReferNeed extends AddRecord<Need, Referral> {
     }
 
     @Override
-    public CommandFormPage.PageLayout layout(CommandFormPage.PageLayout standard, Need need, Model model) {
+    public CommandFormLayout layout(CommandFormLayout standard, Need need, Model model) {
         return Needs.withFirm(standard, need);
     }
 }

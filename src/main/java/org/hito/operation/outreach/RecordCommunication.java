@@ -15,7 +15,7 @@ import org.hito.platform.CurrentUser;
 import org.hito.register.AddRecord;
 import org.hito.register.Register;
 import org.hito.workflow.task.command.CommandForm;
-import org.hito.workflow.task.command.CommandFormPage;
+import org.hito.workflow.task.command.CommandFormLayout;
 import org.hito.workflow.task.command.FormInput;
 import org.hito.workflow.task.form.FormPrefill;
 import org.hito.workflow.task.form.TaskForms;
@@ -137,7 +137,7 @@ public class RecordCommunication extends AddRecord<Initiative, Communication> im
     }
 
     @Override
-    public CommandFormPage.PageLayout layout(CommandFormPage.PageLayout standard, Initiative initiative, Model model) {
+    public CommandFormLayout layout(CommandFormLayout standard, Initiative initiative, Model model) {
         return standard.about(null);
     }
 

@@ -17,7 +17,7 @@ import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.task.command.CommandForm;
-import org.hito.workflow.task.command.CommandFormPage;
+import org.hito.workflow.task.command.CommandFormLayout;
 import org.hito.workflow.task.command.FormCommand;
 import org.hito.workflow.task.command.FormInput;
 import org.hito.workflow.task.form.FormPrefill;
@@ -132,7 +132,7 @@ public class RecordContact
     }
 
     @Override
-    public CommandFormPage.PageLayout layout(CommandFormPage.PageLayout standard, Request request, Model model) {
+    public CommandFormLayout layout(CommandFormLayout standard, Request request, Model model) {
         Initiative outside = request.outside();
         return outside == null ? standard : standard.withQuery("initiative=" + outside.id());
     }

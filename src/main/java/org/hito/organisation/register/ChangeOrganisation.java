@@ -12,7 +12,7 @@ import org.hito.organisation.OrganisationAuditEvents;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.task.command.CommandForm;
-import org.hito.workflow.task.command.CommandFormPage;
+import org.hito.workflow.task.command.CommandFormLayout;
 import org.hito.workflow.task.command.FormCommand;
 import org.hito.workflow.task.command.FormInput;
 import org.hito.workflow.task.form.StartFormSubject;
@@ -87,8 +87,7 @@ public class ChangeOrganisation
     }
 
     @Override
-    public CommandFormPage.PageLayout layout(
-            CommandFormPage.PageLayout standard, Organisation organisation, Model model) {
+    public CommandFormLayout layout(CommandFormLayout standard, Organisation organisation, Model model) {
         return form.warnOfSimilar(standard, name -> newlySimilar(organisation, name));
     }
 

@@ -6,7 +6,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.hito.form.FieldError;
 import org.hito.platform.TaxId;
-import org.hito.workflow.task.command.CommandFormPage;
+import org.hito.workflow.task.command.CommandFormLayout;
 import org.hito.workflow.task.command.FormInput;
 import org.hito.workflow.task.form.Answers;
 import org.springframework.context.MessageSource;
@@ -33,19 +33,18 @@ class OrganisationForm {
     }
 
     /** Asks the user before saving whether one of the similar organisations is meant. */
-    CommandFormPage.PageLayout warnOfSimilar(
-            CommandFormPage.PageLayout page, Function<String, List<Organisation>> similarTo) {
+    CommandFormLayout warnOfSimilar(CommandFormLayout page, Function<String, List<Organisation>> similarTo) {
         return page.warning(
                 "actor.similar.other", data -> similarTo.apply(data.path("name").asString("")).stream()
                         .map(this::warning)
                         .toList());
     }
 
-    private CommandFormPage.PageLayout.Warning warning(Organisation similar) {
+    private CommandFormLayout.Warning warning(Organisation similar) {
         TaxId taxId = similar.taxId();
-        return new CommandFormPage.PageLayout.Warning(
+        return new CommandFormLayout.Warning(
                 text("actor.similar.registered", similar.name(), taxId == null ? 0 : 1, taxId == null ? "" : taxId),
-                new CommandFormPage.PageLayout.Crumb("/actors/" + similar.id(), text("actor.similar.look")),
+                new CommandFormLayout.Crumb("/actors/" + similar.id(), text("actor.similar.look")),
                 "name");
     }
 

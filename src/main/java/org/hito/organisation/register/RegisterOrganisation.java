@@ -6,7 +6,7 @@ import org.hito.command.None;
 import org.hito.command.Redirect;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.command.CommandForm;
-import org.hito.workflow.task.command.CommandFormPage;
+import org.hito.workflow.task.command.CommandFormLayout;
 import org.hito.workflow.task.command.FormCommand;
 import org.hito.workflow.task.command.FormInput;
 import org.springframework.core.annotation.Order;
@@ -46,7 +46,7 @@ public class RegisterOrganisation implements FormCommand<None, Organisation> {
     }
 
     @Override
-    public CommandFormPage.PageLayout layout(CommandFormPage.PageLayout standard, None none, Model model) {
+    public CommandFormLayout layout(CommandFormLayout standard, None none, Model model) {
         return form.warnOfSimilar(standard, organisations::similar);
     }
 

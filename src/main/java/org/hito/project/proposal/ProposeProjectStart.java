@@ -23,7 +23,7 @@ import org.hito.project.document.ReadProject;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
 import org.hito.workflow.task.command.CommandForm;
-import org.hito.workflow.task.command.CommandFormPage;
+import org.hito.workflow.task.command.CommandFormLayout;
 import org.hito.workflow.task.command.FormCommand;
 import org.hito.workflow.task.command.FormInput;
 import org.hito.workflow.task.form.FormPrefill;
@@ -153,7 +153,7 @@ public class ProposeProjectStart
     }
 
     @Override
-    public CommandFormPage.PageLayout layout(CommandFormPage.PageLayout standard, Initiative initiative, Model model) {
+    public CommandFormLayout layout(CommandFormLayout standard, Initiative initiative, Model model) {
         return initiativeAccess.seesMoreThanName(initiative) ? standard : standard.back("/projects", initiative.name());
     }
 

@@ -12,8 +12,8 @@ import org.hito.request.Request;
 import org.hito.request.RequestTypes;
 import org.hito.request.StartRequest;
 import org.hito.workflow.engine.StartableProcess;
+import org.hito.workflow.task.command.CommandFormLayout;
 import org.hito.workflow.task.command.CommandFormPage;
-import org.hito.workflow.task.command.CommandFormPage.PageLayout;
 import org.hito.workflow.task.command.StartForms;
 import org.hito.workflow.task.form.TaskForms;
 import org.springframework.context.MessageSource;
@@ -35,7 +35,7 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @RequestMapping(StartRequest.PAGE)
 class StartRequestPages {
 
-    private record Start(TaskForms.PreparedForm form, PageLayout around) {}
+    private record Start(TaskForms.PreparedForm form, CommandFormLayout around) {}
 
     private final RequestTypes types;
     private final StartForms forms;
@@ -99,11 +99,11 @@ class StartRequestPages {
         StartableProcess process = types.require(type, initiative);
         String list = "/initiatives/" + initiative + "/requests";
         String path = list + "/new/" + process.key();
-        PageLayout.Crumb back = new PageLayout.Crumb(
+        CommandFormLayout.Crumb back = new CommandFormLayout.Crumb(
                 list, messages.getMessage("requests.title", null, LocaleContextHolder.getLocale()));
         return new Start(
                 forms.blank(process, initiative),
-                new PageLayout(
+                new CommandFormLayout(
                                 "requests.new",
                                 null,
                                 "requests.new.do",

@@ -36,7 +36,7 @@ import org.hito.platform.Ids;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.task.command.CommandForm;
-import org.hito.workflow.task.command.CommandFormPage.PageLayout;
+import org.hito.workflow.task.command.CommandFormLayout;
 import org.hito.workflow.task.command.FormCommand;
 import org.hito.workflow.task.command.FormInput;
 import org.hito.workflow.task.command.StartDrafts;
@@ -218,7 +218,7 @@ public class EditMinutesPoint
 
     /** Shows the comments on the point and who is recused from it. After a conflict, the page also shows the current wording. */
     @Override
-    public PageLayout layout(PageLayout standard, MinutesContext context, Model model) {
+    public CommandFormLayout layout(CommandFormLayout standard, MinutesContext context, Model model) {
         DraftPoint point = draftService.point(context);
         model.addAttribute("before", "council/draft :: said");
         model.addAttribute("said", comments.on(point));

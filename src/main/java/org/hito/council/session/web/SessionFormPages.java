@@ -11,8 +11,8 @@ import org.hito.council.session.web.SavedAgendaApi.AgendaView;
 import org.hito.form.FormSchema;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
+import org.hito.workflow.task.command.CommandFormLayout;
 import org.hito.workflow.task.command.CommandFormPage;
-import org.hito.workflow.task.command.CommandFormPage.PageLayout;
 import org.hito.workflow.task.command.FormCommands;
 import org.hito.workflow.task.form.TaskForms.PreparedForm;
 import org.jspecify.annotations.Nullable;
@@ -98,7 +98,7 @@ class SessionFormPages {
     }
 
     /** @param chosen the saved agenda that prefills the form, or null for the default one */
-    private PageLayout around(UUID body, @Nullable UUID chosen, Model model) {
+    private CommandFormLayout around(UUID body, @Nullable UUID chosen, Model model) {
         String name = bodies.get(body).name();
         String path = "/bodies/" + body;
         List<AgendaView> others = agendas.agendas(body.toString());
@@ -108,14 +108,14 @@ class SessionFormPages {
             model.addAttribute("chosen", chosen);
             model.addAttribute("agendas", others);
         }
-        return new PageLayout(
+        return new CommandFormLayout(
                         "council.session.convene",
                         "council.session.convene.lead",
                         "council.session.convene.do",
                         name,
                         path + "/sessions/new" + (chosen == null ? "" : "/" + chosen),
                         true,
-                        new PageLayout.Crumb(path, name),
+                        new CommandFormLayout.Crumb(path, name),
                         null)
                 .warning(data -> warnings.of(
                         body, data.path("date").asString(""), data.path("time").asString("")));

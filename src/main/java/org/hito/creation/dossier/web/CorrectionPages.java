@@ -5,8 +5,8 @@ import org.hito.command.NotACommand;
 import org.hito.creation.dossier.DossierCorrections;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
+import org.hito.workflow.task.command.CommandFormLayout;
 import org.hito.workflow.task.command.CommandFormPage;
-import org.hito.workflow.task.command.CommandFormPage.PageLayout;
 import org.hito.workflow.task.form.TaskForms;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -93,16 +93,16 @@ class CorrectionPages {
         return page.autosave(dossierCorrections.form(Ids.ofInitiative(id), form), params);
     }
 
-    private PageLayout around(UUID initiative, TaskForms.PreparedForm preparedForm) {
+    private CommandFormLayout around(UUID initiative, TaskForms.PreparedForm preparedForm) {
         String path = dossier(initiative) + "/" + preparedForm.schema().id() + "/correction";
-        return new PageLayout(
+        return new CommandFormLayout(
                         "creation.correction.title",
                         "creation.correction.lead",
                         "creation.correction.do",
                         preparedForm.schema().title(),
                         path,
                         true,
-                        new PageLayout.Crumb(dossier(initiative), text("creation.dossier.title")),
+                        new CommandFormLayout.Crumb(dossier(initiative), text("creation.dossier.title")),
                         initiative)
                 .warning(data -> dossierCorrections.warnings(
                         initiative, preparedForm.schema().id(), data))

@@ -11,8 +11,8 @@ import org.hito.organisation.register.Organisations;
 import org.hito.platform.Ids;
 import org.hito.platform.PageOf;
 import org.hito.platform.past.TodayOnly;
+import org.hito.workflow.task.command.CommandFormLayout;
 import org.hito.workflow.task.command.CommandFormPage;
-import org.hito.workflow.task.command.CommandFormPage.PageLayout;
 import org.hito.workflow.task.command.FormCommands;
 import org.hito.workflow.task.form.TaskForms.PreparedForm;
 import org.jspecify.annotations.Nullable;
@@ -104,16 +104,16 @@ class DeliveryPages {
         return view;
     }
 
-    private static PageLayout around(ClusterService service) {
+    private static CommandFormLayout around(ClusterService service) {
         String path = "/services/" + service.id();
-        return new PageLayout(
+        return new CommandFormLayout(
                 "delivery.deliver",
                 "delivery.deliver.lead",
                 "delivery.deliver.do",
                 service.name(),
                 path + "/deliver",
                 false,
-                new PageLayout.Crumb(path + "/deliver", service.name()),
+                new CommandFormLayout.Crumb(path + "/deliver", service.name()),
                 service.initiative());
     }
 

@@ -12,8 +12,8 @@ import org.hito.form.FormInvalid;
 import org.hito.platform.past.TodayOnly;
 import org.hito.workflow.correction.CorrectRecord;
 import org.hito.workflow.correction.CorrectRecord.CorrectionForm;
+import org.hito.workflow.task.command.CommandFormLayout;
 import org.hito.workflow.task.command.CommandFormPage;
-import org.hito.workflow.task.command.CommandFormPage.PageLayout;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -76,16 +76,16 @@ class RecordCorrectionPages {
         return page.autosave(correctRecord.form(records.find(target)).form(), target.parameters());
     }
 
-    private static PageLayout around(AnnullableRecord record, CorrectionForm shown) {
+    private static CommandFormLayout around(AnnullableRecord record, CorrectionForm shown) {
         String path = "/records/%s/%s/correct".formatted(record.type(), record.id());
-        return new PageLayout(
+        return new CommandFormLayout(
                         "correct.title",
                         null,
                         "correct.do",
                         record.title(),
                         path,
                         false,
-                        new PageLayout.Crumb(record.page(), record.title()),
+                        new CommandFormLayout.Crumb(record.page(), record.title()),
                         shown.initiative())
                 .keepingDraftsAt(path + "/draft");
     }

@@ -34,7 +34,7 @@ public interface FormCommand<S, R> extends Command<S, R> {
     }
 
     /** Changes the page around the form, for example by adding warnings or model attributes. */
-    default CommandFormPage.PageLayout layout(CommandFormPage.PageLayout standard, S subject, Model model) {
+    default CommandFormLayout layout(CommandFormLayout standard, S subject, Model model) {
         return standard;
     }
 }

@@ -26,7 +26,7 @@ record FormCommandHandler<S, R>(
         implements CommandHandler {
 
     /** One request for the form page. */
-    private record Visit<S>(Target target, S subject, TaskForms.PreparedForm form, CommandFormPage.PageLayout layout) {}
+    private record Visit<S>(Target target, S subject, TaskForms.PreparedForm form, CommandFormLayout layout) {}
 
     ResponseEntity<Object> api(HttpServletRequest request, @RequestBody FormDataRequest sent) {
         Target target = definition.api().target(request);
@@ -74,15 +74,14 @@ record FormCommandHandler<S, R>(
         String backLabel = page.backLabel().isEmpty()
                 ? Objects.requireNonNullElse(title, "")
                 : messages.getMessage(page.backLabel(), null, LocaleContextHolder.getLocale());
-        CommandFormPage.PageLayout standard = new CommandFormPage.PageLayout(
+        CommandFormLayout standard = new CommandFormLayout(
                 page.title(),
                 page.lead().isEmpty() ? null : page.lead(),
                 page.button().isEmpty() ? page.title() + ".do" : page.button(),
                 title,
                 target.expand(route.path()),
                 page.branching(),
-                new CommandFormPage.PageLayout.Crumb(
-                        definition.back(subject, target).path(), backLabel),
+                new CommandFormLayout.Crumb(definition.back(subject, target).path(), backLabel),
                 definition.subjects().initiative(subject));
         return new Visit<>(
                 target, subject, form, FormCommands.command(definition).layout(standard, subject, model));

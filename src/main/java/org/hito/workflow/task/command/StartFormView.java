@@ -16,7 +16,6 @@ import org.hito.workflow.draft.Draft;
 import org.hito.workflow.draft.FormDraftView;
 import org.hito.workflow.draft.FormDraftViews;
 import org.hito.workflow.draft.Merged;
-import org.hito.workflow.task.command.CommandFormPage.PageLayout;
 import org.hito.workflow.task.form.StaleForm;
 import org.hito.workflow.task.form.TaskBrowserForm;
 import org.hito.workflow.task.form.TaskForms.PreparedForm;
@@ -54,7 +53,7 @@ class StartFormView {
     }
 
     /** The initial form, or its draft if one was saved. */
-    String opened(PageLayout layout, PreparedForm form, Model model) {
+    String opened(CommandFormLayout layout, PreparedForm form, Model model) {
         Optional<StartDrafts.Stored> stored = drafts.find(form);
         model.addAttribute("resumed", stored.isPresent() && !model.containsAttribute("conflict"));
         stored.map(StartDrafts.Stored::version).ifPresent(it -> model.addAttribute(VERSION, it));
@@ -64,14 +63,14 @@ class StartFormView {
     }
 
     /** The draft after it was merged with another user's change to the record. */
-    String rebased(PageLayout layout, StaleForm.Merge merge, Model model) {
+    String rebased(CommandFormLayout layout, StaleForm.Merge merge, Model model) {
         model.addAttribute("conflict", browser.conflict(merge, layout.initiative(), LocaleContextHolder.getLocale()));
         return opened(layout, merge.current(), model);
     }
 
     /** The user's own input again. */
     String edited(
-            PageLayout layout,
+            CommandFormLayout layout,
             PreparedForm form,
             MultiValueMap<String, String> typed,
             List<FieldError> errors,
@@ -83,7 +82,7 @@ class StartFormView {
     }
 
     /** The merged draft, with what another tab has changed in it. */
-    String reviewed(PageLayout layout, PreparedForm form, Merged merged, boolean interrupted, Model model) {
+    String reviewed(CommandFormLayout layout, PreparedForm form, Merged merged, boolean interrupted, Model model) {
         Optional<StartDrafts.Stored> stored = drafts.find(form);
         stored.map(StartDrafts.Stored::version).ifPresent(it -> model.addAttribute(VERSION, it));
         FormDraftView view = draftViews.reviewed(merged, savedAt(stored), interrupted, documents(layout));
@@ -91,18 +90,18 @@ class StartFormView {
     }
 
     /** Redirects to the page as it was opened. */
-    String again(PageLayout layout) {
+    String again(CommandFormLayout layout) {
         String query = query();
         return "redirect:" + layout.path() + (query.isEmpty() || layout.path().contains("?") ? "" : "?" + query);
     }
 
     /** The plausibility warnings that the command raised. */
-    static Stream<PageLayout.Warning> doubts() {
-        return PlausibilityWarnings.raised().stream().map(it -> new PageLayout.Warning(it.text(), null, null));
+    static Stream<CommandFormLayout.Warning> doubts() {
+        return PlausibilityWarnings.raised().stream().map(it -> new CommandFormLayout.Warning(it.text(), null, null));
     }
 
     private String show(
-            PageLayout layout,
+            CommandFormLayout layout,
             PreparedForm form,
             ObjectNode answers,
             FormDraftView draft,
@@ -135,7 +134,7 @@ class StartFormView {
         return stored.map(StartDrafts.Stored::savedAt).orElse(null);
     }
 
-    private FormDocuments documents(PageLayout layout) {
+    private FormDocuments documents(CommandFormLayout layout) {
         return browser.documents(layout.initiative());
     }
 
