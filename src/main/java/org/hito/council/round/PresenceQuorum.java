@@ -24,7 +24,7 @@ public final class PresenceQuorum {
 
     /** Replaces who is present in this copy of the round, for a corrected attendance. Nothing is stored. */
     public static void recount(Round round, Predicate<RollSeat> present) {
-        round.roll().forEach(seat -> round.put(seat.attending(present.test(seat))));
+        round.roll().forEach(seat -> round.replaceSeat(seat.attending(present.test(seat))));
     }
 
     /** Returns the tally unchanged, or undecided if it has a quorum but too few seats are present. */

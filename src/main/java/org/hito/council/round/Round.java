@@ -133,14 +133,14 @@ public final class Round {
         }
         RollSeat seat = seatFor(person).orElseThrow();
         if (secret()) {
-            return new Cast(put(seat.withSecretVoter(person)), !seat.hasCast(), null, true);
+            return new Cast(replaceSeat(seat.withSecretVoter(person)), !seat.hasCast(), null, true);
         }
         Ballot before = seat.ballot();
         if (before != null && before.repeats(ballotContent, way)) {
             return new Cast(seat, false, before, false);
         }
         Instant castAt = before == null ? now : before.castAt();
-        RollSeat after = put(seat.with(new Ballot(
+        RollSeat after = replaceSeat(seat.with(new Ballot(
                 person,
                 ballotContent.vote(),
                 ballotContent.grounds(),
@@ -197,18 +197,18 @@ public final class Round {
 
     /** Permission to act for a seat that may vote, as its holder or substitute, while the round accepts ballots. */
     Permission actingPermission(UUID person, Instant now) {
-        return seatPermission(person).and(running(now));
+        return seatPermission(person).and(runningPermission(now));
     }
 
     /** The round is open and its deadline has not passed. */
-    Permission running(Instant now) {
+    Permission runningPermission(Instant now) {
         return Permission.granted()
                 .unless(!open(), () -> new StateConflict("problem.round-closed"))
                 .unless(isOver(now), () -> new StateConflict("problem.round-over"));
     }
 
     /** Replaces the roll's entry for the same seat. */
-    public RollSeat put(RollSeat changed) {
+    public RollSeat replaceSeat(RollSeat changed) {
         roll.replaceAll(seat -> seat.seat().equals(changed.seat()) ? changed : seat);
         return changed;
     }
@@ -219,8 +219,8 @@ public final class Round {
      *
      * @param sitting the person now present for each seat
      */
-    public void attend(Map<UUID, UUID> sitting) {
-        mustBeOpen();
+    public void recordAttendance(Map<UUID, UUID> sitting) {
+        requireOpen();
         if (!call().inSession()) {
             throw new StateConflict("problem.not-in-session");
         }
@@ -231,7 +231,7 @@ public final class Round {
 
     /** Stores the unsealed votes, in random order, when a secret vote ends with a quorum. */
     public void revealSecretVotes(List<BallotContent> votes) {
-        mustBeOpen();
+        requireOpen();
         Ballot.SecretVotes revealed = Ballot.SecretVotes.of(votes, List.of(), List.of());
         secretVotes = revealed;
         if (tally().outcome() != Outcome.RETURNED) {
@@ -241,8 +241,8 @@ public final class Round {
     }
 
     /** Treats secret ballots that can no longer be decrypted as not cast. */
-    public void withoutSecretBallots() {
-        mustBeOpen();
+    public void discardSecretBallots() {
+        requireOpen();
         roll.replaceAll(seat -> seat.withSecretVoter(null));
     }
 
@@ -251,7 +251,7 @@ public final class Round {
      * session stays pending until the body is called again.
      */
     public Tally close(EndedBy by, @Nullable String grounds, Instant now) {
-        mustBeOpen();
+        requireOpen();
         Tally tally = tally();
         if (tally.seats() == 0) {
             end = new End(RoundStatus.LAPSED, now, EndedBy.NOBODY_LEFT, null, grounds, null, null, null);
@@ -270,7 +270,7 @@ public final class Round {
     }
 
     public void adjourn(String grounds, @Nullable LocalDate until, Instant now) {
-        mustBeOpen();
+        requireOpen();
         if (isOver(now)) {
             throw new StateConflict("problem.round-over");
         }
@@ -279,7 +279,7 @@ public final class Round {
 
     /** Makes an adjourned round wait for a session instead of a date. */
     public void holdForSession() {
-        mustBeAdjourned();
+        requireAdjourned();
         end = new End(end.status(), end.at(), end.by(), null, end.grounds(), null, null, end.putOffTo());
     }
 
@@ -306,28 +306,28 @@ public final class Round {
         };
     }
 
-    void mustBeAdjourned() {
+    void requireAdjourned() {
         if (!held()) {
             throw new StateConflict("problem.round-not-adjourned");
         }
     }
 
     /** Records that an adjourned round was followed by a new one. */
-    public void resumed(Instant now) {
-        mustBeAdjourned();
+    public void markResumed(Instant now) {
+        requireAdjourned();
         end = new End(end.status(), end.at(), end.by(), null, end.grounds(), end.until(), now, end.putOffTo());
     }
 
     /** @param grounds why the matter was withdrawn, or null if the initiative ended */
     public void withdraw(@Nullable String grounds, Instant now) {
-        mustBeOpen();
+        requireOpen();
         end = new End(RoundStatus.WITHDRAWN, now, EndedBy.WITHDRAWN, null, grounds, null, null, null);
     }
 
     /** Like {@link #withdraw}, but the round may also be adjourned. The date of the adjournment stays on record. */
     public void recall(@Nullable String grounds, Instant now) {
         if (!held()) {
-            mustBeOpen();
+            requireOpen();
         }
         end = new End(RoundStatus.WITHDRAWN, now, EndedBy.WITHDRAWN, null, grounds, end.until(), null, null);
     }
@@ -414,7 +414,7 @@ public final class Round {
         return now.isAfter(deadline());
     }
 
-    private void mustBeOpen() {
+    private void requireOpen() {
         if (!open()) {
             throw new StateConflict("problem.round-closed");
         }
@@ -422,11 +422,11 @@ public final class Round {
 
     public Tally tally() {
         ChoiceCount choice = choice();
-        return choice == null ? counted() : choice.tally();
+        return choice == null ? countVotes() : choice.tally();
     }
 
     /** The tally if every present member who has not voted approved. Enough members must be present. */
-    public Tally ifSilentAgree() {
+    public Tally tallyIfSilentApprove() {
         return PresenceQuorum.requirePresence(
                 POLICY.tally(
                         rule(),
@@ -437,13 +437,13 @@ public final class Round {
     }
 
     /** The seats that are present, may vote and have not voted. */
-    public List<RollSeat> silent() {
+    public List<RollSeat> silentSeats() {
         return roll.stream().filter(it -> it.votesInRoom() && !it.voted()).toList();
     }
 
     /** Whether everyone who is present and may vote has voted. */
     public boolean allPresentVoted() {
-        return silent().isEmpty();
+        return silentSeats().isEmpty();
     }
 
     /** The count of a choice, or null for a yes-or-no matter. */
@@ -455,7 +455,7 @@ public final class Round {
                         choice,
                         withdrawnOptions(),
                         rule(),
-                        counted(),
+                        countVotes(),
                         secretVotes == null
                                 ? roll.stream().flatMap(RollSeat::marks).toList()
                                 : secretVotes.votes().stream()
@@ -469,7 +469,7 @@ public final class Round {
         return choice == null || end.outcome() == null ? null : choice.chosen();
     }
 
-    private Tally counted() {
+    private Tally countVotes() {
         List<SeatVoteState> seats = roll.stream().map(RollSeat::tallyInput).toList();
         Tally tally = !secret()
                 ? POLICY.tally(rule(), call(), seats)
@@ -516,7 +516,7 @@ public final class Round {
     }
 
     private List<RuleMessage> withMissingVoters(List<RuleMessage> sentences) {
-        int missing = waitsForAllPresent() ? silent().size() : 0;
+        int missing = waitsForAllPresent() ? silentSeats().size() : 0;
         return missing == 0
                 ? sentences
                 : Stream.concat(

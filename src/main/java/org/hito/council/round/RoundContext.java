@@ -38,7 +38,7 @@ public record RoundContext(Round round, RoundPermissions reader) {
 
     /** The round is open and its deadline has not passed. */
     public Permission whileRunning() {
-        return reader.whileInitiativeActive(round, round.running(reader.now()));
+        return reader.whileInitiativeActive(round, round.runningPermission(reader.now()));
     }
 
     /** Like {@link #whileRunning}, for a user who may vote. */

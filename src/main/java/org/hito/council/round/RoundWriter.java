@@ -180,7 +180,7 @@ public class RoundWriter {
     public void withoutSubstitute(Round round, UUID person) {
         round.roll().stream()
                 .filter(it -> person.equals(it.substitute()) && !it.votedBySubstitute())
-                .forEach(it -> round.put(it.withoutSubstitute()));
+                .forEach(it -> round.replaceSeat(it.withoutSubstitute()));
         jdbc.update(
                 """
                 UPDATE council_round_seat s SET substitute = NULL WHERE round = ? AND substitute = ?

@@ -75,10 +75,10 @@ public class Consent {
      * members remain.
      */
     public boolean recordSilentBallots(Round round, Instant now) {
-        if (round.consentUntil() == null || round.ifSilentAgree().outcome() != Outcome.APPROVED) {
+        if (round.consentUntil() == null || round.tallyIfSilentApprove().outcome() != Outcome.APPROVED) {
             return false;
         }
-        for (RollSeat seat : round.silent()) {
+        for (RollSeat seat : round.silentSeats()) {
             Ballot ballot = new Ballot(
                     sitting(round, seat),
                     Vote.APPROVE,
@@ -90,7 +90,7 @@ public class Consent {
                     now,
                     null,
                     null);
-            RollSeat agreed = round.put(seat.with(ballot));
+            RollSeat agreed = round.replaceSeat(seat.with(ballot));
             writer.put(round, agreed, ballot);
             auditLog.castByConsent(round, agreed, ballot);
         }

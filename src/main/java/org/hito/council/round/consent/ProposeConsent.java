@@ -65,7 +65,7 @@ public class ProposeConsent implements ButtonCommand<RoundContext, None> {
                         () -> new StateConflict("problem.consent-opposed"));
         return unopposed
                 .unless(
-                        unopposed.isGranted() && round.ifSilentAgree().outcome() != Outcome.APPROVED,
+                        unopposed.isGranted() && round.tallyIfSilentApprove().outcome() != Outcome.APPROVED,
                         () -> new StateConflict("problem.consent-too-few"))
                 .unless(
                         unopposed.isGranted() && isOrganisedByAuthor(round.item()),

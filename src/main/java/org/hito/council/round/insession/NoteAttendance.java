@@ -48,7 +48,7 @@ public class NoteAttendance {
     public void execute(UUID id, Map<UUID, UUID> sitting) {
         Round round = rounds.lock(id);
         Instant now = clock.instant();
-        round.attend(sitting);
+        round.recordAttendance(sitting);
         writer.attend(round);
         auditLog.attended(round);
         if (endRound.closeIfSettled(round, now)) {

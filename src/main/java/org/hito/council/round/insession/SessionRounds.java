@@ -93,7 +93,7 @@ public class SessionRounds {
         }
         Round round = rounds.lockLast(itemId).orElseThrow();
         if (round.open()) {
-            round.attend(sitting);
+            round.recordAttendance(sitting);
             writer.attend(round);
             auditLog.attended(round);
             Tally tally = round.tally();

@@ -126,7 +126,7 @@ public class EndRound {
         if (votes.size() == round.tally().cast()) {
             round.revealSecretVotes(votes);
         } else {
-            round.withoutSecretBallots();
+            round.discardSecretBallots();
             writer.withdrawSecretBallots(round, now);
             auditLog.unreadable(round);
         }

@@ -142,7 +142,7 @@ public class OpenRound {
     }
 
     private void resume(Round adjourned, Instant now) {
-        adjourned.resumed(now);
+        adjourned.markResumed(now);
         writer.end(adjourned);
         auditLog.resumed(adjourned, null);
         Item item = adjourned.item();

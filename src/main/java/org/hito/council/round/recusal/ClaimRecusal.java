@@ -61,7 +61,7 @@ public class ClaimRecusal {
                 .orElseThrow(() -> new NotFound("problem.seat-not-found"));
         about(seat, round, reader).require();
         RecusalClaim claim = new RecusalClaim(UUID.randomUUID(), reader.person(), grounds, reader.now(), null);
-        RollSeat claimed = round.put(seat.claimed(claim));
+        RollSeat claimed = round.replaceSeat(seat.claimed(claim));
         writer.add(round, claimed, claim);
         auditLog.claimed(round, claimed, claim);
     }

@@ -84,7 +84,7 @@ public class Recuse implements InputCommand<RoundContext, RecusalRequest, None> 
         Round round = context.round();
         Instant now = context.reader().now();
         RollSeat.Recusal recusal = new RollSeat.Recusal(RecusalKind.DECLARED, grounds, now);
-        RollSeat seat = round.put(ownSeat(context).orElseThrow().recused(recusal));
+        RollSeat seat = round.replaceSeat(ownSeat(context).orElseThrow().recused(recusal));
         writer.recuse(round, seat, recusal);
         auditLog.recused(round, seat, recusal);
         recusalFollowUp.afterRecusal(round, seat, now);

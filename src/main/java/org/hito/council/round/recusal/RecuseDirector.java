@@ -51,7 +51,7 @@ public class RecuseDirector {
     private void recuse(Round round, RollSeat seat) {
         Instant now = clock.instant();
         RollSeat.Recusal recusal = new RollSeat.Recusal(RecusalKind.OWN_ITEM, null, now);
-        RollSeat recused = round.put(seat.recused(recusal));
+        RollSeat recused = round.replaceSeat(seat.recused(recusal));
         writer.recuse(round, recused, recusal);
         auditLog.recused(round, recused, recusal);
         recusalFollowUp.afterRecusal(round, recused, now);

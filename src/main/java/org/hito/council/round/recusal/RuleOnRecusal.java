@@ -122,11 +122,11 @@ public class RuleOnRecusal
         Claimed claimed = subject.find().orElseThrow();
         RecusalClaim.Ruling ruling = new RecusalClaim.Ruling(upheld, reader.person(), reasons, reader.now());
         RecusalClaim claim = claimed.claim().ruled(ruling);
-        RollSeat seat = round.put(claimed.seat().ruled(claim));
+        RollSeat seat = round.replaceSeat(claimed.seat().ruled(claim));
         writer.rule(claim, ruling);
         if (upheld) {
             RollSeat.Recusal recusal = new RollSeat.Recusal(RecusalKind.CLAIMED, reasons, reader.now());
-            seat = round.put(seat.recused(recusal));
+            seat = round.replaceSeat(seat.recused(recusal));
             writer.recuse(round, seat, recusal);
         }
         auditLog.ruled(round, seat, claim, ruling);

@@ -109,7 +109,7 @@ class UpdateRolls {
     }
 
     private void pass(Round round, RollSeat before, RollSeat after) {
-        round.put(after);
+        round.replaceSeat(after);
         writer.reassignSeat(round, after);
         auditLog.rollChanged(round, after);
         process.seatPassed(round.item().id(), after);
