@@ -78,7 +78,7 @@ class RoundNotificationContent {
                                         .map(Initiative::name)
                                         .orElse(null))
                 .with("asked", item.aboutRequest() ? asked(item) : null)
-                .withholding("asked", round::documentsHiddenFrom)
+                .withholding("asked", round.secrecy()::documentsHiddenFrom)
                 .with("body", bodies.get(item.body()).nameAt(round.end().at()))
                 .with(
                         "ballot",

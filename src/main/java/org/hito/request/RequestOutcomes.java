@@ -85,7 +85,7 @@ public class RequestOutcomes {
     RequestOutcome forRequester(Request request) {
         List<CouncilAnswer> decided = votes.of(request.id()).stream()
                 .map(RequestVotes.Vote::round)
-                .filter(it -> !it.documentsHiddenFrom(request.requester()))
+                .filter(it -> !it.secrecy().documentsHiddenFrom(request.requester()))
                 .flatMap(it -> CouncilAnswer.of(it).stream())
                 .toList();
         return outcome(request, history(entries.about(request.id().toString()), decided));

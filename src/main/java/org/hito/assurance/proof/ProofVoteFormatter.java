@@ -177,13 +177,13 @@ class ProofVoteFormatter {
                 round.open(),
                 dateFormatter.moment(round.open() ? round.deadline() : end.at() == null ? round.openedAt() : end.at()),
                 outcome,
-                Stream.concat(sentences(round.sentences()).stream(), objections(round, read))
+                Stream.concat(sentences(round.explanation().sentences()).stream(), objections(round, read))
                         .toList(),
                 round.roll().stream()
                         .map(it -> seat(round, it, read, sitting, byPhone.get(it.seat())))
                         .toList(),
                 conditions,
-                sentences(round.ruleDescription()),
+                sentences(round.explanation().ruleDescription()),
                 round.ruleVersion());
     }
 

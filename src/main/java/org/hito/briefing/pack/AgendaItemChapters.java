@@ -74,7 +74,7 @@ class AgendaItemChapters {
     boolean isRecused(AgendaPoint point) {
         return !access.mayReadDocuments(point.item())
                 || round(point)
-                        .filter(it -> it.documentsHiddenFrom(currentUser.person()))
+                        .filter(it -> it.secrecy().documentsHiddenFrom(currentUser.person()))
                         .isPresent();
     }
 

@@ -40,7 +40,7 @@ public class RecusedMembers {
         Set<UUID> recused = items.flatMap(it -> rounds.last(it).stream())
                 .flatMap(round -> round.roll().stream()
                         .flatMap(it -> Stream.ofNullable(it.holder()))
-                        .filter(round::documentsHiddenFrom))
+                        .filter(round.secrecy()::documentsHiddenFrom))
                 .collect(Collectors.toSet());
         return people.all(recused).values().stream()
                 .map(PersonView::displayName)

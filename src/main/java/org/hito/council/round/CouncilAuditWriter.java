@@ -107,7 +107,7 @@ public class CouncilAuditWriter {
                 .with("textHash", Sha256.hex(round.text()))
                 .with("openedAt", round.openedAt().toString())
                 .with("deadline", round.deadline().toString())
-                .with("possible", sentences(round.sentences()));
+                .with("possible", sentences(round.explanation().sentences()));
         auditLog.record(round.secret() ? entry.with("secret", true) : entry);
     }
 
@@ -117,7 +117,7 @@ public class CouncilAuditWriter {
                 .with("person", text(seat.voter()))
                 .with("voter", name(seat.voter()))
                 .with("castAt", at.toString())
-                .with("possible", sentences(round.sentences())));
+                .with("possible", sentences(round.explanation().sentences())));
     }
 
     /** Records that the key of a secret vote is lost or that its encrypted ballots were altered. */
@@ -145,8 +145,8 @@ public class CouncilAuditWriter {
                 .with("conditions", conditions(ballot.conditions()));
         entry = withVoter(entry, ballot);
         entry = seat.votedBySubstitute() ? entry.with("for", text(seat.holder())) : entry;
-        auditLog.record(
-                withStepsAndChange(entry, cast.before(), ballot).with("possible", sentences(round.sentences())));
+        auditLog.record(withStepsAndChange(entry, cast.before(), ballot)
+                .with("possible", sentences(round.explanation().sentences())));
     }
 
     /** Steps are logged only if the ballot names some, or as null if it no longer does. */
@@ -164,7 +164,7 @@ public class CouncilAuditWriter {
                 .with("person", ballot.person().toString())
                 .with("marked", ballot.chosen())
                 .with("chosen", choice.named(ballot.chosen()))
-                .with("possible", sentences(round.sentences())));
+                .with("possible", sentences(round.explanation().sentences())));
     }
 
     /** Adds who cast the ballot and when, and the time of any change. */
@@ -219,7 +219,7 @@ public class CouncilAuditWriter {
                                 .filter(RollSeat::attending)
                                 .map(RollSeat::institution)
                                 .toList())
-                .with("possible", sentences(round.sentences())));
+                .with("possible", sentences(round.explanation().sentences())));
     }
 
     /** Records a vote by phone, or its member's objection to how it was recorded. */
@@ -278,7 +278,8 @@ public class CouncilAuditWriter {
 
     private static AuditEntry withdrawn(Round round, RollSeat seat, AuditEntry entry) {
         RollSeat.Recusal recusal = seat.recusal();
-        AuditEntry extendedEntry = entry.with("possible", sentences(round.sentences()))
+        AuditEntry extendedEntry = entry.with(
+                        "possible", sentences(round.explanation().sentences()))
                 .with("recusedAt", recusal == null ? null : text(recusal.at()));
         return seat.ballot() == null ? extendedEntry : extendedEntry.with("withdrawn", ballot(seat.ballot()));
     }
@@ -294,7 +295,7 @@ public class CouncilAuditWriter {
                 .with("counted", interpretation(round.tally()))
                 .with("closedAt", text(end.at()))
                 .with("seatSubstitutes", substitutes(round))
-                .with("possible", sentences(round.sentences()));
+                .with("possible", sentences(round.explanation().sentences()));
         ChoiceCount choice = round.choice();
         entry = choice == null ? entry : entry.with("chosen", choice.chosen());
         entry = round.secretSteps().isEmpty() ? entry : entry.with("secretSteps", round.secretSteps());
@@ -363,8 +364,8 @@ public class CouncilAuditWriter {
                 .with("vote", ballot.vote().name())
                 .with("grounds", ballot.grounds())
                 .with("conditions", conditions(ballot.conditions()));
-        auditLog.record(
-                withStepsAndChange(entry, cast.before(), ballot).with("possible", sentences(round.sentences())));
+        auditLog.record(withStepsAndChange(entry, cast.before(), ballot)
+                .with("possible", sentences(round.explanation().sentences())));
     }
 
     public void consentAsked(Round round, Instant until) {
@@ -401,7 +402,7 @@ public class CouncilAuditWriter {
                 .with("ballots", seats.size())
                 .with("from", before.id().toString())
                 .with("seats", seats.stream().map(UUID::toString).sorted().toList())
-                .with("possible", sentences(round.sentences())));
+                .with("possible", sentences(round.explanation().sentences())));
     }
 
     public void resumed(Round round, @Nullable String grounds) {

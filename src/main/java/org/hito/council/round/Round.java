@@ -17,22 +17,18 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.hito.council.item.Item;
 import org.hito.council.round.Ballot.Way;
-import org.hito.council.rule.BallotsShown;
 import org.hito.council.rule.Choice;
 import org.hito.council.rule.ChoiceCount;
 import org.hito.council.rule.ChoicePolicy;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Dependence;
 import org.hito.council.rule.Outcome;
-import org.hito.council.rule.RuleMessage;
 import org.hito.council.rule.SeatVoteState;
 import org.hito.council.rule.SecretCount;
 import org.hito.council.rule.Tally;
 import org.hito.council.rule.TallyPolicy;
 import org.hito.council.rule.Vote;
 import org.hito.council.rule.VoteCall;
-import org.hito.platform.NotAllowed;
-import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 
@@ -124,9 +120,21 @@ public final class Round {
      */
     public record Cast(RollSeat seat, boolean first, @Nullable Ballot before, boolean changed) {}
 
+    public VotingRights rights() {
+        return new VotingRights(this);
+    }
+
+    public RoundSecrecy secrecy() {
+        return new RoundSecrecy(this, stillOpen);
+    }
+
+    public RoundExplanation explanation() {
+        return new RoundExplanation(this);
+    }
+
     /** Casts the ballot of the seat of which this person is the holder or substitute. */
     public Cast cast(UUID person, BallotContent ballotContent, Way way, Instant now) {
-        votingPermission(person, now).require();
+        rights().votingPermission(person, now).require();
         ballotContent.mustAnswer(item().choice());
         if (ballotContent.chosen().stream().anyMatch(withdrawnOptions::contains)) {
             throw new StateConflict("problem.candidate-withdrawn");
@@ -153,58 +161,6 @@ public final class Round {
                 null)));
         return new Cast(
                 after, before == null, before == null || before.hasContent(ballotContent) ? null : before, true);
-    }
-
-    /** Permission to vote. Of holder and substitute, only the one who voted first may change the ballot. */
-    public Permission votingPermission(UUID person, Instant now) {
-        return actingPermission(person, now)
-                .unless(
-                        seatFor(person)
-                                .map(RollSeat::voter)
-                                .filter(before -> !before.equals(person))
-                                .isPresent(),
-                        () -> new StateConflict("problem.seat-has-voted"));
-    }
-
-    /** Permission to prepare a seat's vote. It is also granted while the matter is adjourned, for example to a session. */
-    Permission preparePermission(UUID person, Instant now) {
-        return held() ? seatPermission(person) : actingPermission(person, now);
-    }
-
-    /** Whether the person is the holder or substitute of a seat that may vote. */
-    public Permission seatPermission(UUID person) {
-        Optional<RollSeat> seat = seatFor(person);
-        return Permission.granted()
-                .unless(
-                        seat.filter(it -> it.admits(person)).isEmpty(),
-                        () -> new NotAllowed(whyNotSeated(person).orElse("problem.not-your-seat")))
-                .unless(seat.filter(RollSeat::recused).isPresent(), () -> new NotAllowed("problem.recused"));
-    }
-
-    /** The message key that explains why a current or former member has no vote in this round. It is empty for everyone else. */
-    public Optional<String> whyNotSeated(UUID person) {
-        if (roll.stream().anyMatch(it -> it.admits(person))) {
-            return Optional.empty();
-        }
-        return roll.stream()
-                .filter(it -> it.isHeldTodayBy(person))
-                .findFirst()
-                .map(it -> it.voted()
-                        ? "problem.predecessor-voted"
-                        : it.mayVote() ? "problem.successor-excluded" : "problem.seat-not-on-roll")
-                .or(() -> seatFor(person).map(it -> "problem.no-longer-seated"));
-    }
-
-    /** Permission to act for a seat that may vote, as its holder or substitute, while the round accepts ballots. */
-    Permission actingPermission(UUID person, Instant now) {
-        return seatPermission(person).and(runningPermission(now));
-    }
-
-    /** The round is open and its deadline has not passed. */
-    Permission runningPermission(Instant now) {
-        return Permission.granted()
-                .unless(!open(), () -> new StateConflict("problem.round-closed"))
-                .unless(isOver(now), () -> new StateConflict("problem.round-over"));
     }
 
     /** Replaces the roll's entry for the same seat. */
@@ -330,22 +286,6 @@ public final class Round {
             requireOpen();
         }
         end = new End(RoundStatus.WITHDRAWN, now, EndedBy.WITHDRAWN, null, grounds, end.until(), null, null);
-    }
-
-    /** Whether the person chairs the body today and is impartial. */
-    boolean isChairedBy(UUID person) {
-        return roll.stream().anyMatch(seat -> seat.chairsToday() && seat.isHeldTodayBy(person)) && isImpartial(person);
-    }
-
-    /**
-     * Whether the person may preside over this vote, even without a ballot of their own. A successor who was kept off the roll is an author
-     * of the item or has a conflict of interest.
-     */
-    public boolean isImpartial(UUID person) {
-        return seatFor(person)
-                .map(seat -> !seat.recused())
-                .orElseGet(() -> !person.equals(item().submitter())
-                        && roll.stream().noneMatch(seat -> seat.vacated() && seat.isHeldTodayBy(person)));
     }
 
     public boolean quorumIsOutOfReach() {
@@ -485,74 +425,6 @@ public final class Round {
         return end.status() == RoundStatus.CLOSED ? tally : PresenceQuorum.requirePresence(tally, call(), roll);
     }
 
-    private List<RuleMessage> verdict() {
-        ChoiceCount choice = choice();
-        return choice == null ? tally().verdict() : choice.verdict();
-    }
-
-    /**
-     * The sentences that explain the outcomes still possible, or the result. Pages, the REST API, the history and minutes
-     * all show them.
-     */
-    public List<RuleMessage> sentences() {
-        return sentences(countIsSealed());
-    }
-
-    /** @param sealed whether the count is hidden from the user */
-    public List<RuleMessage> sentences(boolean sealed) {
-        return switch (end.status()) {
-            case OPEN -> withMissingVoters(sealed ? tally().quorumOnly(whySealed()) : tally().reasons());
-            case CLOSED, LAPSED -> verdict();
-            case HELD ->
-                end.by() != EndedBy.SESSION
-                        ? List.of(RuleMessage.of(
-                                end.movedToSession() ? "council.round.moved-to-session" : "council.round.held"))
-                        : start.consentUntil() != null && tally().quorum()
-                                ? List.of(RuleMessage.of("council.consent.too-few"))
-                                : tally().withoutQuorum();
-            case WITHDRAWN ->
-                List.of(RuleMessage.of(end.grounds() == null ? "council.round.withdrawn" : "council.round.taken-back"));
-        };
-    }
-
-    private List<RuleMessage> withMissingVoters(List<RuleMessage> sentences) {
-        int missing = waitsForAllPresent() ? silentSeats().size() : 0;
-        return missing == 0
-                ? sentences
-                : Stream.concat(
-                                sentences.stream(),
-                                Stream.of(RuleMessage.of("council.tally.waits-for-present", missing)))
-                        .toList();
-    }
-
-    /** Describes the frozen rule in sentences, for pages, the REST API and proofs. */
-    public List<RuleMessage> ruleDescription() {
-        return secret() ? rule().describeForSecretVote() : rule().inWords();
-    }
-
-    private String whySealed() {
-        return secret() || rule().ballotsShown() == BallotsShown.AT_CLOSING
-                ? "council.tally.counted-at-closing"
-                : "council.tally.compared-at-closing";
-    }
-
-    /**
-     * Whether the count is hidden: until the closing if the rule says so, and for ever for a secret vote that ends without a
-     * decision. If the rule shows only the count, the count of a past date is hidden too, because comparing it with who had
-     * voted by then would reveal their votes.
-     */
-    public boolean countIsSealed() {
-        if (secret()) {
-            return secretVotes == null;
-        }
-        return open() && (rule().ballotsShown() == BallotsShown.AT_CLOSING || stillOpen && !ballotsAreShown());
-    }
-
-    /** Whether everyone who sees the round may see who voted what. */
-    public boolean ballotsAreShown() {
-        return !open() || rule().ballotsShown() == BallotsShown.AT_ONCE;
-    }
-
     /** The roll must have this seat. */
     public RollSeat seat(UUID id) {
         return roll.stream().filter(it -> it.seat().equals(id)).findFirst().orElseThrow();
@@ -568,17 +440,6 @@ public final class Round {
     /** The seat of which this person is the holder or substitute, or else the one that the person vacated. */
     public Optional<RollSeat> seatFor(UUID person) {
         return roll.stream().filter(seat -> seat.isOf(person)).min(Comparator.comparing(RollSeat::vacated));
-    }
-
-    /**
-     * Whether the matter's documents are hidden from this person: the holder or substitute of a seat with a conflict of
-     * interest.
-     */
-    public boolean documentsHiddenFrom(UUID person) {
-        return seatFor(person)
-                .map(RollSeat::recusal)
-                .filter(recusal -> recusal.kind().hidesDocuments())
-                .isPresent();
     }
 
     public boolean open() {
@@ -685,6 +546,11 @@ public final class Round {
 
     public @Nullable Instant consentUntil() {
         return open() ? start.consentUntil() : null;
+    }
+
+    /** Unlike {@link #consentUntil}, it still answers after the round has ended. */
+    boolean consentWasProposed() {
+        return start.consentUntil() != null;
     }
 
     public List<RollSeat> roll() {

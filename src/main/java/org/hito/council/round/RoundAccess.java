@@ -103,7 +103,7 @@ public class RoundAccess implements DossierRestrictions {
         UUID person = currentUser.person();
         return asOfReader
                 .now(() -> rounds.last(item))
-                .filter(round -> round.documentsHiddenFrom(person))
+                .filter(round -> round.secrecy().documentsHiddenFrom(person))
                 .isEmpty();
     }
 

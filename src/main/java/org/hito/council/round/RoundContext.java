@@ -13,7 +13,7 @@ public record RoundContext(Round round, RoundPermissions reader) {
 
     /** Requires the user to be the holder or substitute of a seat that may vote. */
     public Permission asVoter() {
-        return round.seatPermission(reader.person());
+        return round.rights().seatPermission(reader.person());
     }
 
     /** The user chairs the body or, at a session, presides over it. */
@@ -38,16 +38,16 @@ public record RoundContext(Round round, RoundPermissions reader) {
 
     /** The round is open and its deadline has not passed. */
     public Permission whileRunning() {
-        return reader.whileInitiativeActive(round, round.runningPermission(reader.now()));
+        return reader.whileInitiativeActive(round, round.rights().runningPermission(reader.now()));
     }
 
     /** Like {@link #whileRunning}, for a user who may vote. */
     public Permission whileVoting() {
-        return reader.whileInitiativeActive(round, round.actingPermission(reader.person(), reader.now()));
+        return reader.whileInitiativeActive(round, round.rights().actingPermission(reader.person(), reader.now()));
     }
 
     /** Like {@link #whileVoting}, but also while the item is adjourned. */
     public Permission whileVotingOrAdjourned() {
-        return reader.whileInitiativeActive(round, round.preparePermission(reader.person(), reader.now()));
+        return reader.whileInitiativeActive(round, round.rights().preparePermission(reader.person(), reader.now()));
     }
 }

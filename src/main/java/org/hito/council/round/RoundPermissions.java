@@ -71,18 +71,18 @@ public final class RoundPermissions {
      * one.
      */
     public boolean documentsHidden(Round round) {
-        return round.documentsHiddenFrom(person)
+        return round.secrecy().documentsHiddenFrom(person)
                 || recused.obtain().contains(round.item().id());
     }
 
     /** Whether the user may see who voted what. */
     public boolean readsBallots(Round round) {
-        return round.ballotsAreShown() || audited.test(round);
+        return round.secrecy().ballotsAreShown() || audited.test(round);
     }
 
     /** Whether even the count is hidden from the user. */
     public boolean countIsSealed(Round round) {
-        return round.countIsSealed() && !audited.test(round);
+        return round.secrecy().countIsSealed() && !audited.test(round);
     }
 
     /** Whether the person chairs the round's body today and is not recused from its item. */
@@ -103,8 +103,8 @@ public final class RoundPermissions {
     /** Whether the person presides over the vote and is not recused from it. */
     boolean presides(Round round) {
         return presence(round)
-                .map(it -> person.equals(it.chair()) && round.isImpartial(person))
-                .orElseGet(() -> round.isChairedBy(person));
+                .map(it -> person.equals(it.chair()) && round.rights().isImpartial(person))
+                .orElseGet(() -> round.rights().isChairedBy(person));
     }
 
     /** Denies the permission if the round's initiative is on hold or has ended. */

@@ -36,8 +36,8 @@ public class RoundSummaries {
         Dispute dispute = round.dispute();
         boolean counted = outcome != null
                 && round.item().choice() == null
-                && !round.countIsSealed()
-                && !round.documentsHiddenFrom(currentUser.person());
+                && !round.secrecy().countIsSealed()
+                && !round.secrecy().documentsHiddenFrom(currentUser.person());
         return new Summary(
                 outcome == null ? round.end().status().name() : outcome.name(),
                 messages.getMessage(outcome == null ? round.end().label() : "status." + outcome, null, locale),

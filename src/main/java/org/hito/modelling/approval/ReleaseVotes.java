@@ -79,7 +79,8 @@ public class ReleaseVotes {
         if (!round.map(roundAccess::sees).orElseGet(() -> release.activatedAt() != null && isCouncilMember())) {
             throw new NotFound("problem.not-found");
         }
-        if (round.filter(it -> it.documentsHiddenFrom(people.current().id())).isPresent()) {
+        if (round.filter(it -> it.secrecy().documentsHiddenFrom(people.current().id()))
+                .isPresent()) {
             throw new NotAllowed("problem.recused");
         }
         return release;

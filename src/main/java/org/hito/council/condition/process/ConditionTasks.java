@@ -57,7 +57,7 @@ class ConditionTasks implements TaskScopes {
                 .filter(seat -> seat.position() == Position.CHAIR)
                 .flatMap(seat -> Optional.ofNullable(seat.holder()).stream())
                 .anyMatch(chair -> rounds.last(condition.item())
-                        .filter(round -> round.documentsHiddenFrom(chair))
+                        .filter(round -> round.secrecy().documentsHiddenFrom(chair))
                         .isPresent());
     }
 }

@@ -134,7 +134,7 @@ public class MinutesExtracts {
     private Predicate<UUID> recused(List<Point> points) {
         List<Round> latest =
                 points.stream().flatMap(it -> rounds.last(it.item()).stream()).toList();
-        return person -> latest.stream().anyMatch(it -> it.documentsHiddenFrom(person));
+        return person -> latest.stream().anyMatch(it -> it.secrecy().documentsHiddenFrom(person));
     }
 
     private List<Point> points(Minutes minutes, UUID initiative) {

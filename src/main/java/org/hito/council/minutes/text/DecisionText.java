@@ -84,7 +84,7 @@ final class DecisionText {
         }
         return round.end().by() == EndedBy.SESSION && !tally.quorum()
                 ? List.of(formatter.message("undecided.quorum"))
-                : formatter.reasons(round.sentences());
+                : formatter.reasons(round.explanation().sentences());
     }
 
     private List<String> motion(Outcome outcome) {

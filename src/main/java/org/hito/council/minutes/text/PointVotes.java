@@ -70,7 +70,7 @@ final class PointVotes {
 
     /** Whether this is a secret vote that ended without a decision, so that its ballots were never opened. */
     static boolean remainsSealed(Round voted) {
-        return voted.secret() && voted.countIsSealed();
+        return voted.secret() && voted.secrecy().countIsSealed();
     }
 
     private Part part(Round voted, List<Fact> facts, List<String> sentences) {

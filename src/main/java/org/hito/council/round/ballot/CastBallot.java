@@ -75,7 +75,8 @@ public class CastBallot {
         Round round = context.round();
         RoundPermissions reader = context.reader();
         UUID person = reader.person();
-        Permission permission = reader.whileInitiativeActive(round, round.votingPermission(person, reader.now()));
+        Permission permission =
+                reader.whileInitiativeActive(round, round.rights().votingPermission(person, reader.now()));
         return permission.unless(
                 permission.isGranted()
                         && round.call().inSession()

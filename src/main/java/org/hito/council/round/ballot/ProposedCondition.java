@@ -23,14 +23,17 @@ public record ProposedCondition(String id, String text, LocalDate due, List<Stri
     /** Only those who may vote read them, and not while the count is hidden. They are sorted by text, because seat order would name their authors. */
     public static List<ProposedCondition> readBy(UUID person, Round round) {
         if (!round.open()
-                || round.countIsSealed()
-                || !round.seatPermission(person).isGranted()) {
+                || round.secrecy().countIsSealed()
+                || !round.rights().seatPermission(person).isGranted()) {
             return List.of();
         }
         return round.proposedConditions().stream()
                 .sorted(Comparator.comparing(Condition::text))
                 .map(it -> new ProposedCondition(
-                        id(it), it.text(), it.due(), round.ballotsAreShown() ? authors(round, it) : List.of()))
+                        id(it),
+                        it.text(),
+                        it.due(),
+                        round.secrecy().ballotsAreShown() ? authors(round, it) : List.of()))
                 .toList();
     }
 

@@ -34,7 +34,7 @@ final class RecusalArbiters {
                 .flatMap(seat -> Stream.ofNullable(seat.holderToday())
                         .filter(it ->
                                 sessionPresence == null ? seat.chairsToday() : it.equals(sessionPresence.chair())))
-                .filter(it -> round.isImpartial(it) && !it.equals(claimant) && !concerned.isOf(it))
+                .filter(it -> round.rights().isImpartial(it) && !it.equals(claimant) && !concerned.isOf(it))
                 .findFirst()
                 .or(() -> firstVoter(uninvolved.stream().filter(RollSeat::mayVote), sessionPresence));
     }

@@ -65,7 +65,7 @@ public class RoundPageModel {
 
     /** Whether the reader sees ballots that are hidden from others until the vote closes. */
     private boolean readsAhead(Round round) {
-        return !round.ballotsAreShown() && access.audits(round);
+        return !round.secrecy().ballotsAreShown() && access.audits(round);
     }
 
     /** @param needed whether the page may show a ballot that names steps */

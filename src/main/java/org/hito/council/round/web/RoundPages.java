@@ -63,7 +63,10 @@ class RoundPages {
         model.addAttribute(
                 "notSeated",
                 requestedRound.open()
-                        ? requestedRound.whyNotSeated(currentUser.person()).orElse(null)
+                        ? requestedRound
+                                .rights()
+                                .whyNotSeated(currentUser.person())
+                                .orElse(null)
                         : null);
         if (round.may("ballot")) {
             RoundView.SeatView seat = round.mySeat();

@@ -123,7 +123,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
     /** Nothing can be decided any more where the quorum is out of reach. */
     private List<RuleMessage> possible(Round round, boolean sealed) {
         RuleMessage missing = RemainingVotes.missing(round);
-        return missing == null ? round.sentences(sealed) : List.of(missing);
+        return missing == null ? round.explanation().sentences(sealed) : List.of(missing);
     }
 
     private RoundView view(
@@ -134,7 +134,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
             RoundPermissions reader) {
         Item item = round.item();
         Round.End end = round.end();
-        List<String> rule = sentences(round.ruleDescription());
+        List<String> rule = sentences(round.explanation().ruleDescription());
         boolean documentsRestricted = reader.documentsHidden(round);
         boolean sealed = reader.countIsSealed(round);
         List<AnswerDifference> changes = documentsRestricted ? List.of() : requests.changedSince(item);

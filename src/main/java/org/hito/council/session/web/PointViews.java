@@ -106,7 +106,7 @@ class PointViews {
             List<Guest> guests) {
         UUID reader = sessionRoles.person();
         Round own = point.round() == null ? null : round;
-        boolean closed = round != null && round.documentsHiddenFrom(reader);
+        boolean closed = round != null && round.secrecy().documentsHiddenFrom(reader);
         Tally tally = own == null ? null : own.tally();
         boolean sealed = own != null && contextLoader.of(own).countIsSealed(own);
         UUID initiative = point.initiative();
@@ -184,7 +184,7 @@ class PointViews {
     }
 
     private List<String> sentences(Round round, boolean sealed) {
-        return round.sentences(sealed).stream()
+        return round.explanation().sentences(sealed).stream()
                 .map(it -> it.in(texts, LocaleContextHolder.getLocale()))
                 .toList();
     }
