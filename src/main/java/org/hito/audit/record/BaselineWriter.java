@@ -6,6 +6,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.audit.LogAuditEvents;
+import org.hito.platform.lock.InitiativeLocks;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -23,6 +24,7 @@ class BaselineWriter implements SmartLifecycle {
     private final RecordTypes types;
     private final RecordedBaselines recorded;
     private final AuditLog auditLog;
+    private final InitiativeLocks locks;
     private final JdbcClient jdbc;
     private final TransactionTemplate transaction;
 
@@ -30,11 +32,13 @@ class BaselineWriter implements SmartLifecycle {
             RecordTypes types,
             RecordedBaselines recorded,
             AuditLog auditLog,
+            InitiativeLocks locks,
             JdbcClient jdbc,
             TransactionTemplate transaction) {
         this.types = types;
         this.recorded = recorded;
         this.auditLog = auditLog;
+        this.locks = locks;
         this.jdbc = jdbc;
         this.transaction = transaction;
     }
@@ -61,12 +65,17 @@ class BaselineWriter implements SmartLifecycle {
                 .filter(it -> !done.contains(it.name()))
                 .toList();
         if (!missing.isEmpty()) {
-            missing.forEach(it -> it.entries().get().forEach(auditLog::record));
+            missing.forEach(it -> it.entries().get().forEach(this::record));
             auditLog.record(AuditEntry.of(AuditStream.SYSTEM, LogAuditEvents.BASELINE_RECORDED)
                     .with(
                             "baselines",
                             missing.stream().map(Baseline::name).sorted().toList()));
         }
+    }
+
+    private void record(AuditEntry entry) {
+        entry.stream().initiative().ifPresent(locks::lock);
+        auditLog.record(entry);
     }
 
     @Override
