@@ -268,7 +268,7 @@ class ChamberStepsIT extends ReleaseTestBase {
                 .filteredOn("task.reminder-sent"::equals)
                 .hasSize(3);
         assertThat(page(stage.director(), "/inbox")).containsOnlyOnce("Falta su respuesta.");
-        assertThat(page(stage.director(), "/initiatives/" + stage.initiative() + "/history"))
+        assertThat(page(stage.director(), "/initiatives/" + stage.initiative() + "/history?routine=true"))
                 .contains("recordatorio «Recordar»");
         creation.completeAllSteps(stage);
         assertThat(dossiers.of(stage.initiative())).hasSize(1);
