@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
@@ -86,12 +87,13 @@ class PagesOfAnySizeIT {
                     .orElse(0);
         }
 
-        /** Describes the growth in numbers, with the statement that grew most. */
+        /** Describes the growth in numbers, with the three statements that grew most. */
         String told(Asked later) {
             String most = later.blocks.entrySet().stream()
-                    .max(Comparator.comparingLong(it -> it.getValue() - blocks.getOrDefault(it.getKey(), 0L)))
+                    .sorted(Comparator.comparingLong(it -> blocks.getOrDefault(it.getKey(), 0L) - it.getValue()))
+                    .limit(3)
                     .map(it -> blocks.getOrDefault(it.getKey(), 0L) + " to " + it.getValue() + " for " + it.getKey())
-                    .orElse("");
+                    .collect(Collectors.joining("\n"));
             return "%d to %d statements, %d to %d blocks, of these %s"
                     .formatted(statements, later.statements, all(), later.all(), most);
         }
@@ -135,6 +137,16 @@ class PagesOfAnySizeIT {
         } while (told.contains("<progress"));
     }
 
+    /** The auditor's Home scans new audit entries for a limited time, and would go on with the copies when it is measured. */
+    private void scanForRedFlags(JdbcTemplate server) throws Exception {
+        String scanned = "SELECT coalesce(sum(seq), 0) FROM portfolio_clue_looked";
+        long written = server.queryForObject("SELECT sum(seq) FROM audit_stream", Long.class);
+        RequestPostProcessor auditor = as.visitor("auditor");
+        while (server.queryForObject(scanned, Long.class) < written) {
+            open("/", auditor);
+        }
+    }
+
     private void leave(JdbcTemplate server, String name) throws Exception {
         pool.unwrap(HikariDataSource.class).getHikariPoolMXBean().softEvictConnections();
         server.queryForList("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = ?", name);
@@ -153,6 +165,7 @@ class PagesOfAnySizeIT {
     private Map<String, Asked> asked(JdbcTemplate server) throws Exception {
         // connections read their settings when they are opened
         pool.unwrap(HikariDataSource.class).getHikariPoolMXBean().softEvictConnections();
+        scanForRedFlags(server);
         Map<String, Asked> asked = new LinkedHashMap<>();
         Map<String, RequestPostProcessor> visitors = new HashMap<>();
         for (GrowingPages.Page page : GrowingPages.in(server)) {
