@@ -13,6 +13,7 @@ import org.camunda.bpm.engine.repository.CamundaFormDefinition;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.form.FormSchema;
 import org.hito.platform.NotFound;
+import org.hito.platform.RequestCache;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -32,11 +33,13 @@ class CamundaForms implements DeployedForms {
 
     @Override
     public DeployedForm latest(String formId) {
-        return in(
-                definition(context -> context.getCamundaFormDefinitionManager().findLatestDefinitionByKey(formId))
-                        .getDeploymentId(),
-                formId);
+        String deployment = RequestCache.read(new Latest(formId), () -> definition(
+                        context -> context.getCamundaFormDefinitionManager().findLatestDefinitionByKey(formId))
+                .getDeploymentId());
+        return in(deployment, formId);
     }
+
+    private record Latest(String formId) {}
 
     @Override
     public DeployedForm of(String processDefinitionId, String formId) {

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Team;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.hito.platform.list.SortKey;
 import org.hito.platform.list.SqlSource;
@@ -44,8 +45,12 @@ class TodoTable {
     }
 
     Optional<Todo> find(UUID id) {
-        return jdbc.sql(ALL + "WHERE t.id = ?").param(id).query(ROW).optional();
+        return RequestCache.read(
+                new ById(id),
+                () -> jdbc.sql(ALL + "WHERE t.id = ?").param(id).query(ROW).optional());
     }
+
+    private record ById(UUID id) {}
 
     void lock(UUID id) {
         locks.lockOwner(INITIATIVE, id);
