@@ -20,12 +20,14 @@ final class DecisionRows {
                     + """
               n.id AS initiative_id, n.reference AS initiative_reference, n.name AS initiative_name,
               i.choice IS NOT NULL AS choosing, roll.seats, roll.recused, roll.papers_closed,
-              (SELECT count(*) FROM council_ballot b WHERE b.round = r.id AND b.withdrawn_at IS NULL AND (
-                EXISTS (SELECT 1 FROM council_phoned_vote v WHERE v.round = b.round AND v.seat = b.seat
-                  AND coalesce(b.way = 'PHONE', v.at = b.cast_at))
-                OR EXISTS (SELECT 1 FROM council_session_point p JOIN council_session_hand h USING (session, number)
-                  WHERE p.round = b.round AND h.seat = b.seat AND h.recorded_by <> b.person
-                  AND coalesce(b.way = 'HAND', h.vote = b.vote)))) AS recorded_by_others,
+              (SELECT count(*) FROM (
+                SELECT b.seat FROM council_phoned_vote v JOIN council_ballot b USING (round, seat)
+                WHERE v.round = r.id AND b.withdrawn_at IS NULL AND coalesce(b.way = 'PHONE', v.at = b.cast_at)
+                UNION
+                SELECT b.seat FROM council_session_point p JOIN council_session_hand h USING (session, number)
+                JOIN council_ballot b ON b.round = p.round AND b.seat = h.seat
+                WHERE p.round = r.id AND b.withdrawn_at IS NULL AND h.recorded_by <> b.person
+                  AND coalesce(b.way = 'HAND', h.vote = b.vote)) recorded) AS recorded_by_others,
               (SELECT count(DISTINCT o.seat) FROM council_objection o WHERE o.round = r.id AND %s) AS disputed, votes.*, conditions.*,
               w.due AS review_due, w.grounds AS review_grounds, w.set_by AS review_by, w.set_at AS review_at,
               older.id AS supersedes_item, older.title AS supersedes_title, older.round AS supersedes_round,
