@@ -42,18 +42,21 @@ public final class ReleasedRequests {
                     answer.status() >= 400 && !answer.body().path("type").equals(recorded.at("/response/type"));
             if (answer.status() != recorded.path("status").asInt() || otherProblem) {
                 differences.add(place + "returned " + answer.status() + " " + answer.body());
-            } else {
+            } else if (!isDownload(recorded)) {
                 compare(place, recorded.path("response"), answer.body());
             }
         }
         return differences;
     }
 
+    private static boolean isDownload(JsonNode recorded) {
+        return recorded.path("method").asString().equals("GET") && !recorded.has("response");
+    }
+
     /** Files are slow to make, and only their status is compared. */
     private static List<JsonNode> withSampledDownloads(List<JsonNode> requests) {
-        List<JsonNode> downloads = requests.stream()
-                .filter(it -> it.path("method").asString().equals("GET") && !it.has("response"))
-                .toList();
+        List<JsonNode> downloads =
+                requests.stream().filter(ReleasedRequests::isDownload).toList();
         List<JsonNode> sample = Depth.sample(downloads, 3);
         return requests.stream()
                 .filter(it -> sample.contains(it) || !downloads.contains(it))
