@@ -16,6 +16,7 @@ import org.camunda.bpm.model.bpmn.instance.ParallelGateway;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.hito.platform.CurrentUser;
 import org.hito.workflow.task.TaskRow;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -27,11 +28,20 @@ public class StepMoves {
 
     private final RuntimeService runtime;
     private final RepositoryService repository;
+
+    /** Looked up on use, because it depends on the form handlers that call this class. */
+    private final ObjectProvider<CatchUpTasks> catchUp;
+
     private final CurrentUser currentUser;
 
-    StepMoves(RuntimeService runtime, RepositoryService repository, CurrentUser currentUser) {
+    StepMoves(
+            RuntimeService runtime,
+            RepositoryService repository,
+            ObjectProvider<CatchUpTasks> catchUp,
+            CurrentUser currentUser) {
         this.runtime = runtime;
         this.repository = repository;
+        this.catchUp = catchUp;
         this.currentUser = currentUser;
     }
 
@@ -68,13 +78,17 @@ public class StepMoves {
 
     /**
      * Goes back to an earlier step, from which the process follows its model again. Returns false, and changes nothing, if the
-     * model lacks that step or could not reach the task again.
+     * model lacks that step or could not reach the task again. It also does so while a catch-up task is open on the way, which
+     * would otherwise open a second time.
      */
     public boolean returnTo(TaskRow task, String element) {
         FlowGraph graph = graph(task);
         FlowNode current = graph.find(task.element()).orElseThrow();
-        boolean possible =
-                graph.find(element).filter(it -> canRepeat(graph, it, current)).isPresent();
+        boolean possible = graph.find(element)
+                .filter(it -> canRepeat(graph, it, current))
+                .filter(it -> graph.nodes(catchUp.getObject().elements(task.processInstance())).stream()
+                        .noneMatch(open -> graph.leadsTo(it, open)))
+                .isPresent();
         if (possible) {
             move(task, it -> it.startBeforeActivity(element));
         }

@@ -77,7 +77,7 @@ public record PhaseClient(Api api, UUID director, UUID initiative, Phase phase, 
         send(204, "PUT " + task + "/draft", data);
     }
 
-    ObjectNode correct(String step, Consumer<ObjectNode> change) {
+    public ObjectNode correct(String step, Consumer<ObjectNode> change) {
         String correction = path() + "/dossier/" + step + "/correction";
         ObjectNode data = get(correction).path("data").asObject();
         change.accept(data);

@@ -21,11 +21,13 @@ import org.camunda.bpm.engine.runtime.ProcessInstance;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.hito.audit.Difference;
 import org.hito.council.rule.Vote;
+import org.hito.creation.gap.PhaseClient;
 import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.initiative.Phase;
 import org.hito.modelling.editor.GuidedEditor;
 import org.hito.platform.CommunityCalendar;
 import org.hito.testing.Answer;
+import org.hito.testing.Api;
 import org.hito.testing.AtDepth;
 import org.hito.testing.ChangedProcess;
 import org.hito.testing.Depth;
@@ -96,6 +98,26 @@ class MigrationIT extends MigrationTestBase {
         creation.work(stage);
 
         assertThat(dossier(stage, 1)).contains("Sin reparos").doesNotContain("Pasos eximidos");
+    }
+
+    @Test
+    void aNewGapWaitsForACatchUpTaskAfterTheJustification() {
+        Stage stage = at("submit-milestone");
+        activate(phase().step("UserTask_JustifyGaps", "endorsement", DIRECTOR).files());
+        migrate(stage, "CATCH_UP");
+        PhaseClient client = new PhaseClient(
+                new Api(mvc, as),
+                stage.director(),
+                stage.initiative(),
+                Phase.MOBILISATION,
+                creation.upload(stage),
+                clock);
+
+        client.correct("assess-environment", it -> it.put("politicalWill", "LOW"));
+        assertThat(creation.openSteps(stage)).containsExactlyInAnyOrder("endorsement", "submit-milestone");
+
+        creation.workOn(stage, "endorsement");
+        assertThat(creation.openSteps(stage)).containsExactly("justify-gaps");
     }
 
     @Test
