@@ -139,7 +139,8 @@ class SameFiguresTest {
                 String currency = money.path("currency").asString();
                 Map<String, BigDecimal> figures = figures(money);
                 assertShown(overview, currency, figures);
-                assertShown(page(reader, "/initiatives/" + id + "/funding"), currency, figures);
+                assertShown(
+                        page(reader, "/initiatives/" + id + "/funding"), currency, withShortfall(reader, id, figures));
                 assertCells(row(workbook, "report.section.YEAR_MONEY", name, currency), 2, figures);
                 String line = printed(currency, figures);
                 assertThat(line.isBlank() ? chapter : between(chapter, "Recursos de " + year, text("report.money.all")))
@@ -164,6 +165,16 @@ class SameFiguresTest {
             assertThat(between(pdf, "Recursos de " + year, text("report.money.all")))
                     .contains(printed(total.getKey(), total.getValue()));
         }
+    }
+
+    /** For a year, the funding page replaces the gap with the shortfall, which also counts the opening cash. */
+    private Map<String, BigDecimal> withShortfall(String reader, String id, Map<String, BigDecimal> figures) {
+        Map<String, BigDecimal> shown = new TreeMap<>(figures);
+        if (shown.remove("gap") != null) {
+            JsonNode funding = get(reader, "/api/initiatives/" + id + "/funding");
+            shown.put("shortfall", funding.at("/coverage/stillToFinance").decimalValue());
+        }
+        return shown;
     }
 
     @Test

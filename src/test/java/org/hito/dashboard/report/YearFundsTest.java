@@ -98,9 +98,10 @@ class YearFundsTest {
 
     private void assertBudget(String budget, String gap) {
         String[] reports = money.page("/reports").split("data-period=\"all\"", 2);
-        assertThat(List.of(money.page(overview), money.page(overview + "/funding"), reports[0]))
-                .allSatisfy(html -> assertThat(html)
-                        .contains("data-money=\"needed\">" + budget + "<", "data-money=\"gap\">" + gap + "<"));
+        assertThat(List.of(money.page(overview), reports[0])).allSatisfy(html -> assertThat(html)
+                .contains("data-money=\"needed\">" + budget + "<", "data-money=\"gap\">" + gap + "<"));
+        assertThat(money.page(overview + "/funding"))
+                .contains("data-money=\"needed\">" + budget + "<", "data-money=\"shortfall\">" + gap + "<");
         assertThat(reports[1]).contains("data-money=\"needed\">1.800<", "data-money=\"gap\">1.300<");
     }
 
