@@ -137,7 +137,7 @@ class ModuleRulesTest {
         "council.session, Session(Table|Writer|AuditWriter)",
         "identity, Person|PersonRepository|PeopleQueries",
         "operation.year, YearDocuments|YearAuditWriter",
-        "workflow.task, \\w+Table|TaskListSql"
+        "workflow.task, \\w+Table|Task(ListSql|Queries|Holders)"
     })
     void theStorageOfASubjectIsUsedOnlyInsideIt(String subject, String storage) {
         String packages = "org.hito." + subject + "..";
