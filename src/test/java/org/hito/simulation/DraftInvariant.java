@@ -41,7 +41,10 @@ final class DraftInvariant {
             return;
         }
         JsonNode initiative = chamber.read("/initiatives/" + id);
-        List<String> outsiders = Who.people(chamber, it -> it.path("roles").isEmpty());
+        List<String> outsiders =
+                new ArrayList<>(Who.people(chamber, it -> it.path("roles").isEmpty()));
+        // A member of the council needs no role to be named director.
+        chamber.all("/initiatives/" + id + "/team").forEach(it -> outsiders.remove(text(it, "/person")));
         chamber.all("/bodies").stream()
                 .filter(is("/id", text(initiative, "/body")).or(is("/initiative", id)))
                 .map(body -> body.path("seats")
