@@ -176,6 +176,8 @@ class RequestFreeServiceOverride implements InputCommand<ClusterService, Service
 
     /** An exception that a delivery has already used stays granted. */
     private void decided(ServiceOverride seen, RoundClosed event) {
+        // The matter belongs to no initiative, so the vote has not locked this one.
+        initiatives.locked(seen.initiative());
         deliveries.lockFirm(seen.organisation());
         overrides.find(seen.id()).filter(it -> it.delivery() == null).ifPresent(it -> decide(it, event));
     }

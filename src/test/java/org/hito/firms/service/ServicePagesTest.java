@@ -7,11 +7,15 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 
 import com.jayway.jsonpath.JsonPath;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import org.hito.council.body.Bodies;
+import org.hito.council.body.Seat;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.organisation.register.KnownFirm;
 import org.hito.testing.Answer;
+import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
@@ -34,6 +38,9 @@ class ServicePagesTest {
 
     @Autowired
     CreationFixture fixture;
+
+    @Autowired
+    Bodies bodies;
 
     @Test
     void aServiceIsRegisteredDeliveredRefusedAndAskedOfTheCouncil() throws Exception {
@@ -92,6 +99,8 @@ class ServicePagesTest {
                 director);
         assertThat(page(200, get("/services/" + id), director))
                 .contains("Firma", "En revisión del consejo", "Cambió de dueño", "Dejar de ofrecerlo");
+        approveOpenVote(stage);
+        assertThat(page(200, get("/services/" + id), director)).contains("Concedida");
         assertThat(page(200, get("/services?line=TRAINING&charging=FREE"), director))
                 .contains("Curso de costos");
         assertThat(page(200, get("/services/" + id), fixture.chair(stage)))
@@ -100,6 +109,20 @@ class ServicePagesTest {
         page(302, post("/services/" + id + "/retire").param("grounds", "Nadie lo presta"), director);
         assertThat(page(200, get(path), director)).contains("Ya no se ofrece");
         page(409, post("/services/" + id + "/retire").param("grounds", "Otra vez"), director);
+    }
+
+    /** Through requests, because only those are checked for the initiative's lock. */
+    private void approveOpenVote(Stage stage) {
+        Api api = new Api(mvc, as);
+        String round = "/api/rounds/"
+                + api.get(fixture.chair(stage), "/api/rounds?status=OPEN")
+                        .at("/items/0/id")
+                        .asString();
+        for (Seat seat : bodies.seats(fixture.initiative(stage).body())) {
+            if (api.get(fixture.chair(stage), round).path("status").asString().equals("OPEN")) {
+                api.call(200, seat.holder(), "PUT " + round + "/ballot", Map.of("data", Map.of("vote", "APPROVE")));
+            }
+        }
     }
 
     /** Returns the HTML of the firm field. */
