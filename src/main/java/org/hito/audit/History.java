@@ -227,15 +227,15 @@ public class History {
      * verifications, and the per-value entries of an erasure, which would crowd out the rest.
      */
     public List<HistoryEntry> newest(int limit) {
-        return jdbc.sql(
-                        ENTRIES
-                                + """
+        return jdbc.sql(ENTRIES
+                        + """
                                 JOIN (SELECT stream, seq FROM audit_entry
                                   WHERE event <> ALL ('{audit.read,audit.exported,audit.verified,audit.value-erased,identity.signed-in,identity.signed-out}')
-                                  ORDER BY at DESC, stream, seq DESC LIMIT ?) newest USING (stream, seq)
+                                  ORDER BY at DESC, stream, seq DESC LIMIT %d) newest USING (stream, seq)
                                 ORDER BY e.at DESC, e.stream, e.seq DESC
-                                """)
-                .param(limit)
+                                """
+                                .formatted(limit))
+                // with the limit in the text, PostgreSQL can cache the plan
                 .query((row, n) -> entry(row))
                 .list();
     }

@@ -93,6 +93,17 @@ public class Team {
 
     /** The team roles that the person currently has in any initiative. */
     public Set<TeamRole> rolesOf(UUID person) {
+        return sharedMemberships(person)
+                .map(all -> all.stream().map(Member::role).collect(Collectors.toSet()))
+                .orElseGet(() -> readRoles(person));
+    }
+
+    /** Every page reads a person's few memberships once, for all its checks. A command reads only what it needs. */
+    private Optional<List<Member>> sharedMemberships(UUID person) {
+        return RequestCache.isOn() ? membershipsIfFew(person) : Optional.empty();
+    }
+
+    private Set<TeamRole> readRoles(UUID person) {
         return asOfReader.now(() -> RequestCache.read(new RolesOf(person), () -> jdbc.sql(
                         """
                         SELECT role FROM unnest(:roles) AS known (role)
@@ -135,8 +146,17 @@ public class Team {
 
     /** The person's memberships in the given initiatives. */
     public List<Member> membershipsOf(UUID person, Collection<UUID> initiatives) {
+        Set<UUID> wanted = Set.copyOf(initiatives);
+        return sharedMemberships(person)
+                .map(all -> all.stream()
+                        .filter(it -> wanted.contains(it.initiative()))
+                        .toList())
+                .orElseGet(() -> readMemberships(person, wanted));
+    }
+
+    private List<Member> readMemberships(UUID person, Set<UUID> initiatives) {
         return RequestCache.read(
-                new MembershipsIn(person, Set.copyOf(initiatives)),
+                new MembershipsIn(person, initiatives),
                 () -> asOfReader.now(() -> jdbc.sql(
                                 "SELECT initiative, person, role FROM initiative_member WHERE person = ? AND initiative = ANY (?)")
                         .params(person, initiatives.toArray(UUID[]::new))

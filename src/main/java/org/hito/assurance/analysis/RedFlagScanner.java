@@ -101,6 +101,9 @@ class RedFlagScanner {
             ORDER BY stream, seq LIMIT 100
             """;
 
+    private static final String SCAN_NEW = scanSql(NEW);
+    private static final String SCAN_ALL = scanSql(ALL);
+
     private final JdbcClient jdbc;
     private final CommunityCalendar calendar;
     private final SearchIndexCheck search;
@@ -123,7 +126,7 @@ class RedFlagScanner {
      * @return whether the scan finished in time
      */
     boolean scanNew(Duration atMost) {
-        return scan(NEW, atMost);
+        return scan(SCAN_NEW, atMost);
     }
 
     void scanAll() {
@@ -139,7 +142,7 @@ class RedFlagScanner {
         jdbc.sql(
                         "UPDATE portfolio_clue_looked l SET seq = s.seq FROM audit_stream s WHERE s.name = l.stream AND l.seq > s.seq")
                 .update();
-        complete |= scan(ALL, atMost);
+        complete |= scan(SCAN_ALL, atMost);
     }
 
     /** The red flags in scanned entries that are missing from the stored list. */
@@ -160,9 +163,12 @@ class RedFlagScanner {
                 .collect(Collectors.joining(" UNION ALL "));
     }
 
-    private boolean scan(String rangeSql, Duration atMost) {
-        String sql = LOOK.formatted(
+    private static String scanSql(String rangeSql) {
+        return LOOK.formatted(
                 rangeSql, found(List.of(RedFlag.values()), Map.of(RedFlag.SAME_FIRM, ONLY_RELATED_PAYEES)));
+    }
+
+    private boolean scan(String sql, Duration atMost) {
         long begin = System.nanoTime();
         String after = "";
         while (true) {

@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.platform.Cursor;
 import org.hito.platform.PageOf;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.hito.platform.list.SortKey;
 import org.hito.platform.list.SqlSource;
@@ -125,6 +126,12 @@ class FindingTable {
 
     /** All that are not closed, the oldest first. */
     List<Finding> open() {
+        return RequestCache.read(new Open(), this::readOpen);
+    }
+
+    private record Open() {}
+
+    private List<Finding> readOpen() {
         return jdbc.sql(
                         SELECT
                                 + """

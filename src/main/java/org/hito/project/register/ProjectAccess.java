@@ -176,10 +176,10 @@ public class ProjectAccess {
 
     StatementSpec bind(StatementSpec statement) {
         PersonView person = people.current();
-        Set<UUID> decided = decided();
+        boolean audits = person.has(Role.AUDITOR);
+        Set<UUID> decided = audits ? Set.of() : decided();
         Collection<UUID> working = groups.groupsOf(person.id());
         Set<UUID> bodies = access.bodiesOf(person.id());
-        boolean audits = person.has(Role.AUDITOR);
         boolean related = Stream.<Collection<UUID>>of(decided, working, bodies).anyMatch(it -> !it.isEmpty())
                 || !team.rolesOf(person.id()).isEmpty();
         return statement

@@ -26,6 +26,7 @@ import org.camunda.bpm.dmn.engine.impl.type.DefaultTypeDefinition;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.DecisionDefinition;
 import org.hito.audit.Comparison.Row;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.hito.workflow.engine.Decisions.Evaluation;
 import org.hito.workflow.engine.Decisions.Rule;
@@ -138,12 +139,17 @@ class CamundaDecisions implements Decisions {
 
     /** Every status needs this. The engine's query for the latest version costs several times as much. */
     private Definition newest(String decision) {
-        return jdbc.sql(
-                        "SELECT id_ AS id, key_ AS key, version_ AS version FROM act_re_decision_def WHERE key_ = ? ORDER BY version_ DESC LIMIT 1")
-                .param(decision)
+        List<Definition> all = RequestCache.read(new Newest(), () -> jdbc.sql(
+                        "SELECT DISTINCT ON (key_) id_ AS id, key_ AS key, version_ AS version FROM act_re_decision_def ORDER BY key_, version_ DESC")
                 .query(Rows.of(Definition.class))
-                .single();
+                .list());
+        return all.stream()
+                .filter(it -> it.key().equals(decision))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("The decision table " + decision + " is not deployed"));
     }
+
+    private record Newest() {}
 
     @Override
     public List<Rule> rules(String decision, int version) {

@@ -8,7 +8,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.impl.RepositoryServiceImpl;
 import org.camunda.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
@@ -23,6 +22,7 @@ import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.hito.platform.RequestCache;
 import org.hito.workflow.region.ConnectedModel;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
@@ -36,6 +36,7 @@ class CamundaModels implements Models {
 
     private final RepositoryServiceImpl repository;
     private final DeployedTexts texts;
+    private final JdbcClient jdbc;
     private final Map<String, BpmnModelInstance> models = new ConcurrentHashMap<>();
 
     /**
@@ -52,41 +53,34 @@ class CamundaModels implements Models {
     /** The engine's parsed definitions, by id. They hold the names of the steps, so no file is read again. */
     private final Map<String, ProcessDefinitionEntity> running = new ConcurrentHashMap<>();
 
-    CamundaModels(RepositoryService repository, DeployedTexts texts) {
+    CamundaModels(RepositoryService repository, DeployedTexts texts, JdbcClient jdbc) {
         this.repository = (RepositoryServiceImpl) repository;
         this.texts = texts;
+        this.jdbc = jdbc;
     }
 
     @Override
     public Optional<String> xml(String process, Locale locale) {
-        return latest(process).map(it -> xml(it, locale));
+        return latestId(process).map(id -> xmlOf(id, locale));
     }
 
     @Override
     public Optional<String> xml(String process, int version, Locale locale) {
-        return definition(process, version).map(it -> xml(it, locale));
+        return definitionId(process, version).map(id -> xmlOf(id, locale));
     }
 
-    private String xml(ProcessDefinition definition, Locale locale) {
-        BpmnModelInstance model = ConnectedModel.hasLinks(model(definition))
-                ? Bpmn.readModelFromStream(repository.getProcessModel(definition.getId()))
-                : model(definition);
-        return Bpmn.convertToString(spanish(locale) ? model : translated(model.clone(), definition.getId(), locale));
+    private String xmlOf(String definitionId, Locale locale) {
+        BpmnModelInstance model = ConnectedModel.hasLinks(model(definitionId))
+                ? Bpmn.readModelFromStream(repository.getProcessModel(definitionId))
+                : model(definitionId);
+        return Bpmn.convertToString(spanish(locale) ? model : translated(model.clone(), definitionId, locale));
     }
 
     @Override
     public List<Part> outline(String process, int version) {
-        return definition(process, version)
-                .map(it -> ModelOutline.of(model(it)))
+        return definitionId(process, version)
+                .map(id -> ModelOutline.of(model(id)))
                 .orElse(List.of());
-    }
-
-    private Optional<ProcessDefinition> definition(String process, int version) {
-        return Optional.ofNullable(repository
-                .createProcessDefinitionQuery()
-                .processDefinitionKey(process)
-                .processDefinitionVersion(version)
-                .singleResult());
     }
 
     @Override
@@ -184,7 +178,12 @@ class CamundaModels implements Models {
 
     @Override
     public Optional<String> definitionId(String process, int version) {
-        return definition(process, version).map(ProcessDefinition::getId);
+        return Optional.ofNullable(repository
+                        .createProcessDefinitionQuery()
+                        .processDefinitionKey(process)
+                        .processDefinitionVersion(version)
+                        .singleResult())
+                .map(ProcessDefinition::getId);
     }
 
     @Override
@@ -199,7 +198,7 @@ class CamundaModels implements Models {
 
     @Override
     public Optional<String> latestId(String process) {
-        return latest(process).map(ProcessDefinition::getId);
+        return Optional.ofNullable(latest().get(process));
     }
 
     @Override
@@ -284,31 +283,22 @@ class CamundaModels implements Models {
         return List.copyOf(latest().keySet());
     }
 
-    /** A page needs several processes and loads them all at once; a command needs only one. */
-    private Optional<ProcessDefinition> latest(String process) {
-        return Optional.ofNullable(
-                RequestCache.isOn()
-                        ? latest().get(process)
-                        : repository
-                                .createProcessDefinitionQuery()
-                                .processDefinitionKey(process)
-                                .latestVersion()
-                                .singleResult());
-    }
-
-    /** Returns the latest definition of every process, by key. */
-    private Map<String, ProcessDefinition> latest() {
-        return RequestCache.read(
-                new Latest(), () -> repository.createProcessDefinitionQuery().latestVersion().list().stream()
-                        .collect(Collectors.toMap(
-                                ProcessDefinition::getKey, it -> it, (one, other) -> one, LinkedHashMap::new)));
+    /**
+     * Returns the id of every process's latest definition, by key. Every page that names a step needs this, and the engine's
+     * query for it costs several times as much.
+     */
+    private Map<String, String> latest() {
+        return RequestCache.read(new Latest(), () -> {
+            Map<String, String> ids = new LinkedHashMap<>();
+            jdbc.sql("SELECT DISTINCT ON (key_) key_, id_ FROM act_re_procdef ORDER BY key_, version_ DESC")
+                    .query(row -> {
+                        ids.put(row.getString(1), row.getString(2));
+                    });
+            return ids;
+        });
     }
 
     private record Latest() {}
-
-    private BpmnModelInstance model(ProcessDefinition definition) {
-        return model(definition.getId());
-    }
 
     private BpmnModelInstance model(String definitionId) {
         return models.computeIfAbsent(definitionId, repository::getBpmnModelInstance);
