@@ -2,15 +2,19 @@ package org.hito.finance.yearend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.sql.SQLException;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.hito.finance.MoneyFixture;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
+import org.hito.testing.TestPostgres;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.ApplicationContext;
 import tools.jackson.databind.JsonNode;
 
@@ -21,6 +25,15 @@ class TrueBooksIT {
 
     @Autowired
     ApplicationContext context;
+
+    /** The test server has no autovacuum. With the plans for empty tables, each seed would take longer than the one before. */
+    @BeforeEach
+    void updateStatistics(@Value("${spring.datasource.url}") String url) throws SQLException {
+        try (var superuser = TestPostgres.asSuperuser(url);
+                var statement = superuser.createStatement()) {
+            statement.execute("ANALYZE contribution, contribution_movement, project, project_spending");
+        }
+    }
 
     static IntStream seeds() {
         String[] range =
