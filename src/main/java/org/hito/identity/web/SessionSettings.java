@@ -3,6 +3,8 @@ package org.hito.identity.web;
 import org.hito.identity.IdentitySettings;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Primary;
+import org.springframework.session.FindByIndexNameSessionRepository;
 import org.springframework.session.config.SessionRepositoryCustomizer;
 import org.springframework.session.jdbc.JdbcIndexedSessionRepository;
 import org.springframework.session.jdbc.PostgreSqlJdbcIndexedSessionRepositoryCustomizer;
@@ -13,18 +15,12 @@ import org.springframework.session.jdbc.config.annotation.web.http.EnableJdbcHtt
 @EnableJdbcHttpSession
 class SessionSettings {
 
-    /**
-     * Updates the last access time only once a minute, or more often for short sessions, so that reading a page need not
-     * wait for a disk write.
-     */
-    private static final String NOW_AND_THEN =
-            """
-            UPDATE %TABLE_NAME% s SET session_id = now.id, last_access_time = now.at, max_inactive_interval = now.idle,
-              expiry_time = now.expiry, principal_name = now.person
-            FROM (SELECT ?::bpchar, ?::bigint, ?::int, ?::bigint, ?::varchar, ?::bpchar) now (id, at, idle, expiry, person, session)
-            WHERE s.primary_id = now.session AND (now.at - s.last_access_time > least(60000, now.idle * 100)
-              OR (s.session_id, s.max_inactive_interval, s.principal_name) IS DISTINCT FROM (now.id, now.idle, now.person))
-            """;
+    /** The repository of Spring Session's filter. */
+    @Bean
+    @Primary
+    ThrottledSessionRepository<?> throttledSessionRepository(FindByIndexNameSessionRepository<?> sessions) {
+        return new ThrottledSessionRepository<>(sessions);
+    }
 
     /** If two requests write the same attribute at once, as after a double click, the later one wins. */
     @Bean
@@ -34,9 +30,6 @@ class SessionSettings {
 
     @Bean
     SessionRepositoryCustomizer<JdbcIndexedSessionRepository> sessionLifetime(IdentitySettings settings) {
-        return sessions -> {
-            sessions.setDefaultMaxInactiveInterval(settings.sessionIdle());
-            sessions.setUpdateSessionQuery(NOW_AND_THEN);
-        };
+        return sessions -> sessions.setDefaultMaxInactiveInterval(settings.sessionIdle());
     }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** Checks that identifying the current user takes one SQL statement per request. */
+/** Checks that identifying the current user takes one SQL statement per request, and writes nothing. */
 @HitoTest
 class RoundTripsTest {
 
@@ -40,5 +40,17 @@ class RoundTripsTest {
         List<Statement> asked =
                 Statements.of(() -> mvc.perform(get("/me").with(director)).andExpect(status().isOk()));
         assertThat(asked).filteredOn(it -> it.sql().contains("FROM person p")).hasSize(1);
+    }
+
+    @Test
+    void pageOnlyReadsARecentlyUsedSession() throws Exception {
+        var director = as.visitor("director");
+        mvc.perform(get("/me").with(director)).andExpect(status().isOk());
+        List<Statement> asked =
+                Statements.of(() -> mvc.perform(get("/me").with(director)).andExpect(status().isOk()));
+        assertThat(asked)
+                .filteredOn(it -> it.sql().contains("SPRING_SESSION"))
+                .isNotEmpty()
+                .allMatch(it -> it.sql().startsWith("SELECT"));
     }
 }

@@ -7,8 +7,8 @@ import java.time.Instant;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.session.FindByIndexNameSessionRepository;
 import org.springframework.session.Session;
+import org.springframework.session.SessionRepository;
 
 /** Checks that a session's last access time is stored only periodically, and any other change at once. */
 @HitoTest
@@ -17,7 +17,7 @@ class SessionPersistenceTest {
     private static final Instant BEGUN = Instant.parse("2031-03-04T10:00:00Z");
 
     @Autowired
-    FindByIndexNameSessionRepository<? extends Session> sessions;
+    ThrottledSessionRepository<?> sessions;
 
     @Test
     void lastAccessTimeIsWrittenAtMostOnceAMinute() {
@@ -44,7 +44,7 @@ class SessionPersistenceTest {
         assertThat(sessions.findById(next)).isNotNull();
     }
 
-    private static <S extends Session> String open(FindByIndexNameSessionRepository<S> sessions, Duration idle) {
+    private static <S extends Session> String open(SessionRepository<S> sessions, Duration idle) {
         S session = sessions.createSession();
         session.setMaxInactiveInterval(idle);
         session.setLastAccessedTime(BEGUN);
@@ -52,15 +52,14 @@ class SessionPersistenceTest {
         return session.getId();
     }
 
-    private static <S extends Session> Instant usedAt(
-            FindByIndexNameSessionRepository<S> sessions, String id, Instant at) {
+    private static <S extends Session> Instant usedAt(SessionRepository<S> sessions, String id, Instant at) {
         S session = sessions.findById(id);
         session.setLastAccessedTime(at);
         sessions.save(session);
         return sessions.findById(id).getLastAccessedTime();
     }
 
-    private static <S extends Session> String renamed(FindByIndexNameSessionRepository<S> sessions, String id) {
+    private static <S extends Session> String renamed(SessionRepository<S> sessions, String id) {
         S session = sessions.findById(id);
         session.changeSessionId();
         sessions.save(session);
