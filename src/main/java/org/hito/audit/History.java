@@ -227,17 +227,16 @@ public class History {
      * verifications, and the per-value entries of an erasure, which would crowd out the rest.
      */
     public List<HistoryEntry> newest(int limit) {
-        return jdbc.sql(ENTRIES
-                        + """
-                                JOIN (SELECT stream, seq FROM audit_entry
-                                  WHERE event <> ALL ('{audit.read,audit.exported,audit.verified,audit.value-erased,identity.signed-in,identity.signed-out}')
-                                  ORDER BY at DESC, stream, seq DESC LIMIT %d) newest USING (stream, seq)
-                                ORDER BY e.at DESC, e.stream, e.seq DESC
-                                """
-                                .formatted(limit))
-                // with the limit in the text, PostgreSQL can cache the plan
-                .query((row, n) -> entry(row))
-                .list();
+        // with the limit in the text, PostgreSQL can cache the plan
+        String newest =
+                """
+                JOIN (SELECT stream, seq FROM audit_entry
+                  WHERE event <> ALL ('{audit.read,audit.exported,audit.verified,audit.value-erased,identity.signed-in,identity.signed-out}')
+                  ORDER BY at DESC, stream, seq DESC LIMIT %d) newest USING (stream, seq)
+                ORDER BY e.at DESC, e.stream, e.seq DESC
+                """
+                        .formatted(limit);
+        return jdbc.sql(ENTRIES + newest).query((row, n) -> entry(row)).list();
     }
 
     /** All users who have written entries. Each is found with one index lookup. */

@@ -98,7 +98,7 @@ public class Team {
                 .orElseGet(() -> readRoles(person));
     }
 
-    /** Every page reads a person's few memberships once, for all its checks. A command reads only what it needs. */
+    /** A page reads the memberships once for all its checks, unless there are many. A command reads only what it needs. */
     private Optional<List<Member>> sharedMemberships(UUID person) {
         return RequestCache.isOn() ? membershipsIfFew(person) : Optional.empty();
     }
