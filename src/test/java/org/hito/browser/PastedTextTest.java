@@ -95,7 +95,7 @@ class PastedTextTest {
     void aCouncilsNameThatIsTooLongIsNotReportedAsMissing() {
         PlainVisitor admin = visitor(community.person("ana", "ADMINISTRATOR")).open("/bodies");
 
-        admin.send(admin.formTo("/bodies")
+        admin.send(admin.formTo("/bodies", "Crear el consejo")
                 .fill("name", PastedTexts.tooLong())
                 .pick("kind", "")
                 .pick("pack", ""));
