@@ -651,6 +651,8 @@
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseParallelGC</arg>
             <arg>-J-Xms1g</arg>
+            <!-- otherwise the heap grows to 2.5 GB, and touching that much new memory takes seconds -->
+            <arg>-J-Xmn256m</arg>
             <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
             <arg>-J-XX:+UseTransparentHugePages</arg>
           </compilerArgs>
