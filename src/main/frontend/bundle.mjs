@@ -3,6 +3,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { basename, delimiter, dirname, extname, join, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { setFlagsFromString } from "node:v8";
 import { brotliCompressSync, constants, gzipSync } from "node:zlib";
 import { withLock } from "./lock.mjs";
 import { notices } from "./notices.mjs";
@@ -69,6 +70,8 @@ async function buildIfChanged(target, classPath) {
   // The byte order mark tells browsers the encoding, which the content type of a static file does not.
   assets.add("third-party-notices.txt", "\uFEFF" + licences, FAST_BROTLI);
   const esbuild = await import("esbuild");
+  // Lightning CSS runs for under a second, and Node would spend six seconds of a core optimising its WebAssembly.
+  setFlagsFromString("--no-wasm-tier-up --no-wasm-dynamic-tiering");
   assets.add("sprite.svg", sprite());
   for (const image of readdirSync(join(here, "img"))) {
     assets.add(image, readFileSync(join(here, "img", image)));
