@@ -1,5 +1,6 @@
 import htmx from "htmx.org";
 import { csrf } from "./csrf.js";
+import { delaySubmit, isRowAction } from "./delayed-submit.js";
 import { keepRow, nameAfter } from "./list-row-ids.js";
 
 let running = 0;
@@ -24,18 +25,22 @@ document.addEventListener("change", async (event) => {
 });
 
 /** Rows and attachments come and go in place; without this script the same buttons load the page anew. */
-document.addEventListener("submit", async (event) => {
+document.addEventListener("submit", (event) => {
   const form = event.target;
   const button = event.submitter;
-  const fields = form.querySelector("#form-fields");
-  if (event.defaultPrevented || plain.delete(form) || !fields || button?.name !== "_action" || !/^(add|remove|detach|import|carry|settle|reread|undo):/.test(button.value)) {
+  if (event.defaultPrevented || plain.delete(form) || !form.querySelector("#form-fields") || !isRowAction(button)) {
     return;
   }
   event.preventDefault();
   running++; // a pending refresh refers to the old row numbers
-  if (form.ariaBusy) {
-    return;
+  if (!form.ariaBusy) {
+    delaySubmit(form, changeRows(form, button));
   }
+});
+
+/** Resolves to an element if the user has to see the result before the form is submitted. */
+async function changeRows(form, button) {
+  const fields = form.querySelector("#form-fields");
   const act = button.value;
   const data = new FormData(form, button);
   form.ariaBusy = "true";
@@ -44,7 +49,7 @@ document.addEventListener("submit", async (event) => {
     // once more by the plain way, so that the reader sees what the server has to say
     plain.add(form);
     form.requestSubmit(button);
-    return;
+    return button;
   }
   const rows = new Set([...fields.querySelectorAll(".hf-row")].map((row) => row.id));
   for (const opened of fields.querySelectorAll("details[open][id]")) {
@@ -61,7 +66,8 @@ document.addEventListener("submit", async (event) => {
     settle(form, act, rows);
   }
   form.dispatchEvent(new Event("hito:rows", { bubbles: true }));
-});
+  return form.querySelector(".hf-report");
+}
 
 // Rows have new numbers, so a pending refresh and the hidden parts no longer fit.
 document.addEventListener("hito:rows", (event) => {

@@ -33,6 +33,15 @@ function opened(focus) {
   }
 }
 
+/** Shows an element and gives it the focus, also if it is folded away or in another step. */
+export function reveal(place) {
+  unfold(place);
+  if (place.closest(".hf-step")) {
+    open(place, false);
+  }
+  place.focus();
+}
+
 /** What a link leads to may lie folded away. */
 function unfold(place) {
   for (let folded = place?.closest("details"); folded; folded = folded.parentElement.closest("details")) {

@@ -68,7 +68,7 @@ final class Answers {
                 .map(it -> it.getAttribute("name"))
                 .toList();
         for (String name : asking) {
-            visitor.page.locator("input[type=file][name='" + name + "']").setInputFiles(PDF);
+            visitor.choose("input[type=file][name='" + name + "']", PDF);
         }
     }
 

@@ -198,7 +198,10 @@ class Visitor implements AutoCloseable {
     }
 
     void choose(String field, String name, byte[] content) {
-        FilePayload file = new FilePayload(name, "text/plain", content);
+        choose(field, new FilePayload(name, "text/plain", content));
+    }
+
+    void choose(String field, FilePayload file) {
         traffic.perform(() -> page.locator(field).setInputFiles(file));
     }
 
