@@ -78,7 +78,7 @@ async function sent(form, field) {
   }
   data.set("_action", "refresh");
   try {
-    const answer = await fetch(form.action, { method: "POST", body: data, headers: csrf() });
+    const answer = await fetch(form.getAttribute("action"), { method: "POST", body: data, headers: csrf() });
     return new DOMParser().parseFromString(await answer.text(), "text/html");
   } catch {
     return null;

@@ -76,7 +76,7 @@ document.addEventListener("hito:rows", (event) => {
 });
 
 async function fieldsAfter(form, data) {
-  const answer = await fetch(form.action, {
+  const answer = await fetch(form.getAttribute("action"), {
     method: "POST",
     body: form.enctype === "multipart/form-data" ? data : new URLSearchParams(data),
     headers: csrf(),

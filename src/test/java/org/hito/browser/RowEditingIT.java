@@ -211,6 +211,20 @@ class RowEditingIT {
         return page.locator(".row-editor [name=" + name + "]");
     }
 
+    /** In a script, a field named "action" hides the address of its form. */
+    @Test
+    void anInvoiceIsAttachedToAnExpenseThatCanNameAPlanAction() {
+        try (Visitor visitor = director(Screen.DESK, home() + "/expenses/new")) {
+            assertThat(visitor.page.locator("select[name=action]").count()).isOne();
+
+            visitor.choose("input[type=file][name=evidence]", "factura.txt", "Factura 1042");
+
+            assertThat(visitor.page.locator(".hf-document-name").allInnerTexts())
+                    .containsExactly("factura.txt");
+            visitor.press("[name=_action][value=draft]").press("[name=_action][value=discard]");
+        }
+    }
+
     private Visitor director(Screen screen, String path) {
         return Visitor.withSession(port, screen, as.session("director")).open(path);
     }
