@@ -1,7 +1,8 @@
 import { csrf } from "./csrf.js";
-import { delaySubmit } from "./delayed-submit.js";
+import { enqueue } from "./form-queue.js";
+import { keepRow, nameAfter } from "./list-row-ids.js";
 
-/** The file fields whose upload is running, and whether their user has chosen another file since. */
+/** The file fields whose upload waits or runs, and whether their user has chosen another file since it began. */
 const uploading = new WeakMap();
 
 /** A chosen file is uploaded at once and listed in its field, so that the draft includes it. */
@@ -10,24 +11,41 @@ document.addEventListener("change", ({ target: field }) => {
   if (field.type !== "file" || !field.files.length || !mark) {
     return;
   }
-  const isRunning = uploading.has(field);
-  uploading.set(field, isRunning);
-  if (!isRunning) {
-    delaySubmit(field.form, upload(field, mark), mark.dataset.submitLater);
+  const isQueued = uploading.has(field);
+  uploading.set(field, isQueued);
+  mark.textContent = mark.dataset.keeping;
+  mark.className = "small";
+  if (!isQueued) {
+    enqueue(field.form, () => upload(field, mark));
   }
 });
+
+/** Moves the file fields that have a chosen file or a refusal into the server's new version of the form, which has neither. */
+export function keepFileFields(form, fresh, action) {
+  for (const mark of form.querySelectorAll("[data-keeping]:not(:empty)")) {
+    const field = mark.previousElementSibling;
+    keepRow(field.name, form, fresh, action);
+    const copy = fresh.querySelector(`[type=file][name="${CSS.escape(nameAfter(field.name, form, fresh))}"]`);
+    if (copy) {
+      copy.getAttributeNames().forEach((name) => field.setAttribute(name, copy.getAttribute(name)));
+      copy.closest("details")?.setAttribute("open", "");
+      copy.nextElementSibling.replaceWith(mark);
+      copy.replaceWith(field);
+    }
+  }
+}
 
 /** Resolves to the field if the server refuses its file. */
 async function upload(field, mark) {
   const { form } = field;
   const part = field.closest(".hf-field");
   const idWhenSent = part.id;
-  mark.textContent = mark.dataset.keeping;
-  const page = await sent(form, field);
+  uploading.set(field, false);
+  const page = part.isConnected ? await sent(form, field) : null;
   const chosenSince = uploading.get(field) ? [...field.files] : [];
   uploading.delete(field);
   if (!part.isConnected) {
-    return undefined; // a row action has sent the file meanwhile
+    return undefined; // its row was removed, or an answer has hidden it
   }
   if (part.id !== idWhenSent) {
     // The field's row has moved, and the response has another row in its place.

@@ -1,4 +1,7 @@
 // Spreadsheet cells that are pasted into a list fill its rows from that cell on. The server reads them.
+import { whenIdle } from "./form-queue.js";
+import { followName } from "./list-row-ids.js";
+
 document.addEventListener("paste", (event) => {
   // A drop-down list or a checkbox has the focus without being the event's target.
   const cell = event.target.closest?.(".hf-cell") ? event.target : document.activeElement;
@@ -8,12 +11,9 @@ document.addEventListener("paste", (event) => {
   event.preventDefault();
   const { form } = cell;
   const text = wordTables(event.clipboardData) ?? event.clipboardData.getData("text/plain");
-  const send = () => sendPasted(cell, text);
-  if (form.ariaBusy) {
-    form.addEventListener("hito:rows", send, { once: true });
-  } else {
-    send();
-  }
+  const list = cell.closest(".hf-list-set").id;
+  const nameIn = followName(cell.name, form);
+  whenIdle(form, () => sendPasted(list, nameIn(form) ?? cell.name, text));
 });
 
 function panelOf(cell) {
@@ -21,11 +21,11 @@ function panelOf(cell) {
 }
 
 /** The cell may have been replaced since, so its list is looked up again. */
-function sendPasted(cell, text) {
-  const panel = document.getElementById(cell.closest(".hf-list-set").id).querySelector(".hf-paste");
+function sendPasted(list, cellName, text) {
+  const panel = document.getElementById(list).querySelector(".hf-paste");
   panel.querySelector("textarea").value = text;
   panel.querySelector("[name=_cell]")?.remove();
-  panel.append(Object.assign(document.createElement("input"), { type: "hidden", name: "_cell", value: cell.name }));
+  panel.append(Object.assign(document.createElement("input"), { type: "hidden", name: "_cell", value: cellName }));
   panel.closest("form").requestSubmit(panel.querySelector("button"));
 }
 

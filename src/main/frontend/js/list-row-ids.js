@@ -5,13 +5,20 @@ const ID = "_row.";
 
 /** The name that a field has in the new version; undefined if its row is gone. */
 export function nameAfter(name, form, fresh) {
+  return followName(name, form)(fresh);
+}
+
+/** Returns a function that gives the field's name in a later version of the form. */
+export function followName(name, form) {
   const id = rowIdOf(name, form);
   if (!id) {
-    return name;
+    return () => name;
   }
   const list = id.name.slice(0, id.name.indexOf("[") + 1);
-  const now = fresh.querySelector(`[name^="${list}"][value="${id.value}"]`);
-  return now ? now.name.slice(ID.length) + name.slice(name.indexOf("]") + 1) : undefined;
+  return (fresh) => {
+    const now = fresh.querySelector(`[name^="${list}"][value="${id.value}"]`);
+    return now ? now.name.slice(ID.length) + name.slice(name.indexOf("]") + 1) : undefined;
+  };
 }
 
 /** A paste drops blank rows. If the user has typed into one meanwhile, this adds it to the end of the new list. */

@@ -1,10 +1,13 @@
 import htmx from "htmx.org";
+import { keepFileFields } from "./attach.js";
 import { csrf } from "./csrf.js";
-import { delaySubmit, isRowAction } from "./delayed-submit.js";
-import { keepRow, nameAfter } from "./list-row-ids.js";
+import { clearQueue, enqueue, isRowAction } from "./form-queue.js";
+import { followName, keepRow, nameAfter } from "./list-row-ids.js";
 
 let running = 0;
 const plain = new WeakSet();
+/** The buttons whose row action waits or runs, each with its form. */
+const pressed = new Map();
 
 document.addEventListener("change", async (event) => {
   const form = event.target.form;
@@ -32,24 +35,46 @@ document.addEventListener("submit", (event) => {
     return;
   }
   event.preventDefault();
-  running++; // a pending refresh refers to the old row numbers
-  if (!form.ariaBusy) {
-    delaySubmit(form, changeRows(form, button));
+  if (pressed.has(button)) {
+    return; // a double click
   }
+  const findButton = follow(button);
+  pressed.set(button, form);
+  form.ariaBusy = "true";
+  enqueue(form, () => changeRows(form, findButton()).finally(() => {
+    pressed.delete(button);
+    form.ariaBusy = [...pressed.values()].includes(form) ? "true" : null;
+  }));
 });
 
-/** Resolves to an element if the user has to see the result before the form is submitted. */
+/** Returns a function that finds the button after earlier actions have replaced it, and renumbered its row. */
+function follow(button) {
+  const { form } = button;
+  const [verb, name, ...rest] = button.value.split(":");
+  const nameIn = followName(name, form);
+  return () => form.querySelector(`[name=_action][value="${CSS.escape([verb, nameIn(form), ...rest].join(":"))}"]`);
+}
+
+/**
+ * Resolves to an element if the user has to see the result before the form is submitted.
+ *
+ * @param button null if an earlier action has removed it
+ */
 async function changeRows(form, button) {
+  if (!button) {
+    return undefined;
+  }
+  running++; // a pending refresh refers to the old row numbers
   const fields = form.querySelector("#form-fields");
   const act = button.value;
-  const data = new FormData(form, button);
-  form.ariaBusy = "true";
-  const fresh = await fieldsAfter(form, data).finally(() => (form.ariaBusy = null));
+  const data = withoutFiles(new FormData(form, button));
+  const fresh = await fieldsAfter(form, data);
   if (!fresh) {
     // once more by the plain way, so that the reader sees what the server has to say
+    clearQueue(form);
     plain.add(form);
     form.requestSubmit(button);
-    return button;
+    return undefined;
   }
   const rows = new Set([...fields.querySelectorAll(".hf-row")].map((row) => row.id));
   for (const opened of fields.querySelectorAll("details[open][id]")) {
@@ -57,7 +82,9 @@ async function changeRows(form, button) {
   }
   const since = typedSince(form, data, act, fresh);
   const hand = /^(import|carry|settle|reread|undo):/.test(act) ? undefined : inHand(fields, fresh);
-  fields.replaceWith(document.importNode(fresh, true));
+  const next = document.importNode(fresh, true);
+  keepFileFields(form, next, act);
+  fields.replaceWith(next);
   for (const [name, values] of since) {
     fill(form, name, values);
   }
@@ -75,6 +102,13 @@ document.addEventListener("hito:rows", (event) => {
   put.delete(event.target);
 });
 
+/** A chosen file has an upload of its own. */
+function withoutFiles(data) {
+  const rest = new FormData();
+  [...data].filter(([, value]) => !(value instanceof File)).forEach(([name, value]) => rest.append(name, value));
+  return rest;
+}
+
 async function fieldsAfter(form, data) {
   const answer = await fetch(form.getAttribute("action"), {
     method: "POST",
@@ -90,7 +124,7 @@ function typedSince(form, sent, act, fresh) {
   const since = new Map();
   for (const name of new Set([...typed.keys(), ...sent.keys()])) {
     const values = typed.getAll(name).filter((value) => !(value instanceof File));
-    if (/^_(?!pasted\.|tick\.|carry\.)/.test(name) || String(values) === String(sent.getAll(name).filter((value) => !(value instanceof File)))) {
+    if (/^_(?!pasted\.|tick\.|carry\.)/.test(name) || String(values) === String(sent.getAll(name))) {
       continue;
     }
     keepRow(name, form, fresh, act);

@@ -95,7 +95,7 @@ class EarlySubmitIT {
 
         assertThat(director.page.locator(EVIDENCE)).isFocused();
         assertThat(director.page.locator("#form-fields .hf-error")).containsText("programa.exe");
-        assertThat(director.page.locator(".submit-note")).hasCount(0);
+        assertThat(director.page.locator(".submit-note")).containsText("no se envió");
         director.press(COMPLETE);
         assertThat(submittedFiles()).containsExactly("estudio.txt");
     }
@@ -153,6 +153,56 @@ class EarlySubmitIT {
         assertThat(director.page.locator("[name='analyses[0].title']")).hasValue("Censo");
         director.press(COMPLETE);
         assertThat(submittedFiles()).containsExactly("estudio.txt");
+    }
+
+    @Test
+    void aFileThatIsChosenWhileARowIsRemovedReachesItsRow() {
+        director.paste("analyses[0].title", "Censo\nEncuesta");
+        hold(() -> director.page.click("[value='remove:analyses[0]']"));
+        director.page.locator("input[type=file][name='analyses[1].document']").setInputFiles(file("datos.txt"));
+
+        release(Route::resume);
+
+        assertThat(director.page.locator("#f-analyses .hf-document-name")).hasText("datos.txt");
+        assertThat(director.page.locator("#f-analyses .hf-row")).hasCount(1);
+        assertThat(director.page.locator("[name='analyses[0].title']")).hasValue("Encuesta");
+    }
+
+    @Test
+    void aFileThatIsChosenWhileARowIsAddedIsSubmitted() {
+        hold(() -> director.page.click("[value='add:analyses']"));
+        choose("estudio.txt");
+        director.page.click(COMPLETE);
+
+        release(Route::resume);
+
+        assertThat(submittedFiles()).containsExactly("estudio.txt");
+    }
+
+    @Test
+    void theRefusalOfAFileStaysAfterTheNextRowAction() {
+        hold(() -> choose("programa.exe"));
+        director.page.click("[value='add:analyses']");
+
+        release(Route::resume);
+
+        assertThat(director.page.locator("#f-analyses .hf-row")).hasCount(2);
+        assertThat(director.page.locator("#form-fields .hf-error")).containsText("programa.exe");
+    }
+
+    @Test
+    void eachRowActionReachesTheRowThatItWasMeantFor() {
+        director.paste("analyses[0].title", "Censo\nEncuesta\nAnuario\nInforme");
+        hold(() -> director.page.dblclick("[value='remove:analyses[0]']"));
+        director.page.click("[value='remove:analyses[2]']");
+        director.pasteWithoutWaiting("analyses[3].source", "Gremio\t31/12/2025", "");
+
+        release(Route::resume);
+
+        assertThat(director.page.locator("[name='analyses[1].source']")).hasValue("Gremio");
+        assertThat(director.page.locator("#f-analyses .hf-row")).hasCount(2);
+        assertThat(director.page.locator("[name='analyses[0].title']")).hasValue("Encuesta");
+        assertThat(director.page.locator("[name='analyses[1].title']")).hasValue("Informe");
     }
 
     /** Runs the action, and holds back its request and any later one, apart from those that save the draft. */

@@ -217,6 +217,11 @@ class Visitor implements AutoCloseable {
 
     /** The same, as a program that also offers HTML. */
     Visitor paste(String field, String text, String html) {
+        traffic.perform(() -> pasteWithoutWaiting(field, text, html));
+        return this;
+    }
+
+    void pasteWithoutWaiting(String field, String text, String html) {
         String script =
                 """
                 (field, [text, html]) => {
@@ -227,8 +232,7 @@ class Visitor implements AutoCloseable {
                   field.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
                 }
                 """;
-        traffic.perform(() -> page.locator("[name='" + field + "']").evaluate(script, List.of(text, html)));
-        return this;
+        page.locator("[name='" + field + "']").evaluate(script, List.of(text, html));
     }
 
     /** Opens the optional fields that the page has folded away by itself. */
