@@ -46,7 +46,7 @@ window.addEventListener("submit", (event) => {
     event.preventDefault();
     event.stopImmediatePropagation();
     queues.get(form).submission = { button: event.submitter };
-    showNote(form, event.submitter, "submitWaits");
+    showNote(form, event.submitter?.closest(".actions"), "submitWaits");
   }
 }, true);
 
@@ -73,11 +73,11 @@ function submit(form, { button, cancelled, unseen }) {
   form.querySelector(".submit-note")?.remove();
   if (!cancelled) {
     form.requestSubmit(current(form, button));
-    return;
-  }
-  showNote(form, current(form, button), "submitCancelled");
-  if (unseen?.isConnected) {
+  } else if (unseen?.isConnected) {
+    showNote(form, unseen.closest(".hf-report, .hf-field"), "submitCancelled");
     reveal(unseen);
+  } else {
+    showNote(form, current(form, button)?.closest(".actions"), "submitCancelled");
   }
 }
 
@@ -91,9 +91,9 @@ function current(form, button) {
 }
 
 /** @param text the name of a data attribute of the form's fields */
-function showNote(form, button, text) {
+function showNote(form, place, text) {
   const note = Object.assign(document.createElement("p"), { className: "submit-note", role: "status" });
-  button?.closest(".actions")?.append(note);
+  place?.append(note);
   // A screen reader announces only text that arrives after its live region.
   requestAnimationFrame(() => (note.textContent = form.querySelector("[data-submit-waits]").dataset[text]));
 }

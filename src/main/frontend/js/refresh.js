@@ -3,11 +3,12 @@ import { keepFileFields } from "./attach.js";
 import { csrf } from "./csrf.js";
 import { clearQueue, enqueue, isRowAction } from "./form-queue.js";
 import { followName, keepRow, nameAfter } from "./list-row-ids.js";
+import { reveal } from "./steps.js";
 
 let running = 0;
 const plain = new WeakSet();
-/** The buttons whose row action waits or runs, each with its form. */
-const pressed = new Map();
+/** The row actions that wait or run. */
+const presses = new Set();
 
 document.addEventListener("change", async (event) => {
   const form = event.target.form;
@@ -35,15 +36,16 @@ document.addEventListener("submit", (event) => {
     return;
   }
   event.preventDefault();
-  if (pressed.has(button)) {
+  const press = { form, content: String(new URLSearchParams(withoutFiles(new FormData(form, button)))) };
+  if ([...presses].some((it) => it.content === press.content)) {
     return; // a double click
   }
   const findButton = follow(button);
-  pressed.set(button, form);
+  presses.add(press);
   form.ariaBusy = "true";
   enqueue(form, () => changeRows(form, findButton()).finally(() => {
-    pressed.delete(button);
-    form.ariaBusy = [...pressed.values()].includes(form) ? "true" : null;
+    presses.delete(press);
+    form.ariaBusy = [...presses].some((it) => it.form === form) ? "true" : null;
   }));
 });
 
@@ -68,7 +70,12 @@ async function changeRows(form, button) {
   const fields = form.querySelector("#form-fields");
   const act = button.value;
   const data = withoutFiles(new FormData(form, button));
-  const fresh = await fieldsAfter(form, data);
+  let fresh;
+  try {
+    fresh = await fieldsAfter(form, data);
+  } catch {
+    return reportOffline(button, fields.dataset.offline);
+  }
   if (!fresh) {
     // once more by the plain way, so that the reader sees what the server has to say
     clearQueue(form);
@@ -101,6 +108,15 @@ document.addEventListener("hito:rows", (event) => {
   running++;
   put.delete(event.target);
 });
+
+function reportOffline(button, text) {
+  const report = Object.assign(document.createElement("div"), { className: "hf-report hf-error is-offline", tabIndex: -1 });
+  report.append(Object.assign(document.createElement("p"), { textContent: text }));
+  button.form.querySelector(".is-offline")?.remove();
+  button.closest(".hf-list-set, .hf-field").append(report);
+  reveal(report);
+  return report;
+}
 
 /** A chosen file has an upload of its own. */
 function withoutFiles(data) {

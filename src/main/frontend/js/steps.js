@@ -39,7 +39,8 @@ export function reveal(place) {
   if (place.closest(".hf-step")) {
     open(place, false);
   }
-  place.focus();
+  place.focus({ preventScroll: true });
+  place.scrollIntoView({ block: "center" });
 }
 
 /** What a link leads to may lie folded away. */

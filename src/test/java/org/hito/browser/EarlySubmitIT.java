@@ -150,6 +150,7 @@ class EarlySubmitIT {
         release(Route::resume);
 
         assertThat(director.page.locator(".hf-report")).isFocused();
+        assertThat(director.page.getByText("El formulario no se envió")).isInViewport();
         assertThat(director.page.locator("[name='analyses[0].title']")).hasValue("Censo");
         director.press(COMPLETE);
         assertThat(submittedFiles()).containsExactly("estudio.txt");
@@ -203,6 +204,34 @@ class EarlySubmitIT {
         assertThat(director.page.locator("#f-analyses .hf-row")).hasCount(2);
         assertThat(director.page.locator("[name='analyses[0].title']")).hasValue("Encuesta");
         assertThat(director.page.locator("[name='analyses[1].title']")).hasValue("Informe");
+    }
+
+    @Test
+    void aSecondTextInThePasteBoxIsAddedAfterTheFirst() {
+        director.page.click("#f-analyses .hf-paste summary");
+        director.page.fill("[name='_pasted.analyses']", "Censo\tCámara");
+        hold(() -> director.page.click("[value='import:analyses']"));
+        director.page.fill("[name='_pasted.analyses']", "Encuesta\tGremio");
+        director.page.click("[value='import:analyses']");
+
+        release(Route::resume);
+
+        assertThat(director.page.locator("[name='analyses[1].title']")).hasValue("Encuesta");
+        assertThat(director.page.locator("[name='analyses[0].title']")).hasValue("Censo");
+    }
+
+    @Test
+    void aRowActionWithoutAConnectionSaysSoAndStopsTheSubmission() {
+        hold(() -> director.page.click("[value='add:analyses']"));
+        director.page.click(COMPLETE);
+
+        release(Route::abort);
+
+        assertThat(director.page.locator(".hf-report")).containsText("no hay conexión");
+        assertThat(director.page.getByText("El formulario no se envió")).isInViewport();
+        director.press("[value='add:analyses']");
+        assertThat(director.page.locator("#f-analyses .hf-row")).hasCount(2);
+        assertThat(director.page.locator(".hf-report")).hasCount(0);
     }
 
     /** Runs the action, and holds back its request and any later one, apart from those that save the draft. */
