@@ -22,6 +22,7 @@ import "./passkey.js";
 import "./pictures.js";
 import "./print.js";
 import "./refresh.js";
+import "./row-actions.js";
 import "./row-edit.js";
 import "./search.js";
 import "./steps.js";
