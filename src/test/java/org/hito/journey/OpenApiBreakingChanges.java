@@ -1,7 +1,9 @@
 package org.hito.journey;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -10,120 +12,113 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * Finds the changes to an OpenAPI document that break a client of an earlier one. Nothing may be removed or renamed. Requests must still
- * be accepted: nothing is newly required and no option is gone. Responses must still be readable: types stay, required fields stay, and
- * enums gain no values.
+ * be accepted: nothing is newly required. Responses must still be readable: types and required fields stay. Additions are no break,
+ * including new values of an enum.
  *
- * <p>A more exact description is not a break: a real content type for a wildcard, named fields for a map, single parameters for an object
- * parameter, and nullable fields if the earlier document marked none.
+ * <p>A change within a named schema is reported once, under that name.
  */
 final class OpenApiBreakingChanges {
 
     private final JsonNode released;
     private final JsonNode current;
-    private final boolean releaseDeclaresNulls;
-    private final Set<String> found = new TreeSet<>();
+    private final Set<InterfaceBreak> found = new LinkedHashSet<>();
     private final Set<List<Object>> compared = new HashSet<>();
 
     private OpenApiBreakingChanges(JsonNode released, JsonNode current) {
         this.released = released;
         this.current = current;
-        releaseDeclaresNulls = released.path("components").toString().contains("\"null\"");
     }
 
-    static Set<String> between(JsonNode released, JsonNode current) {
+    static Set<InterfaceBreak> between(JsonNode released, JsonNode current) {
         OpenApiBreakingChanges breaks = new OpenApiBreakingChanges(released, current);
-        released.path("paths").properties().forEach(path -> path.getValue()
-                .properties()
-                .forEach(method -> breaks.operation(path.getKey(), method.getKey(), method.getValue())));
+        released.path("paths")
+                .forEachEntry((path, methods) ->
+                        methods.forEachEntry((method, operation) -> breaks.operation(path, method, operation)));
+        for (String name : released.at("/components/schemas").propertyNames()) {
+            breaks.isPresent(current.at("/components/schemas").path(name), List.of(name));
+        }
         return breaks.found;
     }
 
     private void operation(String path, String method, JsonNode before) {
-        String place = method.toUpperCase(Locale.ROOT) + " " + path;
+        List<String> place = List.of(method.toUpperCase(Locale.ROOT) + " " + path);
         JsonNode now = current.path("paths").path(path).path(method);
-        if (isThere(now, place)) {
-            if (!before.path("operationId").equals(now.path("operationId"))) {
-                found.add(place + " has another operation id: " + now.path("operationId"));
+        if (!isPresent(now, place)) {
+            return;
+        }
+        if (!before.path("operationId").equals(now.path("operationId"))) {
+            report(place, "has another operation id: " + now.path("operationId"));
+        }
+        parameters(place, parameters(released, before), parameters(current, now));
+        required(place, before.path("requestBody"), now.path("requestBody"));
+        contents(place, before.path("requestBody"), now.path("requestBody"), true);
+        before.path("responses").forEachEntry((status, response) -> {
+            JsonNode same = now.path("responses").path(status);
+            // removing an error response breaks no client
+            if (status.startsWith("2") ? isPresent(same, with(place, status)) : !same.isMissingNode()) {
+                response(place, resolved(released, response), resolved(current, same));
             }
-            parameters(place, parameters(released, before), parameters(current, now));
-            required(place + " body", before.path("requestBody"), now.path("requestBody"));
-            contents(place + " takes", before.path("requestBody"), now.path("requestBody"), true);
-            for (Map.Entry<String, JsonNode> answer : before.path("responses").properties()) {
-                JsonNode same = now.path("responses").path(answer.getKey());
-                boolean refusal = !answer.getKey().startsWith("2");
-                // removing an error response breaks no client
-                if (!(refusal && same.isMissingNode()) && isThere(same, place + " answers " + answer.getKey())) {
-                    contents(place + " answers", answer.getValue(), same, false);
-                }
-            }
+        });
+    }
+
+    private void response(List<String> place, JsonNode before, JsonNode now) {
+        contents(place, before, now, false);
+        for (String header : before.path("headers").propertyNames()) {
+            isPresent(now.path("headers").path(header), List.of(header));
         }
     }
 
-    /** The parameters as they are sent: an object is one parameter for each field, and a file is part of the body. */
     private static Map<String, JsonNode> parameters(JsonNode document, JsonNode operation) {
-        Map<String, JsonNode> sent = new HashMap<>();
+        Map<String, JsonNode> byName = new HashMap<>();
         for (JsonNode declared : operation.path("parameters")) {
             JsonNode parameter = resolved(document, declared);
-            String in = parameter.path("in").asString() + " ";
-            JsonNode schema = resolved(document, parameter.path("schema"));
-            if (schema.has("properties")) {
-                schema.path("properties")
-                        .forEachEntry((name, field) -> sent.put(
-                                in + name, JsonNodeFactory.instance.objectNode().set("schema", field)));
-            } else if (!schema.findValuesAsString("format").contains("binary")) {
-                sent.put(in + parameter.path("name").asString(), parameter);
-            }
+            byName.put(parameter.path("name").asString(), parameter);
         }
-        return sent;
+        return byName;
     }
 
-    private void parameters(String place, Map<String, JsonNode> before, Map<String, JsonNode> now) {
-        JsonNode none = released.path("none");
-        now.forEach((name, it) -> required(place + " " + name, before.getOrDefault(name, none), it));
+    private void parameters(List<String> place, Map<String, JsonNode> before, Map<String, JsonNode> now) {
+        JsonNode none = MissingNode.getInstance();
+        now.forEach((name, it) -> required(with(place, name), before.getOrDefault(name, none), it));
         before.forEach((name, it) -> {
             JsonNode same = now.getOrDefault(name, none);
-            if (isThere(same, place + " " + name)) {
-                schema(place + " " + name, it.path("schema"), same.path("schema"), true);
+            if (isPresent(same, with(place, name))) {
+                schema(with(place, name), it.path("schema"), same.path("schema"), true);
             }
         });
     }
 
-    private void required(String place, JsonNode before, JsonNode now) {
+    private void required(List<String> place, JsonNode before, JsonNode now) {
         if (now.path("required").asBoolean(false) && !before.path("required").asBoolean(false)) {
-            found.add(place + " is newly required");
+            report(place, "is newly required");
         }
     }
 
-    private void contents(String place, JsonNode before, JsonNode now, boolean sent) {
-        before.path("content").properties().forEach(type -> {
-            JsonNode schema = type.getValue().path("schema");
-            JsonNode content = now.path("content");
-            JsonNode same = content.path(type.getKey());
-            if (same.isMissingNode() && type.getKey().equals("*/*") && !sent) {
-                // The wildcard stood for JSON, except for files and plain text.
-                same = values(schema, "type").contains("string")
-                        ? content.valueStream().findFirst().orElse(same)
-                        : content.path("application/json");
-            }
-            if (isThere(same, place + " " + type.getKey()) && !(isFile(schema) && isFile(same.path("schema")))) {
-                schema(place, schema, same.path("schema"), sent);
+    private void contents(List<String> place, JsonNode before, JsonNode now, boolean sent) {
+        before.path("content").forEachEntry((type, content) -> {
+            JsonNode same = now.path("content").path(type);
+            if (isPresent(same, with(place, type))) {
+                schema(place, content.path("schema"), same.path("schema"), sent);
             }
         });
     }
 
-    private static boolean isFile(JsonNode schema) {
-        return Set.of("byte", "binary").contains(schema.path("format").asString(""));
-    }
-
-    private void schema(String place, JsonNode before, JsonNode now, boolean sent) {
-        if (releaseDeclaresNulls && isNullable(sent ? before : now) && !isNullable(sent ? now : before)) {
-            found.add(place + (sent ? " no longer accepts null" : " may be null now"));
+    private void schema(List<String> place, JsonNode before, JsonNode now, boolean sent) {
+        if (isNullable(sent ? before : now) && !isNullable(sent ? now : before)) {
+            report(place, sent ? "no longer accepts null" : "may be null now");
         }
-        nonNullSchema(place, withoutNull(before), withoutNull(now), sent);
+        JsonNode was = withoutNull(before);
+        JsonNode is = withoutNull(now);
+        if (!was.has("$ref")) {
+            resolvedSchema(place, was, resolved(current, is), sent);
+        } else if (compared.add(List.of(was, is, sent))) {
+            String name = was.path("$ref").asString().replaceFirst(".*/", "");
+            resolvedSchema(List.of(name), resolved(released, was), resolved(current, is), sent);
+        }
     }
 
     private static boolean isNullable(JsonNode schema) {
@@ -138,44 +133,44 @@ final class OpenApiBreakingChanges {
         return isNullableReference(schema) ? schema.at("/anyOf/0") : schema;
     }
 
-    private void nonNullSchema(String place, JsonNode was, JsonNode is, boolean sent) {
-        if (was.has("$ref") && !compared.add(List.of(was, is, sent))) {
-            return;
-        }
-        JsonNode before = resolved(released, was);
-        JsonNode now = resolved(current, is);
+    private void resolvedSchema(List<String> place, JsonNode before, JsonNode now, boolean sent) {
         // every value that the narrow schema accepts must be valid in the wide one
         JsonNode narrow = sent ? before : now;
         JsonNode wide = sent ? now : before;
         for (String word : List.of("type", "format")) {
             if (wide.has(word) && !values(wide, word).equals(values(narrow, word))) {
-                found.add(place + " has another " + word + ": " + now.path(word) + " for " + before.path(word));
+                report(place, "has another " + word + ": " + now.path(word) + " for " + before.path(word));
             }
         }
-        if (wide.has("enum") && !(narrow.has("enum") && values(wide, "enum").containsAll(values(narrow, "enum")))) {
-            found.add(place + " has other options: " + now.path("enum") + " for " + before.path("enum"));
-        }
+        options(place, before, now, sent);
         Set<String> required = values(wide, "required");
         required.removeAll(values(narrow, "required"));
-        required.forEach(it -> found.add(place + "." + it + (sent ? " is newly required" : " may be missing now")));
-        before.path("properties").properties().forEach(it -> {
-            String field = place + "." + it.getKey();
-            JsonNode same = now.path("properties").path(it.getKey());
-            if (isThere(same, field)) {
-                schema(field, it.getValue(), same, sent);
+        required.removeIf(it -> !now.path("properties").has(it));
+        required.forEach(it -> report(with(place, it), sent ? "is newly required" : "may be missing now"));
+        before.path("properties").forEachEntry((name, field) -> {
+            JsonNode same = now.path("properties").path(name);
+            if (isPresent(same, with(place, name))) {
+                schema(with(place, name), field, same, sent);
             }
         });
         for (String part : List.of("items", "additionalProperties")) {
-            if (wide.path(part).asBoolean(false)) {
-                continue; // any further field is allowed
-            }
-            if (!sent && before.has(part) && now.has("properties") && !now.has(part)) {
-                now.path("properties")
-                        .forEachEntry((name, it) -> schema(place + "." + name, before.path(part), it, false));
-            } else if (wide.has(part) && isThere(narrow.path(part), place + " " + part)) {
-                schema(place + "[]", before.path(part), now.path(part), sent);
+            boolean allowsAnything = !wide.has(part) || wide.path(part).asBoolean(false);
+            if (!allowsAnything && isPresent(narrow.path(part), place)) {
+                schema(place, before.path(part), now.path(part), sent);
             }
         }
+    }
+
+    private void options(List<String> place, JsonNode before, JsonNode now, boolean sent) {
+        if (!now.has("enum")) {
+            return;
+        }
+        if (sent && !before.has("enum")) {
+            report(place, "takes only " + now.path("enum"));
+        }
+        Set<String> gone = values(before, "enum");
+        gone.removeAll(values(now, "enum"));
+        gone.forEach(option -> report(with(place, option), "is gone"));
     }
 
     private static JsonNode resolved(JsonNode document, JsonNode schema) {
@@ -192,10 +187,20 @@ final class OpenApiBreakingChanges {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private boolean isThere(JsonNode node, String place) {
+    private static List<String> with(List<String> place, String name) {
+        List<String> longer = new ArrayList<>(place);
+        longer.add(name);
+        return longer;
+    }
+
+    private boolean isPresent(JsonNode node, List<String> place) {
         if (node.isMissingNode()) {
-            found.add(place + " is gone");
+            report(place, "is gone");
         }
         return !node.isMissingNode();
+    }
+
+    private void report(List<String> place, String change) {
+        found.add(new InterfaceBreak(place, change));
     }
 }

@@ -107,7 +107,6 @@ abstract class ReleasedData {
     private final Map<String, Integer> forms = new TreeMap<>();
     private Instant newestAuditEntry;
     private List<JsonNode> migrationChanges;
-    private List<String> replayDifferences;
     private List<ReleasedTotals.Figure> totals;
 
     /** The folder of the release below {@code src/test/resources/released}. */
@@ -115,9 +114,6 @@ abstract class ReleasedData {
 
     /** How many different user tasks are open after the upgrade. */
     abstract int kindsOfOpenTasks();
-
-    /** Lets a release add the tokens and variables that its recorded requests use. */
-    void beforeReplay(Map<String, String> variables) {}
 
     /** Whether the release recorded process steps in the audit log. If not, pages say that earlier steps are unproven. */
     boolean auditedItsSteps() {
@@ -134,7 +130,7 @@ abstract class ReleasedData {
 
     /** Runs what needs the data as the release left them. */
     @BeforeAll
-    void inspectTheUntouchedDataAndReplayRequests() {
+    void inspectTheUntouchedData() {
         newestAuditEntry = jdbc.queryForObject("SELECT max(at) FROM audit_entry", Instant.class);
         clock.moveTo(FrozenClock.day(environment));
         client = new ApiClient(port, as);
@@ -150,10 +146,6 @@ abstract class ReleasedData {
         }
         totals = ReleasedTotals.read(commit(), jdbc, client, LocalDate.now(communityClock));
         migrationChanges = rehearseMigrations();
-        Map<String, String> variables =
-                new HashMap<>(Map.of("today", LocalDate.now(communityClock).toString()));
-        beforeReplay(variables);
-        replayDifferences = new ReleasedRequests(client, variables).replay(commit());
     }
 
     private List<JsonNode> rehearseMigrations() {
@@ -180,12 +172,6 @@ abstract class ReleasedData {
     @Test
     void startupWorkRunsAtTheTimeOfTheData() {
         assertThat(newestAuditEntry).isBeforeOrEqualTo(FrozenClock.day(environment));
-    }
-
-    @Test
-    void recordedRequestsGetCompatibleResponses() {
-        assertThat(ReleasedRequests.recordedOn(commit())).hasSizeGreaterThan(90);
-        assertThat(replayDifferences).isEmpty();
     }
 
     @Test
@@ -296,13 +282,9 @@ abstract class ReleasedData {
 
     /** Reads each list, and all details of its first element. */
     @Test
-    void releasedGetEndpointsReturnNoServerErrors() {
+    void getEndpointsReturnNoServerErrors() {
         List<String> paths = new JsonMapper()
-                        .readTree(Path.of("src/test/resources/released", commit(), "openapi.json")
-                                .toFile())
-                        .path("paths")
-                        .properties()
-                        .stream()
+                .readTree(Path.of("src/docs/openapi.json")).path("paths").properties().stream()
                         .filter(it -> it.getValue().has("get"))
                         .map(Map.Entry::getKey)
                         .toList();

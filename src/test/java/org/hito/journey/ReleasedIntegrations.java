@@ -21,6 +21,7 @@ import org.hito.audit.record.PastRecordCheck;
 import org.hito.platform.Sha256;
 import org.hito.testing.WebhookReceiver;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
@@ -62,10 +63,9 @@ abstract class ReleasedIntegrations extends ReleasedData {
         receiver.close();
     }
 
-    @Override
-    void beforeReplay(Map<String, String> variables) {
+    @BeforeAll
+    void useTheIssuedTokens() {
         issued.path("tokens").forEachEntry((name, token) -> client.useToken(name, token.asString()));
-        variables.put("receiver", receiver.url());
     }
 
     @Override
@@ -234,9 +234,10 @@ abstract class ReleasedIntegrations extends ReleasedData {
                 .contains("Sin reparos");
     }
 
-    /** The recorded requests have completed the external task with the worker's token. */
     @Test
     void aMigratedInitiativeContinuesAfterItsExternalTask() {
+        completeExternalTasks();
+
         onlyTask("director", people.initiative("Lácteos del Norte"), "submit-milestone");
     }
 
