@@ -10,6 +10,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.i18n.LocaleContext;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.context.i18n.SimpleLocaleContext;
+import org.springframework.core.Ordered;
 import org.springframework.http.HttpHeaders;
 import org.springframework.web.servlet.LocaleResolver;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
@@ -69,7 +70,8 @@ class Languages implements WebMvcConfigurer {
             }
         };
         choice.setParamName("lang");
-        registry.addInterceptor(choice).excludePathPatterns(PUBLIC);
+        // first, so that the errors of other interceptors are in the chosen language
+        registry.addInterceptor(choice).excludePathPatterns(PUBLIC).order(Ordered.HIGHEST_PRECEDENCE);
         registry.addInterceptor(new ThemeChoice()).excludePathPatterns(PUBLIC);
     }
 

@@ -1,15 +1,12 @@
 package org.hito.platform.web;
 
 import java.lang.reflect.RecordComponent;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.hito.platform.ApiWarning;
 import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.WithoutWarnings;
 import org.jspecify.annotations.Nullable;
-import org.springframework.context.MessageSource;
-import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.Order;
@@ -25,17 +22,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Adds a warning to the JSON response for each of the {@link PlausibilityWarnings}, and for each parameter that {@link UnknownParameters} has reported. */
+/** Adds a warning to the JSON response for each of the {@link PlausibilityWarnings}. */
 @ControllerAdvice
 @Order(-1) // before other advice turns the record into a JSON tree
 class ResponseWarnings implements ResponseBodyAdvice<Object> {
 
     private final JsonMapper json;
-    private final MessageSource texts;
 
-    ResponseWarnings(JsonMapper json, MessageSource texts) {
+    ResponseWarnings(JsonMapper json) {
         this.json = json;
-        this.texts = texts;
     }
 
     @Override
@@ -51,12 +46,7 @@ class ResponseWarnings implements ResponseBodyAdvice<Object> {
             Class<? extends HttpMessageConverter<?>> converter,
             ServerHttpRequest request,
             ServerHttpResponse response) {
-        List<ApiWarning> warnings = new ArrayList<>(PlausibilityWarnings.raised());
-        for (Object name : UnknownParameters.ignored(request)) {
-            String text =
-                    texts.getMessage("problem.parameter-ignored", new Object[] {name}, LocaleContextHolder.getLocale());
-            warnings.add(new ApiWarning("IGNORED_PARAMETER", text));
-        }
+        List<ApiWarning> warnings = PlausibilityWarnings.raised();
         if (warnings.isEmpty() || !(body instanceof Record)) {
             return body;
         }

@@ -3,34 +3,30 @@ package org.hito.platform.web;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-import java.nio.charset.StandardCharsets;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import org.hito.platform.BadInput;
-import org.springframework.http.server.ServerHttpRequest;
 import org.springframework.stereotype.Component;
+import org.springframework.util.StringUtils;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.HandlerMapping;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
-import org.springframework.web.util.UriUtils;
 
-/** Finds the query parameters that an API route does not read. {@link LenientRoutes} report them, and all others reject them. */
+/** Rejects a request to the API that has a query parameter which its operation does not read. Pages ignore such parameters. */
 @Component
 class UnknownParameters implements HandlerInterceptor, WebMvcConfigurer {
 
-    private static final String IGNORED = UnknownParameters.class.getName() + ".ignored";
-
-    /** These limits keep the header below the size that servers and proxies accept. */
+    /** These limits keep the error message short. */
     private static final int MAX_NAMES = 20;
 
     private static final int MAX_NAME_LENGTH = 64;
 
     @Override
     public void addInterceptors(InterceptorRegistry registry) {
-        // before the idempotency check, so that a replay gets the header too
+        // before the idempotency check, so that a replay is rejected too
         registry.addInterceptor(this).addPathPatterns("/api/**").order(-1);
     }
 
@@ -47,23 +43,17 @@ class UnknownParameters implements HandlerInterceptor, WebMvcConfigurer {
         List<String> unknown = HandlerParameters.inQuery(request).stream()
                 .filter(it -> !known.contains(it))
                 .limit(MAX_NAMES)
-                .map(it -> UriUtils.encode(it, StandardCharsets.UTF_8))
-                .map(it -> it.substring(0, Math.min(it.length(), MAX_NAME_LENGTH)))
+                .map(it -> StringUtils.truncate(it, MAX_NAME_LENGTH))
                 .toList();
         if (unknown.isEmpty()) {
             return true;
         }
-        if (!LenientRoutes.contains(request.getMethod(), route)) {
-            throw new BadInput("problem.parameters-unknown", String.join(", ", unknown));
-        }
-        response.setHeader(LenientRoutes.HEADER, String.join(", ", unknown));
-        request.setAttribute(IGNORED, unknown);
-        return true;
+        throw new BadInput("problem.parameters-unknown", String.join(", ", unknown), String.join(", ", known));
     }
 
     /** The handler's own parameters, and those that {@link Languages}, {@link AsOfPaths} and {@link Csv} read for it. */
     static Set<String> known(String method, String route, HandlerMethod handler) {
-        Set<String> known = new HashSet<>(HandlerParameters.declaredBy(handler));
+        Set<String> known = new TreeSet<>(HandlerParameters.declaredBy(handler));
         known.add("lang");
         if (method.equals("GET") || method.equals("HEAD")) {
             known.add(AsOfPaths.AT);
@@ -72,10 +62,5 @@ class UnknownParameters implements HandlerInterceptor, WebMvcConfigurer {
             known.add("excel");
         }
         return known;
-    }
-
-    /** The names that were reported for this request. */
-    static List<?> ignored(ServerHttpRequest request) {
-        return request.getAttributes().get(IGNORED) instanceof List<?> names ? names : List.of();
     }
 }

@@ -115,9 +115,7 @@ class ServicePagesTest {
     private void approveOpenVote(Stage stage) {
         Api api = new Api(mvc, as);
         String round = "/api/rounds/"
-                + api.get(fixture.chair(stage), "/api/rounds?status=OPEN")
-                        .at("/items/0/id")
-                        .asString();
+                + api.get(fixture.chair(stage), "/api/rounds").at("/items/0/id").asString();
         for (Seat seat : bodies.seats(fixture.initiative(stage).body())) {
             if (api.get(fixture.chair(stage), round).path("status").asString().equals("OPEN")) {
                 api.call(200, seat.holder(), "PUT " + round + "/ballot", Map.of("data", Map.of("vote", "APPROVE")));

@@ -21,7 +21,7 @@ record MoneyScenario(Chamber chamber) {
     void play() throws IOException {
         String initiative = chamber.name("movedIn", moveIn());
         String path = "/api/initiatives/" + initiative;
-        JsonNode pledges = chamber.get("director", path + "/funding?year=2026").path("contributions");
+        JsonNode pledges = chamber.get("director", path + "/funding").path("contributions");
         JsonNode agreement = find(pledges, "/purpose", "Convenio 044");
         chamber.name("oldAgreement", id(agreement));
 

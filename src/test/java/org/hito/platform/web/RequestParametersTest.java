@@ -2,18 +2,16 @@ package org.hito.platform.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
-import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.multipart;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.request;
 
 import io.swagger.v3.oas.annotations.Hidden;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
@@ -23,17 +21,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.http.HttpMethod;
 import org.springframework.mock.web.MockHttpServletResponse;
-import org.springframework.mock.web.MockMultipartFile;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.web.bind.annotation.RequestMethod;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
-/** Checks that unknown request parameters are reported or rejected, and that no value causes a server error. */
+/** Checks that unknown request parameters are rejected, and that no value causes a server error. */
 @HitoTest
 class RequestParametersTest {
 
@@ -53,50 +50,60 @@ class RequestParametersTest {
     RequestMappingHandlerMapping mappings;
 
     @Test
-    void aReleasedRouteReportsUnknownParametersAndAnswersAsWithoutThem() throws Exception {
-        CreationFixture.Stage stage = creation.registered();
-        String initiative = "/api/initiatives/" + stage.initiative();
-        for (String path : List.of("/api/actors", initiative, initiative + "/status")) {
-            MockHttpServletResponse plain = send(stage.director(), get(path + "?lang=en"));
-            MockHttpServletResponse warned =
-                    send(stage.director(), get(URI.create(path + "?nit=1&lang=en&a%C3%B1o%2C&nit=2")));
+    void theRejectionNamesTheUnknownParametersAndTheKnownOnes() throws Exception {
+        UUID director = as.view("director").id();
 
-            assertThat(plain.getHeader(LenientRoutes.HEADER)).isNull();
-            assertThat(warned.getStatus()).isEqualTo(200);
-            assertThat(warned.getHeader(LenientRoutes.HEADER)).isEqualTo("nit, a%C3%B1o%2C");
-            ObjectNode body = (ObjectNode) body(warned);
-            JsonNode warnings = body.remove("warnings");
-            assertThat(warnings.findValuesAsString("code")).containsExactly("IGNORED_PARAMETER", "IGNORED_PARAMETER");
-            assertThat(warnings.at("/0/text").asString()).contains("no parameter \"nit\"");
-            assertThat(body).isEqualTo(body(plain));
-        }
+        assertThat(detail(send(director, get(URI.create("/api/actors?nit=1&lang=en&a%C3%B1o&nit=2")))))
+                .startsWith("This operation does not have these parameters: nit, año. ")
+                .contains("It takes these: after, at, ", "lang, limit, ");
     }
 
     @Test
-    void writesImportsAndDownloadsReportUnknownParameters() throws Exception {
+    void aRejectedWriteSavesNothing() throws Exception {
         UUID director = as.view("director").id();
-        MockHttpServletResponse created = send(
-                director,
-                post("/api/actors?dryRun=true")
-                        .contentType("application/json")
-                        .content("{\"data\":{\"name\":\"Tejidos\",\"kind\":\"FIRM\"}}"));
-        assertThat(created.getStatus()).isEqualTo(201);
-        assertThat(body(created).at("/warnings/0/text").asString()).contains("dryRun");
+        String name = "Tejidos" + UUID.randomUUID().toString().substring(0, 8);
+        MockHttpServletRequestBuilder create = post("/api/actors?dryRun=true")
+                .contentType("application/json")
+                .content("{\"data\":{\"name\":\"" + name + "\",\"kind\":\"FIRM\"}}");
 
-        byte[] file = "Nombre,Tipo\nHilos,Empresa\n".getBytes(StandardCharsets.UTF_8);
-        MockHttpServletResponse read = mvc.perform(multipart("/api/actor-imports?hoja=2&decimal=POINT")
-                        .file(new MockMultipartFile("file", "actors.csv", "text/csv", file))
-                        .with(as.person(director)))
-                .andReturn()
-                .getResponse();
-        assertThat(read.getHeader(LenientRoutes.HEADER)).isEqualTo("hoja");
-        assertThat(body(read).path("warnings"))
-                .filteredOn(it -> it.path("code").asString().equals("IGNORED_PARAMETER"))
-                .singleElement()
-                .matches(it -> it.path("rows").isArray(), "has the shape of an import warning");
+        assertThat(detail(send(director, create))).contains("dryRun");
+        assertThat(body(send(director, get("/api/actors?q=" + name))).get("items"))
+                .isEmpty();
+    }
 
-        assertThat(send(director, get("/api/actors.csv?excel=true&limit=5")).getHeader(LenientRoutes.HEADER))
-                .isEqualTo("limit");
+    @Test
+    void aPageIgnoresUnknownParameters() {
+        Answer.of(mvc, 200, get("/actors?utm_source=mail").with(as.visitor("director")));
+    }
+
+    @Test
+    void everyOperationRejectsAnUnknownParameter() throws Exception {
+        List<UUID> people = Stream.of("director", "admin", "auditor")
+                .map(it -> as.view(it).id())
+                .toList();
+        List<String> accepted = new ArrayList<>();
+        int checked = 0;
+        for (var path : document().path("paths").properties()) {
+            for (var operation : path.getValue().properties()) {
+                MockHttpServletResponse response = null;
+                for (UUID person : people) {
+                    if (response == null || response.getStatus() == 403) {
+                        response = mvc.perform(
+                                        withUnknownParameter(operation.getKey(), path.getKey(), operation.getValue())
+                                                .with(as.person(person)))
+                                .andReturn()
+                                .getResponse();
+                    }
+                }
+                if (response.getStatus() != 400
+                        || !response.getContentAsString().contains("misspelt")) {
+                    accepted.add(operation.getKey() + " " + path.getKey() + " " + response.getStatus());
+                }
+                checked++;
+            }
+        }
+        assertThat(accepted).isEmpty();
+        assertThat(checked).isGreaterThan(600);
     }
 
     @Test
@@ -105,27 +112,6 @@ class RequestParametersTest {
 
         assertThat(schemas.at("/TaskCompletion/properties").propertyNames()).containsExactly("completed");
         assertThat(schemas.at("/ActorJson/properties").propertyNames()).contains("warnings");
-    }
-
-    @Test
-    void aNewerRouteRejectsUnknownParameters() throws Exception {
-        CreationFixture.Stage stage = creation.registered();
-        String team = "/api/initiatives/" + stage.initiative() + "/team";
-
-        assertThat(send(stage.director(), get(team + "?lang=en")).getStatus()).isEqualTo(200);
-        assertThat(detail(send(stage.director(), get(team + "?rol=x")))).contains("rol");
-    }
-
-    @Test
-    void exactlyTheRoutesOfTheLastLenientReleaseAreLenient() throws Exception {
-        List<String> released = new ArrayList<>();
-        JSON.readTree(Path.of("src/test/resources/released/279c79ee/openapi.json"))
-                .path("paths")
-                .forEachEntry((path, item) ->
-                        item.propertyNames().forEach(it -> released.add(it.toUpperCase(Locale.ROOT) + " " + path)));
-
-        assertThat(Files.readAllLines(Path.of("src/main/resources/META-INF/hito-lenient-routes.txt")))
-                .containsExactlyInAnyOrderElementsOf(released);
     }
 
     @Test
@@ -233,6 +219,23 @@ class RequestParametersTest {
                                 .contentType("application/json")
                                 .content("{\"settings\":{\"workingDaysOpen\":\"many\"}}"))))
                 .contains("«settings.workingDaysOpen»", "entero");
+    }
+
+    private static MockHttpServletRequestBuilder withUnknownParameter(String method, String path, JsonNode operation) {
+        String address = path;
+        for (JsonNode parameter : operation.path("parameters")) {
+            JsonNode schema = parameter.path("schema");
+            String value = schema.path("type").asString("").equals("integer")
+                    ? "1"
+                    : schema.at("/enum/0").asString(UUID.randomUUID().toString());
+            address = address.replace("{" + parameter.path("name").asString("") + "}", value);
+        }
+        MockHttpServletRequestBuilder request =
+                request(HttpMethod.valueOf(method.toUpperCase(Locale.ROOT)), URI.create(address + "?misspelt=1"));
+        operation.at("/requestBody/content").propertyNames().stream()
+                .findFirst()
+                .ifPresent(request::contentType);
+        return request;
     }
 
     private static List<String> queryParameters(JsonNode operation) {
