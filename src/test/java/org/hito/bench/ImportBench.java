@@ -91,7 +91,7 @@ class ImportBench {
                         i -> "Ventas;" + LocalDate.ofEpochDay(16_000L + i) + ";" + (1_000 + i) + ",5"));
         compare(
                 "actors of an initiative",
-                new Endpoint("/api/initiatives/brought-in/file", director, 200, "$.data.actors.length()"),
+                new Endpoint("/api/workbook-imports", director, 201, "$.data.actors.length()"),
                 new Sample("Actores", 20, "Nombre;Tipo", i -> name(i) + ";Empresa"));
 
         assertThat(table.missed()).isEmpty();

@@ -346,8 +346,8 @@ class ImportedInitiativeJourneyTest {
     void templateExampleImportsWithoutErrors() throws Exception {
         byte[] template = client.bytes("director", "/api/initiatives/brought-in/template.xlsx");
 
-        JsonNode read = client.uploadFile("director", "/api/initiatives/brought-in/file", "nuestra.xlsx", template)
-                .must(200)
+        JsonNode read = client.uploadFile("director", "/api/workbook-imports", "nuestra.xlsx", template)
+                .must(201)
                 .body();
 
         assertThat(read.path("faults")).as(read.toString()).isEmpty();
@@ -377,10 +377,10 @@ class ImportedInitiativeJourneyTest {
 
         JsonNode read = client.uploadFile(
                         "director",
-                        "/api/initiatives/brought-in/file",
+                        "/api/workbook-imports",
                         "aliados.csv",
                         actors.getBytes(StandardCharsets.ISO_8859_1))
-                .must(200)
+                .must(201)
                 .body();
 
         assertThat(read.path("faults").valueStream())
@@ -393,7 +393,7 @@ class ImportedInitiativeJourneyTest {
                 .anySatisfy(it -> assertThat(it.path("sheet").asString()).isEqualTo("Iniciativa"));
         client.uploadFile(
                         "director",
-                        "/api/initiatives/brought-in/file",
+                        "/api/workbook-imports",
                         "notas.csv",
                         "Hola;mundo\n1;2\n".getBytes(StandardCharsets.UTF_8))
                 .must(400);
@@ -418,15 +418,14 @@ class ImportedInitiativeJourneyTest {
                     "secretary");
         }
 
-        JsonNode read = client.uploadFile(
-                        "director", "/api/initiatives/brought-in/file", "nuestra.xlsx", file.toByteArray())
-                .must(200)
+        JsonNode read = client.uploadFile("director", "/api/workbook-imports", "nuestra.xlsx", file.toByteArray())
+                .must(201)
                 .body();
 
         assertThat(read.at("/data/name").asString()).isEqualTo("Cluster del Sur");
         assertThat(read.path("faults").valueStream().map(it -> it.path("sheet").asString()))
                 .doesNotContain("Words to choose from");
-        assertThat(read.path("unused")).isEmpty();
+        assertThat(read.path("warnings").findValuesAsString("code")).containsExactly("SHEET");
     }
 
     private static void rows(Worksheet sheet, String... cells) {
@@ -448,18 +447,15 @@ class ImportedInitiativeJourneyTest {
         String initiative = "¿En qué punto está la iniciativa?;Nombre de la iniciativa\nen la luna;Cluster del Sur\n";
 
         JsonNode read = client.uploadFile(
-                        "director",
-                        "/api/initiatives/brought-in/file",
-                        "dinero.csv",
-                        money.getBytes(StandardCharsets.UTF_8))
-                .must(200)
+                        "director", "/api/workbook-imports", "dinero.csv", money.getBytes(StandardCharsets.UTF_8))
+                .must(201)
                 .body();
         assertThat(read.at("/data/cash")).hasSize(2);
         assertThat(read.at("/data/cash/0/currency").asString()).isEqualTo("COP");
         assertThat(read.at("/data/cash/0/from").asString()).isEqualTo("2026-01-01");
         assertThat(read.at("/data/cash/0/until").asString()).isEqualTo("2027-12-31");
         assertThat(read.at("/data/cash/0/status").asString()).isEqualTo("RECEIVED");
-        assertThat(read.path("unused").toString()).contains("Universidad Ejemplo", "TOTAL");
+        assertThat(read.path("warnings").findValuesAsString("code")).contains("EXAMPLE_ROW", "TOTAL");
         assertThat(read.path("faults")
                         .valueStream()
                         .filter(it -> it.path("sheet").asString().equals("dinero.csv")))
@@ -468,10 +464,10 @@ class ImportedInitiativeJourneyTest {
 
         JsonNode wrong = client.uploadFile(
                         "director",
-                        "/api/initiatives/brought-in/file",
+                        "/api/workbook-imports",
                         "iniciativa.csv",
                         initiative.getBytes(StandardCharsets.UTF_8))
-                .must(200)
+                .must(201)
                 .body();
         assertThat(wrong.path("faults").valueStream().map(it -> it.path("message")
                         .asString()))

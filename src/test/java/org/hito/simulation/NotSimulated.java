@@ -29,9 +29,6 @@ final class NotSimulated {
                     "/firm/.*|/contacts/.*|/actors/\\{}/(contacts|earlier-contacts/erase)|/initiatives/\\{}/agreement/signatures/\\{}",
                     "firms act through mailed links and accounts, and the simulation has no mail server"),
             Map.entry(
-                    "/initiatives/brought-in/file",
-                    "it only fills in the form of POST /initiatives/brought-in, which is simulated"),
-            Map.entry(
                     "/initiatives/\\{}/business-base|/extracts/.*",
                     "it needs an extract of the business register, and the simulation generates none"),
             Map.entry(

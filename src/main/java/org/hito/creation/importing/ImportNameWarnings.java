@@ -60,7 +60,7 @@ public class ImportNameWarnings {
     }
 
     /** Warns of participants whose tax id belongs to another name, in the register or in an earlier row. */
-    public List<String> otherNames(ObjectNode data) {
+    private List<String> otherNames(ObjectNode data) {
         Map<String, String> holders = new HashMap<>();
         List<String> warnings = new ArrayList<>();
         for (JsonNode participant : data.path("actors")) {

@@ -99,11 +99,6 @@ public class InitiativeImporter implements Importer {
                 participants.of(scope).stream().map(it -> it.actor().name()).toList());
     }
 
-    /** Only the sheets that fill the form. */
-    public ImportSchema authorisedFormSchema() {
-        return schema(WorkbookSchema.Scope.FORM, List.of());
-    }
-
     private WorkbookSchema schema(WorkbookSchema.Scope scope, List<String> registered) {
         TaskForms.PreparedForm form = forms.form(ImportInitiativeCommand.class, null);
         FormSchema spanish = form.form().schema();
@@ -128,14 +123,6 @@ public class InitiativeImporter implements Importer {
 
     public static String previewPath(UUID upload) {
         return "/imports/initiative/" + upload;
-    }
-
-    /** The answers to the form. The sheets with historical data are not read. */
-    public ParsedSheets read(Mapping mapping) {
-        WorkbookReport report = report(mapping);
-        ObjectNode data = answers(mapping, report);
-        importNameWarnings.otherNames(data).forEach(it -> report.warn("TAX_ID_OF_OTHER_NAME", it));
-        return report.result(data);
     }
 
     WorkbookReport report(Mapping mapping) {
@@ -203,11 +190,13 @@ public class InitiativeImporter implements Importer {
         if (!fitsForm(upload)) {
             return false;
         }
-        ParsedSheets read = read(upload.mapping());
-        if (!upload.mapping().settled() || !read.faults().isEmpty()) {
+        Mapping mapping = upload.mapping();
+        WorkbookReport report = report(mapping);
+        ObjectNode data = answers(mapping, report);
+        if (!mapping.settled() || report.hasFaults()) {
             return false;
         }
-        drafts.replace(schema(upload.mapping()).form(), read.data());
+        drafts.replace(schema(mapping).form(), data);
         uploads.delete(upload.id());
         return true;
     }

@@ -1,6 +1,5 @@
 package org.hito.onboarding.workbook;
 
-import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import org.hito.spreadsheet.mapping.ImportWarning;
 import org.hito.spreadsheet.mapping.ProblemGroup;
@@ -12,17 +11,11 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param data the answers to the form, valid or not
  * @param faults all errors with their locations; nothing is imported until they are fixed
- * @param unused sheets and columns that the form does not use
  * @param problems the faults, each message once
  * @param warnings every assumption, and everything that was not used
  */
-@Schema(name = "ReadSheets")
 public record ParsedSheets(
-        ObjectNode data,
-        List<Fault> faults,
-        List<String> unused,
-        List<ProblemGroup> problems,
-        List<ImportWarning> warnings) {
+        ObjectNode data, List<Fault> faults, List<ProblemGroup> problems, List<ImportWarning> warnings) {
 
     /**
      * @param row the spreadsheet's row number; 0 for the whole sheet

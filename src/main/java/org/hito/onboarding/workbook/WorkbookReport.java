@@ -4,20 +4,15 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.onboarding.past.HistoricalDataProblems;
 import org.hito.onboarding.workbook.ParsedSheets.Fault;
 import org.hito.spreadsheet.mapping.ImportWarning;
-import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.ProblemGroup;
 import org.hito.spreadsheet.mapping.Remark;
 import org.hito.spreadsheet.mapping.RowRanges;
-import org.hito.spreadsheet.mapping.Vocabulary;
-import org.hito.spreadsheet.table.IgnoredPart;
 import org.hito.spreadsheet.table.Sheet;
 import org.springframework.context.MessageSource;
 import tools.jackson.databind.node.ObjectNode;
@@ -25,14 +20,11 @@ import tools.jackson.databind.node.ObjectNode;
 /** Collects the errors and warnings found while an initiative is imported from a workbook. */
 final class WorkbookReport implements HistoricalDataProblems {
 
-    private static final Set<IgnoredPart.Kind> SKIPPED_ROWS = Set.of(IgnoredPart.Kind.TOTAL, IgnoredPart.Kind.FOOTNOTE);
-
     private record Subject(String code, String sheet, String heading) {}
 
     private final MessageSource texts;
     private final List<Fault> faults = new ArrayList<>();
     private final List<ProblemGroup.Occurrence> occurrences = new ArrayList<>();
-    private final List<String> unused = new ArrayList<>();
     private final List<Remark> remarks;
     private final Map<Subject, List<Integer>> notedRows = new LinkedHashMap<>();
 
@@ -40,28 +32,6 @@ final class WorkbookReport implements HistoricalDataProblems {
         this.texts = texts;
         remarks = new ArrayList<>(mapping.remarks());
         mapping.problems().forEach(it -> fault("", 0, "", it, ""));
-        mapping.sheetChoices().stream()
-                .filter(it -> it.target().isEmpty()
-                        && !Vocabulary.words(texts, "creation.arrival.sheet.words")
-                                .contains(it.name()))
-                .forEach(it -> unused.add(it.name()));
-        mapping.sheets().forEach(this::listUnused);
-    }
-
-    private void listUnused(MappedSheet mapped) {
-        Sheet sheet = mapped.sheet();
-        IntStream.range(0, sheet.header().size())
-                .filter(it ->
-                        mapped.field(it) == null && !sheet.header().get(it).isEmpty())
-                .forEach(it -> unused.add(sheet.name() + ": " + sheet.header().get(it)));
-        sheet.left().stream()
-                .filter(it -> SKIPPED_ROWS.contains(it.kind()))
-                .forEach(it -> listUnused(sheet.name(), it.line(), it.words()));
-    }
-
-    private void listUnused(String sheet, int row, String content) {
-        unused.add(
-                Message.of("creation.arrival.sheet.left", sheet, row, content).in(texts));
     }
 
     @Override
@@ -73,7 +43,6 @@ final class WorkbookReport implements HistoricalDataProblems {
     }
 
     void skip(String code, String sheet, Sheet.Line line) {
-        listUnused(sheet, line.number(), line.words());
         note(code, sheet, "", line.number());
     }
 
@@ -105,7 +74,7 @@ final class WorkbookReport implements HistoricalDataProblems {
         Stream<Remark> notes = notedRows.entrySet().stream().map(it -> remark(it.getKey(), it.getValue()));
         List<ImportWarning> warnings =
                 Stream.concat(remarks.stream(), notes).map(it -> it.in(texts)).toList();
-        return new ParsedSheets(data, faults, unused, ProblemGroup.of(occurrences.stream()), warnings);
+        return new ParsedSheets(data, faults, ProblemGroup.of(occurrences.stream()), warnings);
     }
 
     private static Remark remark(Subject subject, List<Integer> rows) {

@@ -31,8 +31,6 @@ import org.jspecify.annotations.Nullable;
 final class WorkbookSchema implements ImportSchema {
 
     enum Scope {
-        /** The released preview, whose answers fill the form. */
-        FORM,
         /** A later workbook of an initiative that has arrived. */
         PAST,
         BOTH
@@ -71,11 +69,10 @@ final class WorkbookSchema implements ImportSchema {
 
     @Override
     public List<ImportTarget> targets() {
-        return Stream.of(
-                        scope == Scope.PAST ? List.<ImportTarget>of() : form.targets(),
-                        scope == Scope.FORM ? List.<ImportTarget>of() : past.targets())
-                .flatMap(List::stream)
-                .toList();
+        return scope == Scope.PAST
+                ? past.targets()
+                : Stream.concat(form.targets().stream(), past.targets().stream())
+                        .toList();
     }
 
     @Override

@@ -51,12 +51,7 @@ public class Imports {
 
     /** For the API: maps the files and stores nothing. */
     public Mapping read(Importer importer, @Nullable UUID scope, List<UploadedFile> files, Answers answers) {
-        return read(importer.authorisedSchema(scope), files, answers);
-    }
-
-    /** The same with a schema whose permission the caller has checked. */
-    public Mapping read(ImportSchema schema, List<UploadedFile> files, Answers answers) {
-        return map(schema, files, answers);
+        return map(importer.authorisedSchema(scope), files, answers);
     }
 
     /** For the API: stores the files and runs {@code preview} in the same transaction, so that a rejection stores nothing. */

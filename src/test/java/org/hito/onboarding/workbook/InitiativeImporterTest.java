@@ -39,6 +39,7 @@ class InitiativeImporterTest {
 
     private static final String PAGE = "/initiatives/brought-in";
     private static final String API = "/api" + PAGE;
+    private static final String IMPORTS = "/api/workbook-imports";
 
     @Autowired
     MockMvc mvc;
@@ -80,8 +81,13 @@ class InitiativeImporterTest {
                         .query(String.class)
                         .list())
                 .containsExactly(taxId.digits());
-        assertThat(codes(read("", csv("Nombre;NIT;Tipo\nOtra;901648213;Empresa"))))
-                .contains("TAX_ID_OF_OTHER_NAME");
+        JsonNode other = read(
+                "?answer=sheet.2:",
+                sample("actor-export-in-initiative.xlsx"),
+                csv("Nombre;NIT;Tipo\nOtra;901648213;Empresa"));
+        assertThat(other.path("faults")).isEmpty();
+        assertThat(other.path("warnings").findValuesAsString("text"))
+                .anyMatch(it -> it.contains("Otra") && it.contains("Molienda Quebradona"));
         assertThat(faultRows(
                         read(
                                 "",
@@ -229,7 +235,6 @@ class InitiativeImporterTest {
 
         assertThat(column(read, "cash", "contributor")).containsExactly("Una", "Otra");
         assertThat(codes(read)).containsExactlyInAnyOrder("SHEET", "UNUSED_COLUMN", "UNUSED_ROW", "TOTAL");
-        assertThat(read.path("unused")).hasSize(4);
     }
 
     @Test
@@ -254,10 +259,11 @@ class InitiativeImporterTest {
         assertThat(new SheetReader().open("hito.xlsx", template).names()).contains(sheet);
 
         JsonNode read =
-                read(multipart(API + "/file").file(file("hito.xlsx", template)).header("Accept-Language", reading));
+                read(multipart(IMPORTS).file(file("hito.xlsx", template)).header("Accept-Language", reading));
 
         assertThat(read.path("faults")).isEmpty();
-        assertThat(read.path("unused")).isEmpty();
+        // the sheet that lists the options
+        assertThat(codes(read)).containsExactly("SHEET");
         assertThat(json.readTree(new ClassPathResource("arrival/example.json").getContentAsByteArray())
                         .properties())
                 .isNotEmpty()
@@ -320,14 +326,14 @@ class InitiativeImporterTest {
     }
 
     private JsonNode read(String query, MockMultipartFile... files) throws Exception {
-        MockMultipartHttpServletRequestBuilder request = multipart(API + "/file" + query);
+        MockMultipartHttpServletRequestBuilder request = multipart(IMPORTS + query);
         Stream.of(files).forEach(request::file);
         return read(request);
     }
 
     private JsonNode read(MockMultipartHttpServletRequestBuilder request) throws Exception {
         return json.readTree(mvc.perform(request.with(as.person("director")))
-                .andExpect(status().isOk())
+                .andExpect(status().isCreated())
                 .andReturn()
                 .getResponse()
                 .getContentAsByteArray());

@@ -8,23 +8,16 @@ import org.hito.command.NotACommand;
 import org.hito.creation.importing.ImportInitiativeCommand;
 import org.hito.onboarding.workbook.InitiativeImportTemplate;
 import org.hito.onboarding.workbook.InitiativeImporter;
-import org.hito.onboarding.workbook.ParsedSheets;
 import org.hito.platform.past.TodayOnly;
-import org.hito.spreadsheet.upload.ImportOptions;
-import org.hito.spreadsheet.upload.Imports;
 import org.hito.spreadsheet.upload.UploadForm;
 import org.hito.spreadsheet.upload.UploadedFile;
 import org.hito.workflow.task.command.FormCommands;
 import org.jspecify.annotations.Nullable;
-import org.springdoc.core.annotations.ParameterObject;
-import org.springframework.http.MediaType;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.bind.annotation.ResponseBody;
 import org.springframework.web.multipart.MultipartFile;
 
 /** The pages for uploading the workbook that imports an initiative, and for downloading its template. */
@@ -34,19 +27,13 @@ class InitiativeImportUploadPages {
     private static final String WORKBOOK = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
     private final InitiativeImporter importer;
-    private final Imports imports;
     private final UploadForm uploadForm;
     private final InitiativeImportTemplate template;
     private final FormCommands forms;
 
     InitiativeImportUploadPages(
-            InitiativeImporter importer,
-            Imports imports,
-            UploadForm uploadForm,
-            InitiativeImportTemplate template,
-            FormCommands forms) {
+            InitiativeImporter importer, UploadForm uploadForm, InitiativeImportTemplate template, FormCommands forms) {
         this.importer = importer;
-        this.imports = imports;
         this.uploadForm = uploadForm;
         this.template = template;
         this.forms = forms;
@@ -66,20 +53,6 @@ class InitiativeImportUploadPages {
             Model model,
             HttpServletResponse response) {
         return uploadForm.submit(importer, null, () -> UploadedFile.of(file), model, response, this::blank);
-    }
-
-    @PostMapping(path = "/api/initiatives/brought-in/file", consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
-    @NotACommand(NotACommand.Reason.UPLOAD)
-    @ResponseBody
-    @Operation(
-            operationId = "arrivalSheet_preview",
-            summary = "Preview the import of an existing initiative from spreadsheets",
-            description =
-                    "Returns data for the form `bring-in-initiative` and any problems. Changes nothing. To import projects,"
-                            + " indicators, plans and money too, use `/api/workbook-imports`.")
-    ParsedSheets preview(
-            @RequestParam List<MultipartFile> file, @ParameterObject @ModelAttribute ImportOptions options) {
-        return importer.read(imports.read(importer.authorisedFormSchema(), UploadedFile.of(file), options.toAnswers()));
     }
 
     @TodayOnly
