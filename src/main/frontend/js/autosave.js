@@ -4,6 +4,7 @@ import { sendDraft, survivesLeaving } from "./draft-request.js";
 import { hasStatus, showStatus } from "./draft-status.js";
 import { forgetPending, keepPending, restorePending } from "./pending-draft.js";
 import { onReturn, resumeSession } from "./session.js";
+import { typedValues } from "./typed-values.js";
 
 const PAUSE = 1200;
 /** Somebody who types without a pause is saved this often. */
@@ -67,7 +68,9 @@ function saveIn(delay) {
 }
 
 function typed() {
-  return new URLSearchParams([...new FormData(form)].filter(([name, value]) => name !== "_csrf" && !(value instanceof File)));
+  const values = typedValues(form);
+  values.delete("_csrf");
+  return values;
 }
 
 function keep() {

@@ -1,6 +1,7 @@
 // Shows and hides the parts of a form that depend on its answers.
 import htmx from "htmx.org";
 import { csrf } from "./csrf.js";
+import { typedValues } from "./typed-values.js";
 
 let running = 0;
 
@@ -12,7 +13,7 @@ document.addEventListener("change", async (event) => {
   const turn = ++running;
   const answer = await fetch(form.dataset.refreshUrl, {
     method: "POST",
-    body: new URLSearchParams([...new FormData(form)].filter(([, value]) => !(value instanceof File))),
+    body: typedValues(form),
     headers: { ...csrf(), "HX-Request": "true" },
   });
   // An unread body keeps its connection, and a newer change can arrive while it is read.

@@ -4,8 +4,10 @@ import { keepFileFields } from "./attach.js";
 import { csrf } from "./csrf.js";
 import { clearQueue, enqueue, isRowAction } from "./form-queue.js";
 import { followName, keepRow, nameAfter } from "./list-row-ids.js";
+import { keepSheets, sheetOf } from "./list-sheet.js";
 import { ignorePendingRefresh, parsed } from "./refresh.js";
 import { reveal } from "./steps.js";
+import { typedValues } from "./typed-values.js";
 
 const plain = new WeakSet();
 /** The row actions that wait or run. */
@@ -18,7 +20,7 @@ document.addEventListener("submit", (event) => {
     return;
   }
   event.preventDefault();
-  const press = { form, content: String(new URLSearchParams(withoutFiles(new FormData(form, button)))) };
+  const press = { form, content: `${typedValues(form, button)} ${sheetOf(button)?.value}` };
   if ([...presses].some((it) => it.content === press.content)) {
     return; // a double click
   }
@@ -51,10 +53,12 @@ async function changeRows(form, button) {
   ignorePendingRefresh();
   const fields = form.querySelector("#form-fields");
   const act = button.value;
-  const data = withoutFiles(new FormData(form, button));
+  const data = typedValues(form, button);
+  const sheet = sheetOf(button);
+  const sentFile = sheet?.files[0];
   let fresh;
   try {
-    fresh = await fieldsAfter(form, data);
+    fresh = await fieldsAfter(form, data, sheet);
   } catch {
     return reportOffline(button, fields.dataset.offline);
   }
@@ -73,6 +77,7 @@ async function changeRows(form, button) {
   const hand = /^(import|carry|settle|reread|undo):/.test(act) ? undefined : inHand(fields, fresh);
   const next = document.importNode(fresh, true);
   keepFileFields(form, next, act);
+  keepSheets(form, next, sentFile);
   fields.replaceWith(next);
   for (const [name, values] of since) {
     fill(form, name, values);
@@ -94,17 +99,20 @@ function reportOffline(button, text) {
   return report;
 }
 
-/** A chosen file has an upload of its own. */
-function withoutFiles(data) {
-  const rest = new FormData();
-  [...data].filter(([, value]) => !(value instanceof File)).forEach(([name, value]) => rest.append(name, value));
-  return rest;
+/** An attachment has an upload of its own, so the only file is the spreadsheet to import. */
+function withSheet(typed, sheet) {
+  const data = new FormData();
+  typed.forEach((value, name) => data.append(name, value));
+  if (sheet) {
+    data.append(sheet.name, sheet.files[0]);
+  }
+  return data;
 }
 
-async function fieldsAfter(form, data) {
+async function fieldsAfter(form, typed, sheet) {
   const answer = await fetch(form.getAttribute("action"), {
     method: "POST",
-    body: form.enctype === "multipart/form-data" ? data : new URLSearchParams(data),
+    body: form.enctype === "multipart/form-data" ? withSheet(typed, sheet) : typed,
     headers: csrf(),
   });
   return answer.redirected || !answer.ok ? null : parsed(await answer.text()).querySelector("#form-fields");
@@ -112,10 +120,10 @@ async function fieldsAfter(form, data) {
 
 /** What was typed while the answer was on its way, by the names that its fields have in that answer. */
 function typedSince(form, sent, act, fresh) {
-  const typed = new FormData(form);
+  const typed = typedValues(form);
   const since = new Map();
   for (const name of new Set([...typed.keys(), ...sent.keys()])) {
-    const values = typed.getAll(name).filter((value) => !(value instanceof File));
+    const values = typed.getAll(name);
     if (/^_(?!pasted\.|tick\.|carry\.)/.test(name) || String(values) === String(sent.getAll(name))) {
       continue;
     }

@@ -1,0 +1,103 @@
+package org.hito.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.List;
+import org.dhatim.fastexcel.Workbook;
+import org.dhatim.fastexcel.Worksheet;
+import org.hito.browser.Visitor.Screen;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.web.server.LocalServerPort;
+
+/** A file is imported into a form's list in a browser with script. */
+@BrowserTest
+@AtDepth(Depth.CI)
+class ListImportIT {
+
+    private static final String FILE = "[name='_sheet.analyses']";
+    private static final String IMPORT = "[value='import:analyses']";
+    private static final String CSV = "Título;Fuente o autor\nCenso;Cámara\nEncuesta;Gremio\n";
+
+    @LocalServerPort
+    int port;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    CreationFixture creation;
+
+    private Visitor director;
+
+    @BeforeEach
+    void openTheImport() {
+        CreationFixture.Stage stage = creation.registered();
+        director = Visitor.withSession(
+                port, Screen.DESK, as.cookie(stage.director()).getValue());
+        director.open("/tasks/" + creation.open(stage).get(0).id());
+        director.page.click("#f-analyses .hf-paste summary");
+    }
+
+    @AfterEach
+    void leave() {
+        director.close();
+    }
+
+    @Test
+    void aCsvFileAddsItsRowsOnce() {
+        director.choose(FILE, "estudios.csv", CSV);
+
+        director.press(IMPORT);
+
+        assertThat(director.page.innerText(".hf-report")).contains("Filas agregadas: 2");
+        assertThat(values("title")).containsExactly("Censo", "Encuesta");
+        assertThat(values("source")).containsExactly("Cámara", "Gremio");
+        assertThat(director.page.inputValue(FILE)).isEmpty();
+    }
+
+    @Test
+    void aWorkbookAddsItsRows() throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (Workbook book = new Workbook(bytes, "Excel", "16.0")) {
+            Worksheet sheet = book.newWorksheet("Estudios");
+            sheet.value(0, 0, "Fuente o autor");
+            sheet.value(0, 1, "Título");
+            sheet.value(1, 0, "Universidad");
+            sheet.value(1, 1, "Anuario");
+        }
+        director.choose(FILE, "estudios.xlsx", bytes.toByteArray());
+
+        director.press(IMPORT);
+
+        assertThat(values("title")).containsExactly("Anuario");
+        assertThat(values("source")).containsExactly("Universidad");
+    }
+
+    @Test
+    void theFileStaysChosenThroughOtherRowActions() {
+        director.choose(FILE, "estudios.csv", CSV);
+
+        director.press("[value='add:analyses']");
+        director.paste("analyses[0].title", "Anuario\tUniversidad");
+        assertThat(values("title")).containsExactly("Anuario");
+        director.press(IMPORT);
+
+        assertThat(values("title")).containsExactly("Anuario", "Censo", "Encuesta");
+    }
+
+    private List<String> values(String key) {
+        return director.page.locator("[name^='analyses['][name$='." + key + "']").all().stream()
+                .map(Locator::inputValue)
+                .toList();
+    }
+}
