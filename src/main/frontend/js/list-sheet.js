@@ -12,7 +12,9 @@ export function sheetOf(button) {
 export function keepSheets(form, fresh, sentFile) {
   for (const field of form.querySelectorAll(`[name^="${PREFIX}"]`)) {
     if (field.files.length && field.files[0] !== sentFile) {
-      fresh.querySelector(`[name="${CSS.escape(field.name)}"]`)?.replaceWith(field);
+      const copy = fresh.querySelector(`[name="${CSS.escape(field.name)}"]`);
+      copy?.closest("details").setAttribute("open", "");
+      copy?.replaceWith(field);
     }
   }
 }

@@ -95,6 +95,20 @@ class ListImportIT {
         assertThat(values("title")).containsExactly("Anuario", "Censo", "Encuesta");
     }
 
+    @Test
+    void anImportIsReadAgainWithOtherColumnsAndThenUndone() {
+        director.choose(FILE, "estudios.csv", "Título;Entidad responsable;Notas\nCenso;Cámara;Crece\n");
+        director.press(IMPORT);
+
+        director.page.locator("[name='_column.analyses']").last().selectOption("finding");
+        director.press("[value='reread:analyses']");
+        assertThat(values("title")).containsExactly("Censo");
+        assertThat(values("finding")).containsExactly("Crece");
+
+        director.press("[value='undo:analyses']");
+        assertThat(values("title")).doesNotContain("Censo");
+    }
+
     private List<String> values(String key) {
         return director.page.locator("[name^='analyses['][name$='." + key + "']").all().stream()
                 .map(Locator::inputValue)
