@@ -11,6 +11,7 @@ import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.scheduling.JobItems;
+import org.hito.platform.scheduling.UpgradeSteps;
 import org.hito.workflow.engine.ModelIncidents;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.StuckJobs;
@@ -137,9 +138,10 @@ public class Incidents {
     private Incident describe(JobItems.Failure failure, Locale language) {
         UUID initiative = failure.item().initiative();
         String record = failure.item().id().toString();
+        String kind = failure.job().startsWith(UpgradeSteps.JOB_PREFIX) ? "upkeep.upgrade" : "upkeep.job";
         return new Incident(
                 failure.job() + "-" + record,
-                texts.getMessage("upkeep.job", new Object[] {record}, language),
+                texts.getMessage(kind, new Object[] {record}, language),
                 texts.getMessage("upkeep.job." + failure.job(), null, language),
                 failure.since(),
                 reasonText(failure.reason(), language),

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import org.hito.identity.People;
 import org.hito.identity.Role;
+import org.hito.platform.scheduling.JobItems;
 import org.hito.workflow.engine.ModelIncidents;
 import org.hito.workflow.engine.StuckJobs;
 import org.hito.workflow.external.ExternalTasks;
@@ -11,7 +12,7 @@ import org.hito.workflow.task.pending.PendingAction;
 import org.hito.workflow.task.pending.PendingActions;
 import org.springframework.stereotype.Component;
 
-/** Alerts administrators on their start page to failed process steps, which only they can restart. */
+/** Alerts administrators on their start page to everything that {@link Incidents} lists. */
 @Component
 class IncidentsPendingActions implements PendingActions {
 
@@ -19,18 +20,28 @@ class IncidentsPendingActions implements PendingActions {
     private final ModelIncidents modelIncidents;
     private final People people;
     private final ExternalTasks externalTasks;
+    private final JobItems scheduled;
 
-    IncidentsPendingActions(StuckJobs jobs, ModelIncidents modelIncidents, People people, ExternalTasks externalTasks) {
+    IncidentsPendingActions(
+            StuckJobs jobs,
+            ModelIncidents modelIncidents,
+            People people,
+            ExternalTasks externalTasks,
+            JobItems scheduled) {
         this.jobs = jobs;
         this.modelIncidents = modelIncidents;
         this.people = people;
         this.externalTasks = externalTasks;
+        this.scheduled = scheduled;
     }
 
     @Override
     public List<PendingAction> mine() {
         int stuck = people.current().has(Role.ADMINISTRATOR)
-                ? jobs.all().size() + modelIncidents.open().size() + externalTasks.countStuck()
+                ? jobs.all().size()
+                        + modelIncidents.open().size()
+                        + externalTasks.countStuck()
+                        + scheduled.failures().size()
                 : 0;
         return stuck == 0
                 ? List.of()

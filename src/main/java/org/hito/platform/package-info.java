@@ -6,7 +6,7 @@
         allowedDependencies = {},
         type = ApplicationModule.Type.OPEN)
 @Tables(
-        owned = {"idempotency_key", "past_begin", "program_version"},
+        owned = {"idempotency_key", "past_begin", "program_version", "upgrade_step"},
         published = {"past_begin"})
 @NullMarked
 package org.hito.platform;

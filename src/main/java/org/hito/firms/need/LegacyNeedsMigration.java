@@ -6,55 +6,35 @@ import java.util.UUID;
 import org.hito.initiative.event.NeedsReported;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.scheduling.JobItem;
-import org.hito.platform.scheduling.JobItems;
+import org.hito.platform.scheduling.UpgradeStep;
 import org.hito.workflow.task.answer.FormEntries;
 import org.hito.workflow.task.answer.FormEntry;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.event.ApplicationReadyEvent;
-import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.support.TransactionTemplate;
 
-/** Migrates, once and automatically, the needs that were entered in phase forms before needs had their own table. */
+/** Migrates the needs that were entered in phase forms before needs had their own table. */
 @Component
-class LegacyNeedsMigration {
+record LegacyNeedsMigration(
+        JdbcClient jdbc, FormEntries entries, FormNeedsSynchroniser needs, CommunityCalendar calendar)
+        implements UpgradeStep {
 
     private record PendingForm(UUID initiative, String form) {}
 
-    private final JdbcClient jdbc;
-    private final FormEntries entries;
-    private final FormNeedsSynchroniser needs;
-    private final CommunityCalendar calendar;
-    private final TransactionTemplate transaction;
-    private final JobItems items;
-
-    LegacyNeedsMigration(
-            JdbcClient jdbc,
-            FormEntries entries,
-            FormNeedsSynchroniser needs,
-            CommunityCalendar calendar,
-            TransactionTemplate transaction,
-            JobItems items) {
-        this.jdbc = jdbc;
-        this.entries = entries;
-        this.needs = needs;
-        this.calendar = calendar;
-        this.transaction = transaction;
-        this.items = items;
+    @Override
+    public int number() {
+        return 5;
     }
 
-    @EventListener
-    void ready(ApplicationReadyEvent event) {
-        migrate();
-    }
-
-    void migrate() {
-        List<PendingForm> waiting = jdbc.sql(
-                        "SELECT initiative, form FROM business_earlier_form ORDER BY initiative, form")
+    @Override
+    public List<Work> find() {
+        return jdbc
+                .sql("SELECT initiative, form FROM business_earlier_form ORDER BY initiative, form")
                 .query(PendingForm.class)
-                .list();
-        items.forEach("earlier-needs", waiting, it -> new JobItem(it.form(), it.initiative()), it -> migrate(it));
+                .list()
+                .stream()
+                .map(it -> new Work(new JobItem(it.form(), it.initiative()), () -> migrate(it)))
+                .toList();
     }
 
     /** A second instance finds the form already migrated. */

@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import org.hito.platform.NotFound;
 import org.hito.platform.RequestCache;
@@ -49,13 +48,6 @@ public class Foundings {
 
     Optional<Founding> of(UUID initiative, Founded thing) {
         return of(initiative).stream().filter(it -> it.thing() == thing).findFirst();
-    }
-
-    /** The initiatives that have foundings, in any state. */
-    Set<UUID> initiatives() {
-        return jdbc.sql("SELECT DISTINCT initiative FROM operation_founding")
-                .query(UUID.class)
-                .set();
     }
 
     /** The open initiatives that have named advisers but whose advisory council is not full on that day. */

@@ -105,13 +105,6 @@ public class OperatingYearRepository {
                 .list();
     }
 
-    /** The initiatives that have any year, in any status. */
-    public Set<UUID> initiatives() {
-        return jdbc.sql("SELECT DISTINCT initiative FROM operation_year")
-                .query(UUID.class)
-                .set();
-    }
-
     /** Returns false if the initiative already has this year. Of two concurrent calls, only one succeeds. */
     boolean add(OperatingYear operatingYear) {
         return jdbc.sql(

@@ -33,6 +33,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 public class JobItems {
 
     private static final Logger LOG = LoggerFactory.getLogger(JobItems.class);
+    private static final int LIMIT = 200;
 
     /**
      * An item that failed in the last run of its job.
@@ -60,13 +61,14 @@ public class JobItems {
      * Call it outside any transaction.
      *
      * @param work must read the item again, because it may have changed since it was listed
+     * @return whether no item failed
      */
-    public <T> void forEach(String job, Collection<T> items, Function<T, JobItem> identify, Consumer<T> work) {
-        forEach(job, items, identify, it -> true, work);
+    public <T> boolean forEach(String job, Collection<T> items, Function<T, JobItem> identify, Consumer<T> work) {
+        return forEach(job, items, identify, it -> true, work);
     }
 
     /** @param isDue lets most items go without a transaction or a lock. Its failure is the item's too */
-    public <T> void forEach(
+    public <T> boolean forEach(
             String job, Collection<T> items, Function<T, JobItem> identify, Predicate<T> isDue, Consumer<T> work) {
         List<Failure> failed = new ArrayList<>();
         List<Step> waiting = new ArrayList<>();
@@ -82,6 +84,16 @@ public class JobItems {
         }
         failed.addAll(runWaiting(job, waiting));
         failures.put(job, List.copyOf(failed));
+        return failed.isEmpty();
+    }
+
+    /** Remembers that the job failed as a whole. */
+    void fail(String job, RuntimeException failure) {
+        failures.put(job, List.of(failure(job, new JobItem(job, null), failure)));
+    }
+
+    void forget(String job) {
+        failures.remove(job);
     }
 
     private record Step(JobItem item, BooleanSupplier isDue, Runnable work) {}
@@ -130,11 +142,12 @@ public class JobItems {
         return new Failure(job, item, reason, since);
     }
 
-    /** Oldest first. */
+    /** The oldest {@link #LIMIT} failures. */
     public List<Failure> failures() {
         return failures.values().stream()
                 .flatMap(List::stream)
                 .sorted(Comparator.comparing(Failure::since).thenComparing(Failure::job))
+                .limit(LIMIT)
                 .toList();
     }
 }

@@ -1,4 +1,4 @@
-/** Runs the methods that other modules mark with {@code @Scheduled}, from the end of startup until shutdown. */
+/** Runs the upgrade steps of other modules once, and their {@code @Scheduled} methods from the end of startup until shutdown. */
 @NullMarked
 package org.hito.platform.scheduling;
 

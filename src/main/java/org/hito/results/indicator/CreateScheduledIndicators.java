@@ -8,24 +8,21 @@ import java.util.stream.Collectors;
 import org.hito.annulment.Annulments;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.event.InitiativeOperating;
-import org.hito.platform.scheduling.JobItem;
-import org.hito.platform.scheduling.JobItems;
+import org.hito.platform.scheduling.UpgradeStep;
 import org.hito.workflow.task.answer.FormEntries;
 import org.hito.workflow.task.answer.FormEntry;
-import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
-import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * Creates an initiative's indicators when it starts operating, from the activities that it scheduled in the last phase
- * of its creation (phase IV). At startup it does the same for initiatives that began operating before Hito had
+ * of its creation (phase IV). As an upgrade step it does the same for initiatives that began operating before Hito had
  * indicators.
  */
 @Component
-class CreateScheduledIndicators {
+class CreateScheduledIndicators implements UpgradeStep {
 
     private static final String FORM = "schedule-activities";
 
@@ -34,10 +31,8 @@ class CreateScheduledIndicators {
     private final Responsible responsible;
     private final IndicatorTable table;
     private final IndicatorAuditWriter auditLog;
-    private final TransactionTemplate transaction;
     private final Clock clock;
     private final Annulments annulments;
-    private final JobItems items;
 
     CreateScheduledIndicators(
             FormEntries entries,
@@ -45,28 +40,31 @@ class CreateScheduledIndicators {
             Responsible responsible,
             IndicatorTable table,
             IndicatorAuditWriter auditLog,
-            TransactionTemplate transaction,
             Clock clock,
-            Annulments annulments,
-            JobItems items) {
+            Annulments annulments) {
         this.entries = entries;
         this.initiatives = initiatives;
         this.responsible = responsible;
         this.table = table;
         this.auditLog = auditLog;
-        this.transaction = transaction;
         this.clock = clock;
         this.annulments = annulments;
-        this.items = items;
     }
 
-    /** An initiative whose indicators were all annulled does not get them again. */
-    @EventListener
-    void ready(ApplicationReadyEvent event) {
-        List<UUID> unmeasured = table.unmeasured().stream()
-                .filter(it -> annulments.page(it, "indicator", null, 1).items().isEmpty())
-                .toList();
-        items.forEach("scheduled-indicators", unmeasured, JobItem::ofInitiative, this::adopt);
+    @Override
+    public int number() {
+        return 6;
+    }
+
+    @Override
+    public List<Work> find() {
+        return Work.perInitiative(initiatives.operating(), it -> {
+            // An initiative whose indicators were all annulled does not get them again.
+            if (table.of(List.of(it)).isEmpty()
+                    && annulments.page(it, "indicator", null, 1).items().isEmpty()) {
+                adopt(it);
+            }
+        });
     }
 
     @EventListener

@@ -151,17 +151,6 @@ class IndicatorTable {
         schedule.refresh(indicator);
     }
 
-    /** Returns the operating initiatives that have no indicators. */
-    List<UUID> unmeasured() {
-        return jdbc.sql(
-                        """
-                        SELECT id FROM initiative_view i WHERE status = 'OPERATING'
-                          AND NOT EXISTS (SELECT 1 FROM results_indicator r WHERE r.initiative = i.id) ORDER BY id
-                        """)
-                .query(UUID.class)
-                .list();
-    }
-
     private static List<Indicator> read(ResultSet row) throws SQLException {
         Map<UUID, Indicator> found = new LinkedHashMap<>();
         while (row.next()) {

@@ -24,7 +24,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /**
  * Records and lists the steps that users could not complete because of an error in a BPMN model or in Hito. An incident is open while
  * its step still waits under the same model versions, so it clears by itself when the step is completed, cancelled or
- * migrated.
+ * migrated. A duplicate step stays one when it is migrated.
  */
 @Component
 public class ModelIncidents {
@@ -41,7 +41,8 @@ public class ModelIncidents {
             """
             CASE WHEN i.source = i.wait_state
               THEN EXISTS (SELECT 1 FROM inbox_task t
-                           WHERE t.id = i.wait_state AND t.state = 'OPEN' AND t.process_definition = i.definition)
+                           WHERE t.id = i.wait_state AND t.state = 'OPEN'
+                             AND (t.process_definition = i.definition OR i.cause = 'DUPLICATE_STEP'))
             WHEN i.wait_state IS NULL
               THEN NOT EXISTS (SELECT 1 FROM act_re_procdef o JOIN act_re_procdef n ON n.key_ = o.key_ AND n.version_ > o.version_
                                WHERE o.id_ = i.definition)
@@ -139,6 +140,14 @@ public class ModelIncidents {
                 .param(LIMIT)
                 .query(Rows.of(ModelIncident.class))
                 .list();
+    }
+
+    /** Removes the incident that reports the task as a duplicate, and returns whether it had one. */
+    public boolean closeDuplicate(String task) {
+        return jdbc.sql("DELETE FROM engine_incident WHERE source = ? AND cause = 'DUPLICATE_STEP'")
+                        .param(task)
+                        .update()
+                > 0;
     }
 
     /** Removes an incident. The next failure of its step is a new one. */

@@ -107,6 +107,9 @@ public class BlockedSteps {
 
     /** Offers the step again to its holders or workers. If it fails again, that is a new incident. */
     public void retry(BlockedStep step) {
+        if (step instanceof BlockedStep.Duplicate) {
+            throw new StateConflict("problem.incident.remove-only");
+        }
         if (step instanceof BlockedStep.External) {
             externalTasks.retry(step.id());
             return;

@@ -14,14 +14,15 @@ import org.hito.platform.CurrentUser;
 import org.hito.platform.Rows;
 import org.hito.platform.StateConflict;
 import org.hito.platform.scheduling.JobItem;
-import org.hito.platform.scheduling.JobItems;
-import org.hito.platform.scheduling.OnTheHour;
+import org.hito.platform.scheduling.UpgradeStep;
 import org.hito.workflow.engine.ModelFailure;
 import org.hito.workflow.engine.ModelIncidents;
 import org.hito.workflow.engine.ProcessTree;
 import org.hito.workflow.migration.InstanceState.Token;
+import org.hito.workflow.task.TaskCompleted;
 import org.hito.workflow.task.TaskRow;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -32,7 +33,7 @@ import org.springframework.transaction.annotation.Transactional;
  * them after a catch-up task in an embedded subprocess.
  */
 @Component
-public class DuplicateSteps {
+public class DuplicateSteps implements UpgradeStep {
 
     private final InstanceState state;
     private final CatchUpTasks catchUp;
@@ -41,7 +42,6 @@ public class DuplicateSteps {
     private final ModelIncidents incidents;
     private final CurrentUser currentUser;
     private final JdbcClient jdbc;
-    private final JobItems items;
 
     DuplicateSteps(
             InstanceState state,
@@ -50,8 +50,7 @@ public class DuplicateSteps {
             RuntimeService runtime,
             ModelIncidents incidents,
             CurrentUser currentUser,
-            JdbcClient jdbc,
-            JobItems items) {
+            JdbcClient jdbc) {
         this.state = state;
         this.catchUp = catchUp;
         this.tree = tree;
@@ -59,15 +58,33 @@ public class DuplicateSteps {
         this.incidents = incidents;
         this.currentUser = currentUser;
         this.jdbc = jdbc;
-        this.items = items;
     }
 
     private record OpenTask(
             String id, String instance, String definition, String execution, @Nullable UUID initiative) {}
 
+    @Override
+    public int number() {
+        return 7;
+    }
+
+    @Override
+    public List<Work> find() {
+        return search(null);
+    }
+
+    /** Completing a duplicate ends its incident, but the next step on that path is a duplicate too. */
+    @EventListener
+    public void on(TaskCompleted event) {
+        TaskRow task = event.task();
+        // The first version of a model has no migrated instances, which saves the query.
+        if (!task.processDefinition().contains(":1:") && incidents.closeDuplicate(task.id())) {
+            search(task.processInstance()).forEach(it -> it.change().run());
+        }
+    }
+
     /** Reports each as an incident. The tasks that nobody has claimed or drafted come first, so that those are the duplicates. */
-    @OnTheHour
-    public void report() {
+    private List<Work> search(@Nullable String onlyInstance) {
         Map<String, List<OpenTask>> byInstance = jdbc
                 .sql(
                         """
@@ -75,17 +92,19 @@ public class DuplicateSteps {
                         FROM act_ru_task t JOIN inbox_task i ON i.id = t.id_ JOIN act_re_procdef d ON d.id_ = t.proc_def_id_
                         WHERE d.version_ > 1 AND EXISTS (SELECT 1 FROM act_hi_actinst a WHERE a.proc_inst_id_ = t.proc_inst_id_
                                                          AND a.act_type_ = 'subProcess' AND a.end_time_ IS NOT NULL)
+                          AND t.proc_inst_id_ = coalesce(?, t.proc_inst_id_)
                         ORDER BY i.assignee IS NOT NULL OR EXISTS (SELECT 1 FROM inbox_draft f WHERE f.task = i.id), i.created DESC, i.id
                         """)
+                .param(onlyInstance)
                 .query(Rows.of(OpenTask.class))
                 .list()
                 .stream()
                 .collect(Collectors.groupingBy(OpenTask::instance));
-        items.forEach(
-                "duplicate-steps",
-                byInstance.entrySet(),
-                it -> new JobItem(it.getKey(), it.getValue().get(0).initiative()),
-                it -> report(it.getKey(), it.getValue()));
+        return byInstance.entrySet().stream()
+                .map(it -> new Work(
+                        new JobItem(it.getKey(), it.getValue().get(0).initiative()),
+                        () -> report(it.getKey(), it.getValue())))
+                .toList();
     }
 
     private void report(String instance, List<OpenTask> tasks) {

@@ -10,12 +10,14 @@ import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.AtDepth;
 import org.hito.testing.ChangedProcess;
 import org.hito.testing.Depth;
+import org.hito.testing.Upgrades;
 import org.hito.workflow.migration.DuplicateSteps;
 import org.hito.workflow.task.MyTasks;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
 import tools.jackson.databind.JsonNode;
 
 /** Tests catching up on the steps of an embedded subprocess, and removing a step that is open twice. */
@@ -26,7 +28,7 @@ class SubprocessMigrationIT extends MigrationTestBase {
     RuntimeService runtime;
 
     @Autowired
-    DuplicateSteps duplicates;
+    ApplicationContext application;
 
     @Test
     void theStepsOfANewSubprocessAreCaughtUpInTurnAndOpenNothingTwice() {
@@ -40,7 +42,7 @@ class SubprocessMigrationIT extends MigrationTestBase {
         assertThat(forms(stage)).containsExactlyInAnyOrder("identify-actors", "two");
         complete(stage, "two");
         assertThat(forms(stage)).containsExactly("identify-actors");
-        duplicates.report();
+        Upgrades.repeat(application, DuplicateSteps.class);
         assertThat(incidents(stage)).isEmpty();
         creation.completeAllSteps(stage);
         assertThat(creation.openRound(stage).item().submission()).isEqualTo(1);
@@ -83,15 +85,7 @@ class SubprocessMigrationIT extends MigrationTestBase {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anAdministratorRemovesADuplicate(boolean otherPathHasEnded) {
-        activate(phase().subprocess(FIRST, "one").files());
-        Stage stage = at("identify-actors");
-        runtime.createProcessInstanceModification(runtime.createProcessInstanceQuery()
-                        .processDefinitionKey("phase-mobilisation")
-                        .processInstanceBusinessKey(stage.initiative().toString())
-                        .singleResult()
-                        .getId())
-                .startBeforeActivity(SECOND)
-                .execute();
+        Stage stage = withDuplicate();
         while (otherPathHasEnded && forms(stage).size() > 1) {
             complete(
                     stage,
@@ -100,7 +94,7 @@ class SubprocessMigrationIT extends MigrationTestBase {
                             .findFirst()
                             .orElseThrow());
         }
-        duplicates.report();
+        Upgrades.repeat(application, DuplicateSteps.class);
         List<JsonNode> found = incidents(stage);
         assertThat(found).extracting(it -> it.path("step").asString()).containsExactly("Valorar el entorno");
 
@@ -114,6 +108,47 @@ class SubprocessMigrationIT extends MigrationTestBase {
         creation.completeAllSteps(stage);
         assertThat(read(creation.chair(stage), "/api/tasks"))
                 .contains(stage.initiative().toString());
+    }
+
+    @Test
+    void completingADuplicateReportsTheNextStepOfItsPath() {
+        Stage stage = withDuplicate();
+        Upgrades.repeat(application, DuplicateSteps.class);
+        JsonNode first = incidents(stage).get(0);
+
+        complete(stage, "assess-environment");
+
+        assertThat(incidents(stage)).singleElement().satisfies(it -> {
+            assertThat(it.path("step")).isNotEqualTo(first.path("step"));
+            assertThat(it.path("may").toString()).isEqualTo("[\"remove\"]");
+        });
+    }
+
+    @Test
+    void aDuplicateStaysListedAfterAMigrationAndARetry() {
+        Stage stage = withDuplicate();
+        Upgrades.repeat(application, DuplicateSteps.class);
+        String incident = "/incidents/" + incidents(stage).get(0).path("id").asString();
+
+        call(as.view("admin").id(), 409, incident + "/retry", Map.of("grounds", GROUNDS));
+        activate(phase().subprocess(FIRST, "one", "two").files());
+        migrate(stage, "WAIVE");
+        call(as.view("admin").id(), 204, incident + "/remove", Map.of("grounds", GROUNDS));
+
+        assertThat(forms(stage)).containsExactly("identify-actors");
+    }
+
+    private Stage withDuplicate() {
+        activate(phase().subprocess(FIRST, "one").files());
+        Stage stage = at("identify-actors");
+        runtime.createProcessInstanceModification(runtime.createProcessInstanceQuery()
+                        .processDefinitionKey("phase-mobilisation")
+                        .processInstanceBusinessKey(stage.initiative().toString())
+                        .singleResult()
+                        .getId())
+                .startBeforeActivity(SECOND)
+                .execute();
+        return stage;
     }
 
     private List<String> forms(Stage stage) {

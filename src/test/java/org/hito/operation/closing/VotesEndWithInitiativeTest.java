@@ -13,9 +13,11 @@ import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.testing.HitoTest;
+import org.hito.testing.Upgrades;
 import org.hito.workflow.task.TaskOperations;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Checks that open votes on an initiative are ended, however the initiative ends. */
@@ -29,7 +31,7 @@ class VotesEndWithInitiativeTest {
     PutToVote putToVote;
 
     @Autowired
-    OrphanedVoteCleanup orphanedVoteCleanup;
+    ApplicationContext application;
 
     @Autowired
     RoundList rounds;
@@ -52,14 +54,14 @@ class VotesEndWithInitiativeTest {
     }
 
     @Test
-    void openVotesOfAClosedInitiativeAreEndedAtStartup() {
+    void openVotesOfAClosedInitiativeAreEndedByTheUpgrade() {
         Stage stage = fixture.registered();
         UUID item = asked(stage);
         jdbc.sql("UPDATE initiative SET status = 'CLOSED' WHERE id = ?")
                 .param(stage.initiative())
                 .update();
 
-        orphanedVoteCleanup.end();
+        Upgrades.repeat(application, OrphanedVoteCleanup.class);
 
         over(stage, item);
     }

@@ -29,6 +29,7 @@ import org.hito.organisation.register.ActorKind;
 import org.hito.platform.StateConflict;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
+import org.hito.testing.Upgrades;
 import org.hito.workflow.task.form.CompleteTask;
 import org.hito.workflow.task.form.HandleTask;
 import org.hito.workflow.task.form.TaskForms;
@@ -36,6 +37,7 @@ import org.hito.workflow.task.pending.PendingAction;
 import org.hito.workflow.task.pending.PendingActionCollector;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -63,7 +65,7 @@ class FoundingTest {
     FoundingProgress progress;
 
     @Autowired
-    FoundingBackfill foundingBackfill;
+    ApplicationContext application;
 
     @Autowired
     DirectorHandover handover;
@@ -194,8 +196,8 @@ class FoundingTest {
                 .param(stage.initiative())
                 .update();
 
-        foundingBackfill.begin();
-        foundingBackfill.begin();
+        Upgrades.repeat(application, FoundingBackfill.class);
+        Upgrades.repeat(application, FoundingBackfill.class);
 
         assertThat(fixture.openSteps(stage))
                 .as("groups are there already")

@@ -22,10 +22,12 @@ import org.hito.testing.Answer;
 import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.Upgrades;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
@@ -53,7 +55,7 @@ class AdmissionTest {
     ParticipantRegister register;
 
     @Autowired
-    EligibilityBackfill eligibilityBackfill;
+    ApplicationContext application;
 
     @Autowired
     JdbcClient jdbc;
@@ -180,7 +182,7 @@ class AdmissionTest {
         jdbc.sql(ofMigration("INSERT INTO enrolment")).update();
         assertThat(standing(stage)).isEqualTo("TO_DECIDE []");
 
-        eligibilityBackfill.check();
+        Upgrades.repeat(application, EligibilityBackfill.class);
 
         assertThat(standing(stage)).isEqualTo("TO_DECIDE [\"OUTSIDE_REGION\",\"NOT_CONSTITUTED\"]");
         assertThat(page(stage)).contains("/keep");

@@ -89,6 +89,7 @@ class HistoryTablesTest {
             "sign_in_tries",
             "spring_session",
             "spring_session_attributes",
+            "upgrade_step",
             "upkeep_alarms_put_away");
 
     @Test
