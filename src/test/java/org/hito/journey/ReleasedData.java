@@ -26,10 +26,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hito.assurance.proof.UnpackedProof;
 import org.hito.platform.MovableClock;
+import org.hito.platform.scheduling.UpgradeSteps;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
 import org.hito.testing.OwnContext;
+import org.hito.testing.Statements;
+import org.hito.testing.Upgrades;
 import org.hito.testing.ValidatesResponses;
 import org.hito.workflow.history.HistoryCheck;
 import org.hito.workflow.history.HistoryMismatch;
@@ -45,6 +48,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -172,6 +176,15 @@ abstract class ReleasedData {
     @Test
     void startupWorkRunsAtTheTimeOfTheData() {
         assertThat(newestAuditEntry).isBeforeOrEqualTo(FrozenClock.day(environment));
+    }
+
+    @Test
+    void everyUpgradeStepIsDoneAndASecondStartRunsNone(@Autowired ApplicationContext application) throws Exception {
+        Upgrades.assertAllDone(application);
+
+        assertThat(Statements.of(application.getBean(UpgradeSteps.class)::runPending))
+                .extracting(Statements.Statement::sql)
+                .containsExactly("SELECT number FROM upgrade_step");
     }
 
     @Test
