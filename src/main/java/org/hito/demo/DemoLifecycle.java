@@ -166,6 +166,7 @@ class DemoLifecycle {
         if (step.what().equals(REGISTER)) {
             ObjectNode registration = (ObjectNode) texts.resolvePlaceholders(
                     initiativeStory.registration(), initiativeStory.words(), demoActionRunner.today());
+            registration.put(PROFESSIONAL, PROFESSIONAL).put("secretary", "secretary");
             demoActionRunner.as(
                     DIRECTOR,
                     () -> commands.submit(

@@ -11,9 +11,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Converts answers from an earlier version of a form to the current keys and units. A field whose unit changes gets a new
+ * Converts stored answers from an earlier version of a form to the current keys and units. A field whose unit changes gets a new
  * key, and declares its old key ({@code properties.formerly}) and the conversion factor to the new unit
- * ({@code formerlyIn}). So existing API clients keep working, and users need not retype answers.
+ * ({@code formerlyIn}). So users need not retype answers. A request must use the current key.
  */
 final class AnswerMigration {
     static final String KEY = "formerly";
@@ -21,28 +21,12 @@ final class AnswerMigration {
 
     private AnswerMigration() {}
 
-    /**
-     * Returns the answers under the current keys, as a copy if any key is renamed. If a client sends both the old and the
-     * new key, the old one wins, because the new one came from the initial data.
-     */
-    static ObjectNode renamed(List<FormField> fields, ObjectNode answers) {
-        if (!renames(fields)) {
-            return answers;
-        }
-        ObjectNode copy = answers.deepCopy();
-        rename(fields, copy);
-        return copy;
-    }
-
-    private static boolean renames(List<FormField> fields) {
-        return fields.stream().anyMatch(it -> it.properties().containsKey(KEY) || renames(it.children()));
-    }
-
-    private static void rename(List<FormField> fields, ObjectNode answers) {
+    /** Moves the answers to their current keys. An answer that is already there stays. */
+    static void rename(List<FormField> fields, ObjectNode answers) {
         for (FormField field : fields) {
             String before = field.properties().get(KEY);
             if (before != null && answers.has(before)) {
-                answers.set(field.key(), inTodaysUnit(field, answers.remove(before)));
+                answers.putIfAbsent(field.key(), inTodaysUnit(field, answers.remove(before)));
             }
             levels(field, answers).forEach(level -> rename(field.children(), level));
         }

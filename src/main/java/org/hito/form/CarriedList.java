@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record CarriedList(FormField list, List<String> sources, Mode mode, Optional<HideCondition> except) {
 
-    /** The property that makes a list carry its rows on pages only: {@code all} or {@code ticked}. */
+    /** The property that says which rows a list carries: {@code all} or {@code ticked}. */
     static final String ROWS = "fromRows";
 
     static final String EXCEPT = "fromExcept";
@@ -31,9 +31,9 @@ public record CarriedList(FormField list, List<String> sources, Mode mode, Optio
 
     /** Which rows a list starts with. */
     public enum Mode {
-        /** Those of its source, also for API clients. */
+        /** Those of its source. */
         PREFILLED,
-        /** On a page, those of the first source that has any. */
+        /** Those of the first source that has any. */
         ALL,
         /** None: its user ticks those that she wants. */
         TICKED

@@ -30,15 +30,15 @@ public final class FormDataValidator {
     /** @param initial the form's initial data, from which read-only values are taken */
     public static FormValidationResult check(FormSchema schema, ObjectNode sent, ObjectNode initial, Mode mode) {
         FormDataValidator check = new FormDataValidator(mode);
-        ObjectNode answers = AnswerMigration.renamed(schema.fields(), sent);
-        ObjectNode data = check.object(schema.fields(), answers, initial, "").valid();
+        ObjectNode data = check.object(schema.fields(), sent, initial, "").valid();
         return new FormValidationResult(
                 data, check.validationCollector.errors(), check.validationCollector.documents());
     }
 
     /** Converts the answers to an earlier version of a form into initial data for this version. */
     public static ObjectNode carriedOver(FormSchema schema, ObjectNode answers) {
-        ObjectNode carried = AnswerMigration.renamed(schema.fields(), answers.deepCopy());
+        ObjectNode carried = answers.deepCopy();
+        AnswerMigration.rename(schema.fields(), carried);
         AnswerMigration.dropUnknown(schema.fields(), carried);
         return carried;
     }

@@ -218,6 +218,13 @@ public final class FormSchema {
         return new FormSchema(module, copy);
     }
 
+    /** Returns a copy with another example of a text that fits the field's pattern. */
+    public FormSchema withExample(String path, String example) {
+        ObjectNode copy = json();
+        component(copy, path).withObjectProperty("properties").put("example", example);
+        return new FormSchema(module, copy);
+    }
+
     /** Returns a copy with other Markdown in the text block that has this id. */
     public FormSchema withText(String id, String markdown) {
         ObjectNode copy = json();

@@ -24,7 +24,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.test.web.servlet.MockMvc;
 import tools.jackson.databind.JsonNode;
 
-/** Pages propose and show no placeholder person, firm, tick or achievement. The released API keeps its initial values. */
+/** Forms propose no placeholder person, firm, tick or achievement, and pages show none. */
 @HitoTest
 class NothingInventedTest {
 
@@ -72,7 +72,7 @@ class NothingInventedTest {
                 .containsEntry("summary", "El café de altura paga más.")
                 .containsEntry("keyPoints[0].point", "")
                 .hasEntrySatisfying("request", it -> assertThat(it).startsWith("Aprobar el hito 1"));
-        assertThat(apiData(SUBMISSION).at("/keyPoints/0/point").asString()).startsWith("Se completó el paso");
+        assertThat(apiData(SUBMISSION).propertyNames()).containsExactlyInAnyOrder("summary", "request");
 
         director.send(director.form().tick("declaration", "true"), "complete");
         assertThat(stored(SUBMISSION).path("keyPoints")).isEmpty();
@@ -86,10 +86,10 @@ class NothingInventedTest {
     @Test
     void seatsStartEmptyCanStayOpenAndAreShownAsOpen() throws IOException {
         reachTheDesign();
-        assertThat(new StepsClient(api, stage).data(DESIGN).path("advisorySeats"))
-                .hasSize(9)
-                .allMatch(JsonNode::isEmpty);
-        assertThat(apiData(DESIGN).at("/advisorySeats/8/holder").asString()).isEqualTo("Persona por designar 9");
+        for (JsonNode data : List.of(new StepsClient(api, stage).data(DESIGN), apiData(DESIGN))) {
+            assertThat(data.path("advisorySeats")).hasSize(9).allSatisfy(it -> assertThat(it.toString())
+                    .isEqualTo("{\"firm\":\"\",\"holder\":\"\"}"));
+        }
 
         PlainForm design = form(DESIGN)
                 .fill("advisorySeats[0].firm", "Taller Ana")
@@ -119,12 +119,12 @@ class NothingInventedTest {
                 .containsEntry("seats[0].post", "MANAGER")
                 .containsEntry("seats[1].post", "");
         assertThat(director.text()).contains("Hilos del Sur · Puesto abierto").doesNotContain(PLACEHOLDERS);
-        assertThat(apiData("name-advisers").at("/seats/1/post").asString()).isEqualTo("PRESIDENT");
+        assertThat(apiData("name-advisers").at("/seats/1").has("post")).isFalse();
         director.send(director.form(), "complete");
         assertThat(creation.openSteps(stage)).doesNotContain("name-advisers");
 
         assertThat(form("propose-groups").parameters()).doesNotContainKey("groups[0].members");
-        assertThat(apiData("propose-groups").at("/groups/0/members")).hasSize(1);
+        assertThat(apiData("propose-groups").at("/groups/0/members")).isEmpty();
     }
 
     @Test
@@ -153,6 +153,17 @@ class NothingInventedTest {
         assertThat(director.open(home + "/history/" + entry.path("seq").asInt()).text())
                 .contains("Puesto abierto", "Ana Mesa", "Gerente")
                 .doesNotContain("Presidente");
+    }
+
+    @Test
+    void aRequestWithoutSeatsLeavesThemAllOpen() {
+        reachTheDesign();
+
+        creation.workOn(stage, DESIGN, data -> data.remove("advisorySeats"));
+
+        assertThat(stored(DESIGN).path("advisorySeats").findValuesAsString("firm"))
+                .hasSize(9)
+                .allMatch(it -> it.startsWith(PLACEHOLDERS[0]));
     }
 
     private void reachTheDesign() {

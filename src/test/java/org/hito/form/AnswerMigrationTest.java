@@ -6,7 +6,7 @@ import static org.hito.form.TestForms.json;
 
 import org.junit.jupiter.api.Test;
 
-/** Checks that a question whose unit changed has a new key, and that answers under the old key are still accepted. */
+/** Checks that a question whose unit changed has a new key, and that only stored answers are converted. */
 class AnswerMigrationTest {
     private static final String SALES = "{'type':'number','key':'yearlySales','label':'Ventas',"
             + "'properties':{'currency':'COP','formerly':'turnover','formerlyIn':'1000000'}}";
@@ -15,20 +15,19 @@ class AnswerMigrationTest {
             "{'type':'dynamiclist','path':'rows','label':'Filas','allowAddRemove':true,'components':[" + SALES + "]}");
 
     @Test
-    void anAnswerUnderTheOldKeyIsConvertedToTheCurrentKeyAndUnit() {
-        assertThat(complete(SCHEMA, "{'turnover':5400.5,'rows':[{'turnover':2}]}"))
-                .satisfies(it -> assertThat(it.errors()).isEmpty())
-                .extracting(FormValidationResult::data)
-                .isEqualTo(json("{'yearlySales':5400500000,'rows':[{'yearlySales':2000000}]}"));
+    void aRequestMayNotUseTheOldKey() {
+        FormValidationResult result = complete(SCHEMA, "{'yearlySales':3000000,'turnover':5,'rows':[{'turnover':2}]}");
+
+        assertThat(result.errors())
+                .containsExactlyInAnyOrder(
+                        FieldError.of("turnover", "unknown"), FieldError.of("rows[0].turnover", "unknown"));
+        assertThat(result.data().path("yearlySales").asInt()).isEqualTo(3_000_000);
     }
 
-    /** An older client receives the new key, and adds the old key that it knows. */
     @Test
-    void theOldKeyWinsWhenBothKeysAreSent() {
-        assertThat(complete(SCHEMA, "{'yearlySales':3000000,'turnover':5}"))
-                .satisfies(it -> assertThat(it.errors()).isEmpty())
-                .extracting(FormValidationResult::data)
-                .hasToString("{\"yearlySales\":5000000}");
+    void aStoredAnswerUnderTheCurrentKeyWins() {
+        assertThat(FormDataValidator.carriedOver(SCHEMA, json("{'yearlySales':3000000,'turnover':5}")))
+                .hasToString("{\"yearlySales\":3000000}");
     }
 
     @Test

@@ -501,15 +501,7 @@ class ImportedInitiativeJourneyTest {
         client.post(
                         "director",
                         "/api/initiatives/" + id + "/arrival/correction",
-                        Map.of(
-                                "data",
-                                Map.of(
-                                        "decidedM1",
-                                        day,
-                                        "decidedByM1",
-                                        "Junta del Sur",
-                                        "grounds",
-                                        "Así dice el acta")))
+                        Map.of("data", data("STRATEGY").put("decidedM1", day).put("decidedByM1", "Junta del Sur")))
                 .must(status);
     }
 

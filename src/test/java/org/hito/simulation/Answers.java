@@ -32,7 +32,7 @@ record Answers(Chamber chamber, String form, Map<String, ?> fixed) implements Sc
             Set.of("record-spending", "spend-contribution", "record-initiative-expense", "record-payment");
     private static final Set<String> FUTURE_DAYS =
             Set.of("due", "dueOn", "end", "until", "by", "payBy", "followUpDue", "askOn");
-    private static final Set<String> FIRM_LISTS = Set.of("actors", "beneficiaries", "partners", "advisorySeats");
+    private static final Set<String> FIRM_LISTS = Set.of("actors", "beneficiaries", "partners");
 
     /** Other choices are changed less often, because a form has many. */
     private static final Set<String> VERDICTS =
@@ -101,6 +101,10 @@ record Answers(Chamber chamber, String form, Map<String, ?> fixed) implements Sc
             // A project needs a firm's contribution, and its last one may have been withdrawn, or merged into a public
             // body.
             return chamber.unique(key.equals("contributor") ? "Aliados del Norte" : "Contrapartida");
+        }
+        if (list.equals("advisorySeats") && key.equals("firm")) {
+            // A firm that was named earlier may have left the cluster.
+            return chamber.isCareful() ? "" : row == 0 && chamber.chance(50) ? FIRMS.get(0) : null;
         }
         if (initial.isString()) {
             String written = initial.asString();

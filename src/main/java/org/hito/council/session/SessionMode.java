@@ -4,10 +4,5 @@ package org.hito.council.session;
 public enum SessionMode {
     IN_PERSON,
     REMOTE,
-    MIXED;
-
-    /** The default attendance mode. */
-    public AttendanceMode attended() {
-        return this == REMOTE ? AttendanceMode.REMOTE : AttendanceMode.IN_PERSON;
-    }
+    MIXED
 }

@@ -168,10 +168,6 @@ public class CorrectInitiativeImport
         Initiative was = subject.initiative();
         UUID id = was.id();
         InitiativeImport before = subject.arrival();
-        if (!input.raw().hasNonNull(PHASE)) {
-            // Older API clients treat the phase as read-only and do not send it.
-            input.raw().put(PHASE, Standing.of(before.phase()).name());
-        }
         CorrectArrivalForm form = input.validate(CorrectArrivalForm.class, it -> wrongDays(it, was));
         boolean moves = form.phase().phase() != before.phase();
         initiatives.change(id, it -> {

@@ -9,9 +9,9 @@ import java.util.stream.Stream;
 import org.hito.command.CommandRoute;
 import org.hito.command.None;
 import org.hito.command.Redirect;
+import org.hito.council.body.Bodies;
 import org.hito.creation.phase.MilestoneDateValidator;
 import org.hito.creation.phase.TeamOptions;
-import org.hito.creation.registration.InitiativeDefaults;
 import org.hito.form.FieldError;
 import org.hito.form.FormInvalid;
 import org.hito.identity.People;
@@ -33,7 +33,6 @@ import org.hito.workflow.task.form.FormSubmission;
 import org.hito.workflow.task.form.TaskForms;
 import org.springframework.http.HttpStatus;
 import org.springframework.ui.Model;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A director imports an initiative that began before Hito, and directs it from then on. */
@@ -54,10 +53,9 @@ public class ImportInitiativeCommand implements FormCommand<None, Initiative> {
 
     private final ImportInitiative importInitiative;
     private final MilestoneDateValidator dates;
-    private final InitiativeDefaults initiativeDefaults;
+    private final Bodies bodies;
     private final TeamOptions team;
     private final People people;
-    private final JsonMapper json;
     private final FormSubmission submission;
     private final ImportNameWarnings importNameWarnings;
     private final ParticipantTaxIds taxIds;
@@ -66,20 +64,18 @@ public class ImportInitiativeCommand implements FormCommand<None, Initiative> {
     ImportInitiativeCommand(
             ImportInitiative importInitiative,
             MilestoneDateValidator dates,
-            InitiativeDefaults initiativeDefaults,
+            Bodies bodies,
             TeamOptions team,
             People people,
-            JsonMapper json,
             FormSubmission submission,
             ImportNameWarnings importNameWarnings,
             ParticipantTaxIds taxIds,
             RequestImportConfirmation requestImportConfirmation) {
         this.importInitiative = importInitiative;
         this.dates = dates;
-        this.initiativeDefaults = initiativeDefaults;
+        this.bodies = bodies;
         this.team = team;
         this.people = people;
-        this.json = json;
         this.submission = submission;
         this.importNameWarnings = importNameWarnings;
         this.taxIds = taxIds;
@@ -94,10 +90,7 @@ public class ImportInitiativeCommand implements FormCommand<None, Initiative> {
 
     @Override
     public FormPrefill prefill(None none) {
-        ObjectNode data = json.createObjectNode();
-        team.byDefault(Role.PROFESSIONAL).ifPresent(it -> data.put("professional", it));
-        team.byDefault(Role.SECRETARY).ifPresent(it -> data.put("secretary", it));
-        return new FormPrefill(data, team.all());
+        return new FormPrefill(null, team.all());
     }
 
     @Override
@@ -118,9 +111,9 @@ public class ImportInitiativeCommand implements FormCommand<None, Initiative> {
                 form.activityName(),
                 form.territory(),
                 form.days(),
-                initiativeDefaults.council(),
-                initiativeDefaults.member(form.professional(), Role.PROFESSIONAL),
-                initiativeDefaults.member(form.secretary(), Role.SECRETARY),
+                bodies.communityCouncil().orElse(null),
+                team.person(form.professional(), Role.PROFESSIONAL),
+                team.person(form.secretary(), Role.SECRETARY),
                 false);
         return importInitiative.execute(registration, people.current().id(), form, input.data());
     }

@@ -11,12 +11,12 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.SharedAuditEvents;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
+import org.hito.council.body.Bodies;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.MessageLineTemplates;
 import org.hito.council.item.Question;
 import org.hito.council.item.TitleTemplates;
 import org.hito.council.round.matter.PutToVote;
-import org.hito.creation.registration.InitiativeDefaults;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeBodyRecords;
@@ -47,7 +47,7 @@ public class RequestImportConfirmation
     private final InitiativeImportTable importTable;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
-    private final InitiativeDefaults initiativeDefaults;
+    private final Bodies bodies;
     private final PutToVote putToVote;
     private final AuditLog auditLog;
     private final DateFormatter dateFormatter;
@@ -59,7 +59,7 @@ public class RequestImportConfirmation
             InitiativeImportTable importTable,
             Initiatives initiatives,
             InitiativeAccess access,
-            InitiativeDefaults initiativeDefaults,
+            Bodies bodies,
             PutToVote putToVote,
             AuditLog auditLog,
             DateFormatter dateFormatter,
@@ -69,7 +69,7 @@ public class RequestImportConfirmation
         this.importTable = importTable;
         this.initiatives = initiatives;
         this.access = access;
-        this.initiativeDefaults = initiativeDefaults;
+        this.bodies = bodies;
         this.putToVote = putToVote;
         this.auditLog = auditLog;
         this.dateFormatter = dateFormatter;
@@ -154,7 +154,7 @@ public class RequestImportConfirmation
 
     /** Returns the council that confirms the import, or null if there is none yet. */
     public @Nullable UUID council(Initiative initiative) {
-        return initiative.body() == null ? initiativeDefaults.council() : initiative.body();
+        return initiative.body() == null ? bodies.communityCouncil().orElse(null) : initiative.body();
     }
 
     @Transactional(propagation = Propagation.MANDATORY)

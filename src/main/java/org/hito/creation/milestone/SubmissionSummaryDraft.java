@@ -1,18 +1,14 @@
 package org.hito.creation.milestone;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.creation.dossier.Dossiers;
-import org.hito.initiative.Initiative;
-import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Supplies the first draft of the summary for the council, which the director edits before submitting a milestone. */
@@ -28,27 +24,18 @@ public class SubmissionSummaryDraft {
 
     private record Source(String form, String key) {}
 
-    private final Initiatives initiatives;
     private final Dossiers dossiers;
-    private final ReturnedMilestoneLoader returnedMilestoneLoader;
     private final MessageSource messages;
     private final JsonMapper json;
 
-    SubmissionSummaryDraft(
-            Initiatives initiatives,
-            Dossiers dossiers,
-            ReturnedMilestoneLoader returnedMilestoneLoader,
-            MessageSource messages,
-            JsonMapper json) {
-        this.initiatives = initiatives;
+    SubmissionSummaryDraft(Dossiers dossiers, MessageSource messages, JsonMapper json) {
         this.dossiers = dossiers;
-        this.returnedMilestoneLoader = returnedMilestoneLoader;
         this.messages = messages;
         this.json = json;
     }
 
-    /** What a page starts with: the request, and the team's own words if there are any. Empty after a first submission. */
-    public ObjectNode forPage(UUID id, Phase phase) {
+    /** The request, and the team's own words if there are any. Empty after a first submission. */
+    public ObjectNode of(UUID id, Phase phase) {
         ObjectNode data = json.createObjectNode();
         if (dossiers.newest(id, phase, FORM).isPresent()) {
             return data;
@@ -59,27 +46,6 @@ public class SubmissionSummaryDraft {
                 .filter(it -> !it.isBlank())
                 .ifPresent(it -> data.put("summary", it));
         return data.put("request", request(phase));
-    }
-
-    /**
-     * The generated initial values of the released API. Returns no data if the director has submitted the phase before, so
-     * that their text remains.
-     */
-    public ObjectNode of(UUID id, Phase phase) {
-        ObjectNode data = json.createObjectNode();
-        if (dossiers.newest(id, phase, FORM).isPresent()) {
-            return data;
-        }
-        Initiative initiative = initiatives.get(id);
-        List<String> steps = returnedMilestoneLoader.steps(id, phase).stream()
-                .map(it -> it.label())
-                .toList();
-        String milestone = text("creation.milestone." + phase);
-        data.put("summary", text("creation.summary", initiative.name(), milestone, steps.size()));
-        data.put("request", request(phase));
-        ArrayNode points = data.putArray("keyPoints");
-        steps.forEach(step -> points.addObject().put("point", text("creation.summary.point", step)));
-        return data;
     }
 
     private String request(Phase phase) {

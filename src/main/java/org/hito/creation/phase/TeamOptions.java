@@ -10,7 +10,6 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
-import org.hito.platform.web.RequestPaths;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -29,13 +28,6 @@ public class TeamOptions {
     /** Options by the keys that forms name. */
     public Map<String, List<FormOption>> all() {
         return Map.of("professionals", having(Role.PROFESSIONAL), "secretaries", having(Role.SECRETARY));
-    }
-
-    /** The API's default for a new initiative: the first person with the role. Pages preselect nobody. */
-    public Optional<String> byDefault(Role role) {
-        return RequestPaths.isPageRequest()
-                ? Optional.empty()
-                : people.withRole(role).stream().map(PersonView::username).findFirst();
     }
 
     /** Returns the person who has this role in an initiative. */

@@ -9,6 +9,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.Redirect;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
+import org.hito.council.body.Bodies;
 import org.hito.creation.phase.MilestoneDateValidator;
 import org.hito.creation.phase.TeamOptions;
 import org.hito.form.FieldError;
@@ -61,7 +62,7 @@ public class RegisterInitiativeCommand
     private final RegisterInitiative registerInitiative;
     private final MilestoneDateValidator dates;
     private final TeamOptions team;
-    private final InitiativeDefaults initiativeDefaults;
+    private final Bodies bodies;
     private final People people;
     private final CommunityCalendar calendar;
     private final WorkingDays workingDays;
@@ -71,7 +72,7 @@ public class RegisterInitiativeCommand
             RegisterInitiative registerInitiative,
             MilestoneDateValidator dates,
             TeamOptions team,
-            InitiativeDefaults initiativeDefaults,
+            Bodies bodies,
             People people,
             CommunityCalendar calendar,
             WorkingDays workingDays,
@@ -79,7 +80,7 @@ public class RegisterInitiativeCommand
         this.registerInitiative = registerInitiative;
         this.dates = dates;
         this.team = team;
-        this.initiativeDefaults = initiativeDefaults;
+        this.bodies = bodies;
         this.people = people;
         this.calendar = calendar;
         this.workingDays = workingDays;
@@ -110,8 +111,6 @@ public class RegisterInitiativeCommand
     @Override
     public FormPrefill prefill(Origin origin) {
         ObjectNode data = json.createObjectNode();
-        team.byDefault(Role.PROFESSIONAL).ifPresent(it -> data.put("professional", it));
-        team.byDefault(Role.SECRETARY).ifPresent(it -> data.put("secretary", it));
         proposed().forEach((phase, day) -> data.put(field(phase), day.toString()));
         return new FormPrefill(data, team.all());
     }
@@ -136,9 +135,9 @@ public class RegisterInitiativeCommand
                 form.activityName(),
                 form.territory(),
                 form.planned(),
-                initiativeDefaults.council(),
-                initiativeDefaults.member(form.professional(), Role.PROFESSIONAL),
-                initiativeDefaults.member(form.secretary(), Role.SECRETARY),
+                bodies.communityCouncil().orElse(null),
+                team.person(form.professional(), Role.PROFESSIONAL),
+                team.person(form.secretary(), Role.SECRETARY),
                 origin.demo());
         return registerInitiative.execute(
                 registration, people.current().id(), input.form().form(), input.data());

@@ -37,11 +37,6 @@ public class AdvisorySeats {
         return errors(this.firms.known(initiative), placeholders::isFirm, firms, holders);
     }
 
-    /** Whether the name is valid as a seat's firm. */
-    boolean fits(KnownFirms known, String firm) {
-        return known.named(firm).isPresent() || placeholders.isFirm(firm);
-    }
-
     static List<FieldError> errors(
             KnownFirms known, Predicate<String> toInvite, List<String> firms, List<String> holders) {
         List<FieldError> errors = new ArrayList<>();

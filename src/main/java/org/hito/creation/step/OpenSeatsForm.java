@@ -31,28 +31,33 @@ public class OpenSeatsForm {
     }
 
     /** The form without required answers in its seats. A note that asks the user to type placeholders is replaced. */
-    public FormSchema forPage(FormSchema form) {
+    public FormSchema allowingOpenSeats(FormSchema form) {
         if (form.field(SeatAnswers.LIST).isEmpty()) {
             return form;
         }
-        FormSchema page = form.withHelp(SeatAnswers.LIST, text("open-seat.help"));
+        FormSchema open = form.withHelp(SeatAnswers.LIST, text("open-seat.help"));
         for (String key : List.of(SeatAnswers.FIRM, SeatAnswers.HOLDER, SeatAnswers.POSITION)) {
-            page = page.allowingEmpty(SeatAnswers.LIST + "." + key);
+            open = open.allowingEmpty(SeatAnswers.LIST + "." + key);
         }
         return form.field(NOTE).filter(it -> placeholders.isQuotedIn(it.text())).isPresent()
-                ? page.withText(NOTE, text("seats-note"))
-                : page;
+                ? open.withText(NOTE, text("seats-note"))
+                : open;
     }
 
-    /** Returns the submitted answers with placeholders in the seats that were left open. */
-    public ObjectNode completed(UUID initiative, ObjectNode sent) {
-        if (!(sent.get(SeatAnswers.LIST) instanceof ArrayNode seats) || seats.size() > SeatPlaceholders.SEATS) {
+    /** Returns the submitted answers with placeholders in the seats that were left open. Without the list, all are open. */
+    public ObjectNode completed(UUID initiative, FormSchema form, ObjectNode sent) {
+        SeatAnswers answers = new SeatAnswers(placeholders, LocaleContextHolder.getLocale());
+        boolean leftOut = !sent.hasNonNull(SeatAnswers.LIST)
+                && form.field(SeatAnswers.LIST)
+                        .filter(it -> it.hide().isEmpty())
+                        .isPresent();
+        JsonNode given = leftOut ? answers.forForm(MissingNode.getInstance()) : sent.get(SeatAnswers.LIST);
+        if (!(given instanceof ArrayNode seats) || seats.size() > SeatPlaceholders.SEATS) {
             return sent;
         }
         JsonNode stored = dossiers.newest(initiative, Phase.STRUCTURING, OrganisationFormPrefill.FORM)
                 .map(it -> it.data().path(SeatAnswers.LIST))
                 .orElse(MissingNode.getInstance());
-        SeatAnswers answers = new SeatAnswers(placeholders, LocaleContextHolder.getLocale());
         return sent.deepCopy().set(SeatAnswers.LIST, answers.forStorage(seats, stored));
     }
 

@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Converts advisory seats between a page, where an open seat is empty, and storage, where it holds placeholders. */
+/** Converts advisory seats between the form, where an open seat is empty, and storage, where it holds placeholders. */
 final class SeatAnswers {
 
     static final String LIST = "advisorySeats";
@@ -33,17 +33,19 @@ final class SeatAnswers {
         this.locale = locale;
     }
 
-    /** Returns nine seats with the stored answers, except placeholders. */
-    ArrayNode forPage(JsonNode stored) {
+    /**
+     * Returns nine seats with the stored answers, except placeholders. An open name is an empty text, so that a client that
+     * keeps initial values and invents the rest leaves the seat open.
+     */
+    ArrayNode forForm(JsonNode stored) {
         ArrayNode seats = JsonNodeFactory.instance.arrayNode();
         for (int i = 0; i < SeatPlaceholders.SEATS; i++) {
             ObjectNode seat = stored.path(i) instanceof ObjectNode it ? it.deepCopy() : seats.objectNode();
-            if (placeholders.isFirm(text(seat, FIRM))) {
-                seat.remove(FIRM);
+            if (isEmpty(seat, FIRM) || placeholders.isFirm(text(seat, FIRM))) {
+                seat.put(FIRM, "");
             }
-            if (placeholders.isHolder(text(seat, HOLDER))) {
-                seat.remove(HOLDER);
-                seat.remove(POSITION);
+            if (isEmpty(seat, HOLDER) || placeholders.isHolder(text(seat, HOLDER))) {
+                seat.put(HOLDER, "").remove(POSITION);
             }
             seats.add(seat);
         }

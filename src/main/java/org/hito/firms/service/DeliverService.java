@@ -173,10 +173,8 @@ public class DeliverService
         ClusterService first = offered.get(0);
         List<FormOption> firms =
                 candidates(deliveryFirmOptions.offered(first, served(first))).requireAny();
-        // API clients may send the initial data back. The page replaces the firm with the chosen one.
         ObjectNode data = json.createObjectNode()
                 .put("service", first.id().toString())
-                .put("firm", firms.get(0).value())
                 .put("day", calendar.today().toString());
         return new FormPrefill(
                 data,

@@ -24,7 +24,6 @@ import org.hito.workflow.task.command.CommandForm;
 import org.hito.workflow.task.command.FormCommand;
 import org.hito.workflow.task.command.FormInput;
 import org.hito.workflow.task.form.Answers;
-import org.hito.workflow.task.form.FormPrefill;
 import org.hito.workflow.task.form.TaskForms;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.http.HttpStatus;
@@ -88,22 +87,23 @@ public class RequestEnrolment implements FormCommand<Initiative, Enrolment> {
         return enrolments.permission(initiative.id()).and(initiative.status().workPermission());
     }
 
-    /** Starts with a firm that could be proposed. */
+    /** The example is a firm that could be proposed, because any other tax id is refused. */
     @Override
-    public FormPrefill prefill(Initiative initiative) {
-        ObjectNode data = json.createObjectNode();
-        candidates.first(initiative.id()).ifPresent(firm -> fill(data, firm));
-        return FormPrefill.of(data);
+    public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Initiative initiative) {
+        return candidates
+                .first(initiative.id())
+                .map(it -> form.withSchema(form.schema().withExample("taxId", String.valueOf(it.taxId()))))
+                .orElse(form);
     }
 
-    /** The page is blank unless the link came from a firm's page. */
+    /** A link from a firm's page names the firm. */
     @Override
     public TaskForms.PreparedForm preselect(TaskForms.PreparedForm form, Initiative initiative, Target target) {
         String participantId = target.parameter("actor");
-        ObjectNode data = json.createObjectNode();
         if (participantId == null) {
-            return form.withAnswers(data);
+            return form;
         }
+        ObjectNode data = json.createObjectNode();
         Organisation firm = organisations.get(Ids.of(participantId, "problem.actor-not-found"));
         fill(data, firm);
         return form.about(firm.id(), data);

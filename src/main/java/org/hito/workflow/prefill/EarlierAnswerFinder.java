@@ -28,7 +28,7 @@ public class EarlierAnswerFinder {
     /**
      * The values with which a form is prefilled.
      *
-     * @param data the answers; for a page, carried rows have the ids of their sources
+     * @param data the answers; carried rows have the ids of their sources
      * @param rows the initial values of each new row, by field path
      * @param told the same values with the form that they come from, by path
      */
@@ -43,28 +43,21 @@ public class EarlierAnswerFinder {
     }
 
     /** @param title returns a form's title in the user's language, given its id */
-    public Known forPage(FormSchema schema, UUID initiative, UnaryOperator<String> title) {
-        return new Search(answers.of(initiative, schema, title), true).in(schema);
-    }
-
-    /** Leaves out the lists that carry their rows on pages only. */
-    public Known forApi(FormSchema schema, UUID initiative) {
-        return new Search(answers.of(initiative, schema, it -> it), false).in(schema);
+    public Known find(FormSchema schema, UUID initiative, UnaryOperator<String> title) {
+        return new Search(answers.of(initiative, schema, title)).in(schema);
     }
 
     private final class Search {
 
         private final EarlierAnswers.Reader reader;
-        private final boolean page;
         private final Known known = new Known(json.createObjectNode(), new LinkedHashMap<>(), new HashMap<>());
         private final Map<String, FormView.PrefilledAnswer> offered = new HashMap<>();
 
-        /** The lists that a page takes as they are, because its user can correct them. */
+        /** The lists that are taken as they are, because the user can correct them. */
         private final ObjectNode carried = json.createObjectNode();
 
-        Search(EarlierAnswers.Reader reader, boolean page) {
+        Search(EarlierAnswers.Reader reader) {
             this.reader = reader;
-            this.page = page;
         }
 
         Known in(FormSchema schema) {
@@ -97,12 +90,12 @@ public class EarlierAnswerFinder {
         }
 
         private void carry(CarriedList list) {
-            if (list.mode() == CarriedList.Mode.TICKED || (list.mode() == CarriedList.Mode.ALL && !page)) {
+            if (list.mode() == CarriedList.Mode.TICKED) {
                 return;
             }
             FormField field = list.list();
             ArrayNode rows = json.createArrayNode().addAll(list.initialRows(reader.submittedRows(list)));
-            if (!page || !field.hasOwnRows()) {
+            if (!field.hasOwnRows()) {
                 take(field, list.sources().get(0), rows, false);
             } else if (!rows.isEmpty()
                     && rows.size() <= RowRule.MAX_ROWS

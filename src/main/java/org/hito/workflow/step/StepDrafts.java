@@ -74,7 +74,6 @@ public class StepDrafts {
         PreparedForm form = current.form();
         ObjectNode sent = submission.data(request, form.schema().id());
         Set<String> keys = new HashSet<>(sent.propertyNames());
-        keys.addAll(FormDataValidator.carriedOver(form.schema(), sent).propertyNames());
         // The other answers decide which fields are hidden.
         FormValidationResult checked = FormDataValidator.check(
                 form.schema(), current.draft().data().setAll(sent), form.initial(), FormDataValidator.Mode.DRAFT);

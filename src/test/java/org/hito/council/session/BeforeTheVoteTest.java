@@ -183,8 +183,8 @@ class BeforeTheVoteTest {
                 .as("reasons are for whoever runs the session")
                 .isEmpty();
         String form = client.ok(secretary, get(session + "/attendance"), null);
-        assertThat(JsonPath.<List<String>>read(form, "$.data.seats[*].mode"))
-                .containsExactly("IN_PERSON", "ABSENT", "IN_PERSON");
+        assertThat(JsonPath.<List<String>>read(form, "$.data.seats[*].mode")).containsExactly("ABSENT");
+        assertThat(JsonPath.<String>read(form, "$.data.seats[1].mode")).isEqualTo("ABSENT");
 
         String guests = client.ok(
                 secretary, post(session + "/items/1/guests"), "{\"name\":\"Marta Ruiz, Universidad de Antioquia\"}");

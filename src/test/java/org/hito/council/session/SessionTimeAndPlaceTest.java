@@ -131,7 +131,7 @@ class SessionTimeAndPlaceTest extends SessionFixture {
     }
 
     @Test
-    void pagesPreselectNobodyAsPresent() {
+    void nobodyIsPreselectedAsPresent() {
         convene(CouncilRule.SIMPLE);
         send(200, member(1), session + "/apologies", "{}");
         clock.moveTo(planned);
@@ -140,8 +140,7 @@ class SessionTimeAndPlaceTest extends SessionFixture {
 
         assertThat(JsonPath.<List<String>>read(
                         client.text(secretary, get("/api/tasks/" + tasks.get(0) + "/form")), "$.data.seats[*].mode"))
-                .as("released clients send the initial values back")
-                .contains("IN_PERSON");
+                .containsExactly("ABSENT");
         Answer.of(mvc, 302, get("/tasks/" + tasks.get(0)).with(as.visitor(secretary)));
         assertThat(page(secretary, session))
                 .containsOnlyOnce("value=\"ABSENT\" selected")

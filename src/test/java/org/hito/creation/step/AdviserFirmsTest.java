@@ -9,9 +9,11 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 
 import com.jayway.jsonpath.JsonPath;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.hito.council.body.AdviserFirms;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
@@ -38,7 +40,6 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
-import tools.jackson.databind.node.ArrayNode;
 
 /** Checks that the members of an initiative's advisory council represent firms that take part in that initiative. */
 @HitoTest
@@ -61,9 +62,6 @@ class AdviserFirmsTest {
 
     @Autowired
     AdvisorySeats seats;
-
-    @Autowired
-    OrganisationFormPrefill organisationFormPrefill;
 
     @Autowired
     Tokens tokens;
@@ -172,14 +170,10 @@ class AdviserFirmsTest {
         Stage stage = fixture.registered();
         tell(stage, "Mediciones Bello", ActorKind.FIRM);
         UUID initiative = stage.initiative();
-        ArrayNode rows = fixture.as(stage.director(), () ->
-                (ArrayNode) organisationFormPrefill.of(initiative).data().path("advisorySeats"));
-        List<String> names =
-                rows.valueStream().map(it -> it.path("firm").asString()).toList();
-        List<String> holders =
-                rows.valueStream().map(it -> it.path("holder").asString()).toList();
+        List<String> names = new ArrayList<>(List.of("Mediciones Bello"));
+        IntStream.rangeClosed(2, 9).forEach(it -> names.add("Empresa por invitar " + it));
+        List<String> holders = Collections.nCopies(9, "");
 
-        assertThat(names).hasSize(9).contains("Mediciones Bello");
         assertThat(seats.errors(initiative, names, holders)).isEmpty();
         List<String> foreign = new ArrayList<>(names);
         foreign.set(8, "Empresa de otra región");

@@ -23,21 +23,21 @@ class SeatAnswersTest {
     private final SeatAnswers answers = new SeatAnswers(placeholders(), Locale.forLanguageTag("es"));
 
     @Test
-    void aPageGetsNineSeatsWithoutThePlaceholdersOfEitherLanguage() {
-        assertThat((Object) answers.forPage(STORED))
-                .isEqualTo(
-                        seats(
-                                """
-                                [{"firm":"Hilos","holder":"Ana Mesa","position":"MANAGER"},{"firm":"Telas"},{},
-                                 {"holder":"Luis Gil","position":"PRESIDENT"},{},{},{},{},{}]"""));
+    void theFormGetsNineSeatsWithoutThePlaceholdersOfEitherLanguage() {
+        assertThat((Object) answers.forForm(STORED))
+                .isEqualTo(seats(
+                        """
+                                [{"firm":"Hilos","holder":"Ana Mesa","position":"MANAGER"},{"firm":"Telas","holder":""},
+                                 %1$s,{"firm":"","holder":"Luis Gil","position":"PRESIDENT"},%1$s,%1$s,%1$s,%1$s,%1$s]"""
+                                .formatted("{\"firm\":\"\",\"holder\":\"\"}")));
     }
 
     @Test
     void seatsThatStayOpenAreStoredAsTheyWere() {
-        ArrayNode stored = answers.forStorage(answers.forPage(STORED), STORED);
+        ArrayNode stored = answers.forStorage(answers.forForm(STORED), STORED);
 
         assertThat(stored.valueStream().limit(4)).containsExactlyElementsOf(STORED);
-        assertThat((Object) answers.forStorage(answers.forPage(stored), stored)).isEqualTo(stored);
+        assertThat((Object) answers.forStorage(answers.forForm(stored), stored)).isEqualTo(stored);
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import com.jayway.jsonpath.JsonPath;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
@@ -258,10 +259,8 @@ class ServiceDeliveryTest {
 
         String form = send(200, first, get("/api/forms/deliver-service?about=" + one), null);
         List<String> offered = offered(form);
-        assertThat(offered)
-                .hasSize(DeliveryFirmOptions.OFFERED)
-                .doesNotContain(last)
-                .startsWith(text(form, "$.data.firm"));
+        assertThat(offered).hasSize(DeliveryFirmOptions.OFFERED).doesNotContain(last);
+        assertThat(JsonPath.<Map<String, Object>>read(form, "$.data")).containsOnlyKeys("service", "day");
 
         send(201, first, post("/api/service-deliveries"), delivery(one, offered.get(0), today));
         String given = send(201, first, post("/api/service-deliveries"), delivery(one, taxId, today));

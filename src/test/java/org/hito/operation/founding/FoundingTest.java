@@ -19,6 +19,7 @@ import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.creation.phase.HoldInitiative;
 import org.hito.creation.phase.ResumeInitiative;
+import org.hito.form.FieldError;
 import org.hito.form.FormInvalid;
 import org.hito.identity.account.PeopleRegister;
 import org.hito.initiative.Phase;
@@ -109,6 +110,12 @@ class FoundingTest {
                     second(data).put("holder", adviser.toString());
                 }))
                 .isInstanceOf(FormInvalid.class);
+        assertThatThrownBy(() -> fixture.workOn(stage, "name-advisers", data -> first(data)
+                        .put("firm", firm)
+                        .put("holder", adviser.toString())
+                        .remove("post")))
+                .isInstanceOfSatisfying(FormInvalid.class, it -> assertThat(it.fieldErrors())
+                        .containsExactly(FieldError.of("seats[0].post", "required")));
         does(stage, "name-advisers", data -> first(data).put("firm", firm).put("holder", adviser.toString()));
 
         UUID council = fixture.initiative(stage).advisoryBody();

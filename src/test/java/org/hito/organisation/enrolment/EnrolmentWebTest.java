@@ -6,6 +6,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 
 import com.jayway.jsonpath.JsonPath;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.hito.audit.AuditLogVerifier;
@@ -294,7 +295,9 @@ class EnrolmentWebTest extends AuditedCommandsCheck {
         send(422, stage.director(), post(path(stage)), body.replace("MACHINERY", "NOWHERE"));
         String form =
                 send(200, stage.director(), get("/api/forms/request-enrolment?initiative=" + stage.initiative()), null);
-        assertThat(JsonPath.<String>read(form, "$.data.taxId")).isNotEmpty();
+        assertThat(JsonPath.<Map<String, Object>>read(form, "$.data")).isEmpty();
+        List<String> examples = JsonPath.read(form, "$.schema.components[?(@.key == 'taxId')].properties.example");
+        send(201, stage.director(), post(path(stage)), body(examples.get(0)));
         String page = Answer.of(
                 mvc,
                 200,

@@ -192,6 +192,11 @@ public class ConveneSessionCommand
                 help(body));
     }
 
+    @Override
+    public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Convenable convenable) {
+        return matters.oldestOnly(form, "items");
+    }
+
     /** The subjects that the method gives to an advisory council. */
     private AgendaTemplate advisoryAgenda() {
         ArrayNode points = json.createArrayNode();

@@ -64,7 +64,7 @@ class RecordAttendanceHandler implements FormHandler<RecordAttendanceForm> {
         return prefill(sessions.get(UUID.fromString(task.businessKey())));
     }
 
-    /** The current attendance or, before the session begins, the expected one. Only the API uses it; the page preselects nobody. */
+    /** The current attendance. Before the session begins, only the absences that members have announced are known. */
     FormPrefill prefill(Session session) {
         List<SessionSeat> seats = filled(session);
         Map<UUID, PersonView> known = people.all(seats.stream()
@@ -78,17 +78,14 @@ class RecordAttendanceHandler implements FormHandler<RecordAttendanceForm> {
                 .map(Apology::seat)
                 .collect(Collectors.toSet());
         for (SessionSeat seat : seats) {
-            AttendanceChoice choice = begun ? seat.choice() : expected(session, seat, excused);
-            rows.addObject().put("name", name(seat, known)).put("mode", choice.name());
+            ObjectNode row = rows.addObject().put("name", name(seat, known));
+            if (begun) {
+                row.put("mode", seat.choice().name());
+            } else if (excused.contains(seat.seat()) && seat.substitute() == null) {
+                row.put("mode", AttendanceChoice.ABSENT.name());
+            }
         }
         return new FormPrefill(data, Map.of("modes", modes(seats)));
-    }
-
-    private static AttendanceChoice expected(Session session, SessionSeat seat, Set<UUID> excused) {
-        if (!excused.contains(seat.seat())) {
-            return AttendanceChoice.of(session.mode().attended(), false);
-        }
-        return seat.substitute() == null ? AttendanceChoice.ABSENT : AttendanceChoice.SUBSTITUTE;
     }
 
     @Override

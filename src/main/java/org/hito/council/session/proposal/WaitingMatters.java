@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
 public class WaitingMatters {
 
     /** Hito's own limit: more than any session takes up. */
-    private static final int ON_PAGE = 100;
+    private static final int OFFERED = 100;
 
     private final AgendaVoteTransfers voteTransfers;
     private final AgendaProposals agendaProposals;
@@ -50,11 +50,11 @@ public class WaitingMatters {
     }
 
     /** Limits the field to the oldest matters, and says how many are pending. */
-    public PreparedForm onPage(PreparedForm form, String field) {
+    public PreparedForm oldestOnly(PreparedForm form, String field) {
         int waiting = form.schema().field(field).map(it -> it.options().size()).orElse(0);
-        return waiting <= ON_PAGE
+        return waiting <= OFFERED
                 ? form
-                : form.offeringFirst(field, ON_PAGE, text("council.session.more-waiting", ON_PAGE, waiting));
+                : form.offeringFirst(field, OFFERED, text("council.session.more-waiting", OFFERED, waiting));
     }
 
     private String text(String key, Object... args) {

@@ -6,7 +6,6 @@ import org.hito.command.NotACommand;
 import org.hito.council.body.Bodies;
 import org.hito.council.session.SessionId;
 import org.hito.council.session.process.ConveneSessionCommand;
-import org.hito.council.session.proposal.WaitingMatters;
 import org.hito.council.session.web.SavedAgendaApi.AgendaView;
 import org.hito.form.FormSchema;
 import org.hito.platform.Ids;
@@ -34,21 +33,14 @@ class SessionFormPages {
     private final SavedAgendaApi agendas;
     private final Bodies bodies;
     private final CommandFormPage page;
-    private final WaitingMatters matters;
     private final FormCommands forms;
 
     SessionFormPages(
-            ConveneWarnings warnings,
-            SavedAgendaApi agendas,
-            Bodies bodies,
-            CommandFormPage page,
-            WaitingMatters matters,
-            FormCommands forms) {
+            ConveneWarnings warnings, SavedAgendaApi agendas, Bodies bodies, CommandFormPage page, FormCommands forms) {
         this.warnings = warnings;
         this.agendas = agendas;
         this.bodies = bodies;
         this.page = page;
-        this.matters = matters;
         this.forms = forms;
     }
 
@@ -84,10 +76,9 @@ class SessionFormPages {
         return page.refreshFields(around(body, null, model), form(body, null), params, model);
     }
 
-    /** The page offers only the oldest waiting items, and no voting options for an advisory council. */
+    /** An advisory council does not vote, so the page leaves out the questions that have no effect there. */
     private PreparedForm form(UUID body, @Nullable UUID agenda) {
-        PreparedForm form =
-                matters.onPage(forms.form(ConveneSessionCommand.class, agenda == null ? body : agenda), "items");
+        PreparedForm form = forms.form(ConveneSessionCommand.class, agenda == null ? body : agenda);
         if (!bodies.get(body).advisory()) {
             return form;
         }

@@ -32,11 +32,6 @@ class SubmitMilestoneHandler implements FormHandler<SubmitMilestoneForm> {
     }
 
     @Override
-    public FormPrefill pagePrefill(TaskFacts task) {
-        return FormPrefill.of(summary.forPage(task.initiativeId(), PhaseModels.of(task.process())));
-    }
-
-    @Override
     public Optional<String> replaceIfOutdated(TaskFacts task) {
         return recheck.andMove(task.initiativeId(), PhaseModels.of(task.process()))
                 .map(RecheckGaps.Move::messageKey);

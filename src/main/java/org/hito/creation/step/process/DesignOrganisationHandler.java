@@ -1,7 +1,9 @@
 package org.hito.creation.step.process;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.hito.creation.step.AdvisorySeats;
 import org.hito.creation.step.OpenSeatsForm;
 import org.hito.creation.step.OrganisationFormPrefill;
@@ -38,18 +40,13 @@ class DesignOrganisationHandler implements FormHandler<DesignOrganisationForm> {
     }
 
     @Override
-    public FormPrefill pagePrefill(TaskFacts task) {
-        return organisationFormPrefill.forPage(task.initiativeId());
+    public FormSchema offered(TaskFacts task, FormSchema form) {
+        return openSeats.allowingOpenSeats(form);
     }
 
     @Override
-    public FormSchema pageForm(FormSchema form) {
-        return openSeats.forPage(form);
-    }
-
-    @Override
-    public ObjectNode completed(TaskFacts task, ObjectNode sent) {
-        return openSeats.completed(task.initiativeId(), sent);
+    public ObjectNode completed(TaskFacts task, FormSchema form, ObjectNode sent) {
+        return openSeats.completed(task.initiativeId(), form, sent);
     }
 
     @Override
@@ -59,7 +56,14 @@ class DesignOrganisationHandler implements FormHandler<DesignOrganisationForm> {
 
     @Override
     public List<FieldError> validateAcrossFields(TaskFacts task, Answers answers) {
-        return seats.errors(task.initiativeId(), named(answers, "firm"), named(answers, "holder"));
+        List<FieldError> errors =
+                new ArrayList<>(seats.errors(task.initiativeId(), named(answers, "firm"), named(answers, "holder")));
+        List<String> positions = named(answers, "position");
+        // Open seats have been given a position by now.
+        IntStream.range(0, positions.size())
+                .filter(it -> positions.get(it).isEmpty())
+                .forEach(it -> errors.add(FieldError.of("advisorySeats[%d].position".formatted(it), "required")));
+        return errors;
     }
 
     private static List<String> named(Answers answers, String field) {

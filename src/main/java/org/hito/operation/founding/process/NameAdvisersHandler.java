@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.BiConsumer;
 import org.hito.council.body.FirmPost;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
@@ -53,26 +52,28 @@ class NameAdvisersHandler implements FormHandler<NameAdvisersForm> {
         return false;
     }
 
-    @Override
-    public FormPrefill prefill(TaskFacts task) {
-        return prefill(task, (place, row) -> row.put("designed", place.designed())
-                .put("post", place.post().name()));
-    }
-
     /** Shows open seats as open, and proposes no post where the design names nobody. */
     @Override
-    public FormPrefill pagePrefill(TaskFacts task) {
+    public FormPrefill prefill(TaskFacts task) {
         OpenSeats openSeats = new OpenSeats(messages, LocaleContextHolder.getLocale());
-        return prefill(task, (place, row) -> {
-            row.put("designed", openSeats.described(place.designed()));
+        AdvisersDraft.Draft found = draft.of(task.initiativeId());
+        ObjectNode data = json.createObjectNode();
+        ArrayNode rows = data.putArray("seats");
+        for (AdvisersDraft.Place place : found.places()) {
+            ObjectNode row = rows.addObject()
+                    .put("designed", openSeats.described(place.designed()))
+                    .put("firm", orLater(place.firm()))
+                    .put("holder", orLater(place.person()));
             if (!place.holder().isEmpty()) {
                 row.put("post", place.post().name());
             }
-        });
+        }
+        return new FormPrefill(
+                data, Map.of("firms", options(found.firms(), "firm"), "people", options(found.people(), "holder")));
     }
 
     @Override
-    public FormSchema pageForm(FormSchema form) {
+    public FormSchema offered(TaskFacts task, FormSchema form) {
         return form.field(POST).isEmpty()
                 ? form
                 : form.allowingEmpty(POST)
@@ -80,9 +81,9 @@ class NameAdvisersHandler implements FormHandler<NameAdvisersForm> {
                                 POST, messages.getMessage("founding.post.help", null, LocaleContextHolder.getLocale()));
     }
 
-    /** The form requires a post even of a seat whose person is left for later. */
+    /** Every stored seat has a post, even if its person is left for later. */
     @Override
-    public ObjectNode completed(TaskFacts task, ObjectNode sent) {
+    public ObjectNode completed(TaskFacts task, FormSchema form, ObjectNode sent) {
         ObjectNode completed = sent.deepCopy();
         for (JsonNode row : completed.path("seats")) {
             if (row instanceof ObjectNode seat
@@ -92,17 +93,6 @@ class NameAdvisersHandler implements FormHandler<NameAdvisersForm> {
             }
         }
         return completed;
-    }
-
-    private FormPrefill prefill(TaskFacts task, BiConsumer<AdvisersDraft.Place, ObjectNode> addDesign) {
-        AdvisersDraft.Draft found = draft.of(task.initiativeId());
-        ObjectNode data = json.createObjectNode();
-        ArrayNode rows = data.putArray("seats");
-        found.places()
-                .forEach(it -> addDesign.accept(
-                        it, rows.addObject().put("firm", orLater(it.firm())).put("holder", orLater(it.person()))));
-        return new FormPrefill(
-                data, Map.of("firms", options(found.firms(), "firm"), "people", options(found.people(), "holder")));
     }
 
     private static String orLater(@Nullable UUID id) {
@@ -133,6 +123,9 @@ class NameAdvisersHandler implements FormHandler<NameAdvisersForm> {
             }
             if (!holder.equals(LATER) && firm.equals(LATER)) {
                 errors.add(wrong(i, "firm", "firm-of-adviser"));
+            }
+            if (!holder.equals(LATER) && rows.get(i).text("post").isEmpty()) {
+                errors.add(FieldError.of("seats[%d].post".formatted(i), "required"));
             }
         }
         return errors;

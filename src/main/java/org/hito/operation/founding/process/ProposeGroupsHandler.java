@@ -1,8 +1,6 @@
 package org.hito.operation.founding.process;
 
-import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import org.hito.operation.founding.GroupsDraft;
 import org.hito.project.group.FormWorkingGroup;
 import org.hito.project.register.ProjectAccess;
@@ -40,22 +38,10 @@ class ProposeGroupsHandler implements FormHandler<ProposeGroupsForm> {
 
     @Override
     public FormPrefill prefill(TaskFacts task) {
-        return prefill(task, it -> List.of(it.member().toString()));
-    }
-
-    /** The design does not say that the director is in every group, so a page ticks nobody. */
-    @Override
-    public FormPrefill pagePrefill(TaskFacts task) {
-        return prefill(task, it -> List.of());
-    }
-
-    private FormPrefill prefill(TaskFacts task, Function<GroupsDraft.Proposed, List<String>> members) {
         ObjectNode data = json.createObjectNode();
         ArrayNode rows = data.putArray("groups");
-        draft.of(task.initiativeId()).forEach(it -> rows.addObject()
-                .put("theme", it.theme())
-                .put("purpose", it.purpose())
-                .set("members", json.valueToTree(members.apply(it))));
+        draft.of(task.initiativeId())
+                .forEach(it -> rows.addObject().put("theme", it.theme()).put("purpose", it.purpose()));
         access.permissionToFormGroups(task.initiativeId()).require();
         return new FormPrefill(data, groups.options());
     }

@@ -70,7 +70,7 @@ public class PlanDraft {
         this.communityCalendar = communityCalendar;
     }
 
-    /** @param withoutAxis the ids of the actions whose axis is not known, so that a page asks for it */
+    /** @param withoutAxis the ids of the actions whose axis is not known, so that the form asks for it */
     public record Proposal(List<YearAction> actions, Set<UUID> withoutAxis) {}
 
     public Proposal of(UUID id) {

@@ -53,16 +53,6 @@ class PlanYearHandler implements FormHandler<PlanYearForm> {
 
     @Override
     public FormPrefill prefill(TaskFacts task) {
-        return prefill(task, false);
-    }
-
-    @Override
-    public FormPrefill pagePrefill(TaskFacts task) {
-        return prefill(task, true);
-    }
-
-    /** @param asksForAxes whether an axis that is not known is left open */
-    private FormPrefill prefill(TaskFacts task, boolean asksForAxes) {
         OperatingYear operatingYear = operatingYearRepository.get(UUID.fromString(task.businessKey()));
         PlanDraft.Proposal proposal = draft.of(operatingYear.id());
         List<YearAction> begun = proposal.actions();
@@ -84,7 +74,7 @@ class PlanYearHandler implements FormHandler<PlanYearForm> {
                     .put("end", it.end().toString())
                     .put("waits", it.waits())
                     .put("waitsFor", numbers(begun, it));
-            if (asksForAxes && proposal.withoutAxis().contains(it.id())) {
+            if (proposal.withoutAxis().contains(it.id())) {
                 row.remove("axis");
             }
             if (it.money() != null) {

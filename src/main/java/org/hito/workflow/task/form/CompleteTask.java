@@ -67,7 +67,7 @@ public class CompleteTask {
         LoadedTask task = myTasks.load(taskId);
         TaskRow row = task.row();
         requireOpenFor(person, row);
-        TaskForms.PreparedForm preparedForm = forms.prepareForApi(task);
+        TaskForms.PreparedForm preparedForm = forms.prepare(task);
         FormSubmission.Accepted accepted = forms.accept(row, preparedForm, FormSubmission.required(data));
         boolean secret = forms.secret(row);
         String kept = secret ? "{}" : accepted.data().toString();

@@ -37,18 +37,8 @@ public interface FormHandler<F> {
         return FormPrefill.NONE;
     }
 
-    /** What a page starts with, where that differs from the initial values that the released API promises. */
-    default FormPrefill pagePrefill(TaskFacts task) {
-        return prefill(task);
-    }
-
-    /** The form as a page shows it. {@link #completed} supplies the answers that it no longer requires. */
-    default FormSchema pageForm(FormSchema form) {
-        return form;
-    }
-
     /** Returns the submitted answers, of any shape, with those that may be left open. Validation follows. */
-    default ObjectNode completed(TaskFacts task, ObjectNode sent) {
+    default ObjectNode completed(TaskFacts task, FormSchema form, ObjectNode sent) {
         return sent;
     }
 

@@ -3,7 +3,6 @@ package org.hito.workflow.task.form;
 import org.hito.audit.AuditLog;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.StateConflict;
-import org.hito.platform.web.RequestPaths;
 import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.task.LoadedTask;
 import org.hito.workflow.task.MyTasks;
@@ -44,7 +43,7 @@ public class HandleTask {
     public TaskForms.PreparedForm form(String id) {
         LoadedTask task = myTasks.load(id);
         requireOpen(task.row());
-        return forms.prepareForApi(task);
+        return forms.prepare(task);
     }
 
     /** A completed task and its form with the current answers. The caller checks who may reopen it. */
@@ -52,8 +51,7 @@ public class HandleTask {
 
     public Finished finished(String id) {
         LoadedTask task = table.find(id).orElseThrow();
-        return new Finished(
-                task.row(), RequestPaths.isPageRequest() ? forms.prepareForPage(task) : forms.prepareForApi(task));
+        return new Finished(task.row(), forms.prepare(task));
     }
 
     @Transactional

@@ -2,6 +2,7 @@ package org.hito.workflow.task.form;
 
 import java.util.Optional;
 import org.hito.form.FieldType;
+import org.hito.form.FormDataValidator;
 import org.hito.form.FormField;
 import org.hito.workflow.engine.DeployedForms.DeployedForm;
 import org.hito.workflow.engine.FormRoles;
@@ -38,7 +39,9 @@ class RepeatedAnswers {
             return;
         }
         AnswerHistory history = reviews.history(task.businessKey());
-        history.current(task.form()).filter(it -> !role.review()).ifPresent(initial::setAll);
+        history.current(task.form())
+                .filter(it -> !role.review())
+                .ifPresent(it -> initial.setAll(FormDataValidator.carriedOver(form.schema(), it)));
         role.repeated().forEach((key, origin) -> history.current(origin, key)
                 .filter(it -> fits(form, key, it))
                 .ifPresentOrElse(it -> initial.set(key, it), () -> initial.remove(key)));

@@ -76,7 +76,7 @@ public class TaskDrafts {
     @Transactional(readOnly = true)
     public Opened open(String id) {
         LoadedTask task = requireOpen(id);
-        PreparedForm form = forms.prepareForPage(task);
+        PreparedForm form = forms.prepare(task);
         Draft draft = stored(task, form).orElseGet(form::asDraft);
         return new Opened(form, draft, forms.secret(task.row()));
     }
@@ -87,7 +87,7 @@ public class TaskDrafts {
         LoadedTask task = myTasks.load(id);
         HandleTask.requireOpen(task.row());
         tags.send(state(id, task.draftText()));
-        return forms.prepareForApi(task);
+        return forms.prepare(task);
     }
 
     /** Replaces the whole draft, for the REST API. Types are checked, completeness is not. */
@@ -102,7 +102,7 @@ public class TaskDrafts {
         if (forms.secret(task.row())) {
             throw new StateConflict("problem.secret-draft");
         }
-        PreparedForm form = forms.prepareForApi(task);
+        PreparedForm form = forms.prepare(task);
         tags.replace(Target.NONE.with("id", id), () -> state(id, task.draftText()), () -> {
             String accepted = submission
                     .acceptDraft(form.schema(), FormSubmission.required(data), form.initial())

@@ -178,11 +178,6 @@ public class TaskForms {
         }
     }
 
-    private enum Client {
-        PAGE,
-        API
-    }
-
     private static final Known NOTHING = new Known(JsonNodeFactory.instance.objectNode(), Map.of(), Map.of());
 
     private final DeployedForms forms;
@@ -237,19 +232,14 @@ public class TaskForms {
         return Optional.ofNullable(handlers.get(form));
     }
 
-    /** The form of a task as a page shows it, with its options and initial data. */
-    PreparedForm prepareForPage(LoadedTask task) {
-        return prepareOrReport(task, Client.PAGE);
-    }
-
-    /** The same with the initial data that the released API promises. */
-    PreparedForm prepareForApi(LoadedTask task) {
-        return prepareOrReport(task, Client.API);
+    /** The form of a task, with its options and initial data. A failure is reported as an incident. */
+    PreparedForm prepare(LoadedTask task) {
+        return unavailable.prepare(task.row(), () -> build(task));
     }
 
     /** The form of a task that the engine has not created, so that a failure is no incident. */
     public PreparedForm prepareAhead(LoadedTask task) {
-        return prepare(task, Client.PAGE);
+        return build(task);
     }
 
     /** The title of a form in the user's language. */
@@ -263,17 +253,11 @@ public class TaskForms {
         return withEarlierAnswers(form, FormPrefill.NONE, json.createObjectNode(), new StartFormSubject(null, null));
     }
 
-    private PreparedForm prepareOrReport(LoadedTask task, Client client) {
-        return unavailable.prepare(task.row(), () -> prepare(task, client));
-    }
-
-    private PreparedForm prepare(LoadedTask task, Client client) {
-        boolean page = client == Client.PAGE;
+    private PreparedForm build(LoadedTask task) {
         TaskRow row = task.row();
         DeployedForm form = forms.of(row.processDefinition(), row.form());
         Optional<FormHandler<?>> handler = handler(row.form());
-        FormPrefill prefill = handler.map(it -> page ? it.pagePrefill(row.facts()) : it.prefill(row.facts()))
-                .orElse(FormPrefill.NONE);
+        FormPrefill prefill = handler.map(it -> it.prefill(row.facts())).orElse(FormPrefill.NONE);
         ObjectNode initial = handler.map(FormHandler::beginsWithLastEntry).orElse(true)
                 ? entered(task, form.schema())
                 : json.createObjectNode();
@@ -282,28 +266,22 @@ public class TaskForms {
             repeatedAnswers.prefill(initial, form, row);
             readOnlyAnswers.fill(initial, form.schema(), row.businessKey());
         }
-        Known known = known(task, form.schema(), page);
+        Known known = known(task, form.schema());
         known.data().properties().stream()
                 .filter(it -> !initial.has(it.getKey()))
                 .forEach(it -> initial.set(it.getKey(), it.getValue()));
         PreparedForm preparedForm =
                 handed(form, prefill, initial, task.draft(), new StartFormSubject(null, null), known);
-        return handler.map(it -> {
-                    FormSchema offered = it.offered(row.facts(), preparedForm.schema());
-                    return preparedForm.withSchema(page ? it.pageForm(offered) : offered);
-                })
+        return handler.map(it -> preparedForm.withSchema(it.offered(row.facts(), preparedForm.schema())))
                 .orElse(preparedForm);
     }
 
     /** Returns answers from earlier forms, unless this form was submitted before and the user has already seen them. */
-    private Known known(LoadedTask task, FormSchema schema, boolean page) {
+    private Known known(LoadedTask task, FormSchema schema) {
         UUID initiative = task.row().initiative();
-        if (task.entered() != null || initiative == null) {
-            return NOTHING;
-        }
-        return page
-                ? earlierAnswerFinder.forPage(schema, initiative, this::title)
-                : earlierAnswerFinder.forApi(schema, initiative);
+        return task.entered() != null || initiative == null
+                ? NOTHING
+                : earlierAnswerFinder.find(schema, initiative, this::title);
     }
 
     /** Validates and returns the complete answers. Throws with all errors. */
@@ -312,8 +290,9 @@ public class TaskForms {
     }
 
     public FormSubmission.Inspected inspect(TaskRow row, PreparedForm preparedForm, ObjectNode data) {
-        ObjectNode sent =
-                handler(row.form()).map(it -> it.completed(row.facts(), data)).orElse(data);
+        ObjectNode sent = handler(row.form())
+                .map(it -> it.completed(row.facts(), preparedForm.schema(), data))
+                .orElse(data);
         return submission.inspect(
                 preparedForm.schema(),
                 repeatedAnswers.complete(sent, preparedForm, row),

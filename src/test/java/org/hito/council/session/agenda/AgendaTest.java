@@ -103,7 +103,7 @@ class AgendaTest {
         data.putArray("items");
         String session = client.convened(secretary, data);
         String form = client.ok(secretary, get(session + "/attendance"), null);
-        assertThat(JsonPath.<List<String>>read(form, "$.data.seats[*].mode")).containsOnly("REMOTE");
+        assertThat(JsonPath.<List<String>>read(form, "$.data.seats[*].mode")).isEmpty();
         clock.moveTo(client.planned(session, secretary));
         client.ok(secretary, post(session + "/attendance"), client.attendance(3, "0"));
 
