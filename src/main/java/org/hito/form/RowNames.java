@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.platform.NameNormaliser;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +49,10 @@ public final class RowNames {
         return matches;
     }
 
-    /** Returns a copy of the answers in which each row without an id has that of the earlier row with its content or name. */
+    /**
+     * Returns a copy of the answers in which each row without an id has that of the earlier row with its content or name. A name that
+     * several rows share identifies none of them.
+     */
     public static ObjectNode withIdsOf(ObjectNode earlier, FormSchema schema, ObjectNode answers) {
         ObjectNode copy = answers.deepCopy();
         for (FormField list : schema.lists()) {
@@ -56,12 +61,29 @@ public final class RowNames {
             Map<Integer, Integer> matches = new HashMap<>();
             matchBy(RowIds::of, rows, others, matches);
             matchBy(it -> RowIds.removedFrom((ObjectNode) it).toString(), rows, others, matches);
-            field(list).ifPresent(name -> matchBy(it -> normalised(name, it.path(name.key())), rows, others, matches));
+            field(list).ifPresent(name -> matchByOwnName(name, rows, others, matches));
             matches.forEach(
                     (row, other) -> Optional.ofNullable(others.get(other).get(RowIds.KEY))
                             .ifPresent(id -> rows.get(row).putIfAbsent(RowIds.KEY, id)));
         }
         return copy;
+    }
+
+    private static void matchByOwnName(
+            FormField name, List<ObjectNode> rows, List<ObjectNode> others, Map<Integer, Integer> matches) {
+        Function<JsonNode, String> key = it -> normalised(name, it.path(name.key()));
+        Set<String> shared = repeated(key, rows, matches.keySet());
+        shared.addAll(repeated(key, others, new HashSet<>(matches.values())));
+        matchBy(key.andThen(it -> shared.contains(it) ? "" : it), rows, others, matches);
+    }
+
+    private static Set<String> repeated(Function<JsonNode, String> key, List<ObjectNode> rows, Set<Integer> matched) {
+        Set<String> seen = new HashSet<>();
+        return IntStream.range(0, rows.size())
+                .filter(it -> !matched.contains(it))
+                .mapToObj(it -> key.apply(rows.get(it)))
+                .filter(it -> !seen.add(it))
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     private static void matchBy(

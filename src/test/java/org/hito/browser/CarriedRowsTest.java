@@ -89,7 +89,8 @@ class CarriedRowsTest {
             data.withArray("actions").remove(0);
         });
         reach(PRIORITIES);
-        assertThat(apiData(PRIORITIES).has("priorities")).isFalse();
+        assertThat(apiData(PRIORITIES).path("priorities").findValuesAsString("activity"))
+                .containsExactly("Feria", "Taller");
         assertThat(new StepsClient(money.api, stage).data(PRIORITIES).toString())
                 .contains("Feria", "Taller")
                 .doesNotContain(RowIds.KEY);
@@ -112,7 +113,7 @@ class CarriedRowsTest {
         FormTab year = task("plan-year");
         assertThat(IntStream.range(0, 3).mapToObj(it -> year.value("actions[" + it + "].axis")))
                 .containsExactly("BUSINESS_DEVELOPMENT", "INNOVATION", "");
-        assertThat(apiData("plan-year").at("/actions/2/axis").asString()).isEqualTo("LEADERSHIP_STRATEGY");
+        assertThat(apiData("plan-year").at("/actions/2").has("axis")).isFalse();
     }
 
     @Test

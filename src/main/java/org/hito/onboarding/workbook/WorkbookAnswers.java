@@ -75,10 +75,6 @@ final class WorkbookAnswers {
             parameters.putIfAbsent("undocumented", List.of("true"));
         }
         TaskForms.PreparedForm form = schema.form();
-        form.initial().properties().stream()
-                .filter(it ->
-                        !parameters.containsKey(it.getKey()) && it.getValue().isString())
-                .forEach(it -> parameters.add(it.getKey(), it.getValue().stringValue()));
         ObjectNode data = HtmlFormDecoder.decode(form.schema(), parameters, form.initial());
         origins.forEach((path, origin) -> review(path, origin, data));
         return data;
