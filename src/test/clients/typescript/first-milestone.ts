@@ -41,9 +41,9 @@ async function completeNextTask(): Promise<void> {
 }
 
 async function upload(person: Client): Promise<string> {
-  const file = "%PDF-1.4\n%%EOF\n";
+  const file = "Evidence of the step\n";
   const multipart = new FormData();
-  multipart.set("file", new Blob([file]), "evidence.pdf");
+  multipart.set("file", new Blob([file]), "evidence.txt");
   const params = { query: { initiative: initiative.id } };
   return ok(await person.POST("/api/documents", { params, body: { file }, bodySerializer: () => multipart })).id;
 }

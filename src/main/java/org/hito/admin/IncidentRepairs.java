@@ -12,7 +12,6 @@ import org.hito.platform.lock.InitiativeLocks;
 import org.hito.workflow.engine.StuckJobs;
 import org.hito.workflow.incident.BlockedStep;
 import org.hito.workflow.incident.BlockedSteps;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
@@ -34,18 +33,11 @@ class IncidentRepairs {
         this.locks = locks;
     }
 
-    /** Released clients retry jobs and external tasks without reasons. */
-    boolean needsReasons(String id) {
-        return steps.find(id)
-                .filter(it -> !(it instanceof BlockedStep.External))
-                .isPresent();
-    }
-
-    void retry(String id, @Nullable String grounds) {
+    void retry(String id, String grounds) {
         locked(id).ifPresentOrElse(steps::retry, () -> jobs.retry(id));
-        AuditEntry entry = AuditEntry.of(AuditStream.SYSTEM, AdminAuditEvents.UPKEEP_RETRIED)
-                .with("job", id);
-        auditLog.record(grounds == null ? entry : entry.with("grounds", grounds));
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, AdminAuditEvents.UPKEEP_RETRIED)
+                .with("job", id)
+                .with("grounds", grounds));
     }
 
     void reassign(String id, UUID person, String grounds) {

@@ -13,7 +13,6 @@ import org.springframework.http.HttpStatus;
         summary = "Retry a failed process step",
         page = "/incidents/{id}/retry",
         operation = "incident_retry",
-        optionalBody = true,
         status = HttpStatus.NO_CONTENT,
         errors = CommandRoute.Errors.ALL,
         notice = "upkeep.incidents.retried")
@@ -28,9 +27,7 @@ class RetryIncident extends IncidentCommand<ReasonRequest> {
 
     @Override
     public None execute(String incident, ReasonRequest input, InputCheck check) {
-        String grounds = repairs.needsReasons(incident)
-                ? check.grounds(input.grounds())
-                : check.optionalGrounds(input.grounds());
+        String grounds = check.grounds(input.grounds());
         check.validate();
         repairs.retry(incident, grounds);
         return None.NONE;

@@ -12,7 +12,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.platform.Sha256;
-import org.hito.platform.web.RequestPaths;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
@@ -47,7 +46,6 @@ public final class FormVersion {
     public static Optional<FormVersion> sent() {
         return RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes current
                         && "POST".equals(current.getRequest().getMethod())
-                        && RequestPaths.isPageRequest()
                 ? parse(current.getRequest().getParameter(PARAMETER))
                 : Optional.empty();
     }

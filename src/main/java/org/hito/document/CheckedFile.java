@@ -13,10 +13,8 @@ import org.springframework.jdbc.core.support.SqlBinaryValue;
  * @param name safe for headers and file systems
  * @param size bytes
  * @param sha256 hex
- * @param damaged whether it is a PDF that cannot be parsed
  */
-public record CheckedFile(
-        String name, String mediaType, long size, String sha256, boolean damaged, InputStreamSource content) {
+public record CheckedFile(String name, String mediaType, long size, String sha256, InputStreamSource content) {
 
     /** Runs a statement with a parameter that streams the content to the database. */
     public void store(Consumer<SqlBinaryValue> statement) {

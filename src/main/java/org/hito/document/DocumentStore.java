@@ -18,13 +18,13 @@ import org.springframework.stereotype.Component;
 @Component
 public class DocumentStore {
 
-    private final UploadCheck check;
+    private final FileCheck check;
     private final CurrentUser currentUser;
     private final AuditLog auditLog;
     private final JdbcClient jdbc;
     private final Clock clock;
 
-    DocumentStore(UploadCheck check, CurrentUser currentUser, AuditLog auditLog, JdbcClient jdbc, Clock clock) {
+    DocumentStore(FileCheck check, CurrentUser currentUser, AuditLog auditLog, JdbcClient jdbc, Clock clock) {
         this.check = check;
         this.currentUser = currentUser;
         this.auditLog = auditLog;

@@ -40,18 +40,21 @@ import org.springframework.stereotype.Component;
  * viewer could run, and every rejection gives its reason. The content is streamed several times and never held in memory.
  */
 @Component
-class FileCheck {
+public class FileCheck {
 
-    /** The bytes that suggest a program or an attachment in a PDF that cannot be parsed. */
+    /** For the operations that store an upload. */
+    public static final String API_DESCRIPTION = "Accepts PDF, images, office files, CSV, TXT, XML, ZIP and EML."
+            + " Every file inside another passes the same check.";
+
+    /** The bytes that suggest a program in a PDF that cannot be parsed. */
     private static final List<String> ACTS = List.of("/JavaScript", "/JS ", "/JS(", "/Launch", "/RichMedia");
 
-    private static final String EMBEDDED = "/EmbeddedFile";
     private static final String NUL = "\0";
     private static final String HTML = "<html";
     private static final String SCRIPT = "<script";
     private static final List<String> MARKERS = Stream.of(
                     ACTS.stream(),
-                    Stream.of(EMBEDDED, Candidate.TEST_VIRUS, NUL),
+                    Stream.of(Candidate.TEST_VIRUS, NUL),
                     Stream.of(FileType.values()).flatMap(it -> it.marker().stream()))
             .flatMap(it -> it)
             .toList();
@@ -64,9 +67,6 @@ class FileCheck {
 
     private final Semaphore memory = new Semaphore(1, true);
     private final Duration timeLimit;
-
-    /** @param damaged whether it is a PDF that cannot be parsed */
-    private record Verdict(FileType type, boolean damaged) {}
 
     FileCheck() {
         this(Inspection.MAX_TIME);
@@ -81,7 +81,7 @@ class FileCheck {
      *
      * @param content must return a new stream on each call
      */
-    CheckedFile accept(String fileName, InputStreamSource content) {
+    public CheckedFile accept(String fileName, InputStreamSource content) {
         MessageDigest digest = Sha256.digest();
         try (InputStream in = new DigestInputStream(content.getInputStream(), digest)) {
             long size = in.transferTo(OutputStream.nullOutputStream());
@@ -90,13 +90,12 @@ class FileCheck {
             }
             String name = FileNames.safe(fileName);
             try (Inspection inspection = new Inspection(name, memory, timeLimit)) {
-                Verdict verdict = check(Candidate.uploaded(name, content, inspection));
+                FileType type = check(Candidate.uploaded(name, content, inspection));
                 return new CheckedFile(
-                        FileNames.safe(verdict.type().withExtension(name)),
-                        verdict.type().mediaType,
+                        FileNames.safe(type.withExtension(name)),
+                        type.mediaType,
                         size,
                         HexFormat.of().formatHex(digest.digest()),
-                        verdict.damaged(),
                         content);
             }
         } catch (IOException e) {
@@ -104,7 +103,7 @@ class FileCheck {
         }
     }
 
-    private Verdict check(Candidate file) throws IOException {
+    private FileType check(Candidate file) throws IOException {
         String extension = FileType.extension(file.name());
         if (WITH_MACROS.contains(extension)) {
             throw file.refused(OfficeFileValidator.MACROS);
@@ -121,19 +120,10 @@ class FileCheck {
         }
         if (type != FileType.PDF) {
             requireContent(file, type, bytes);
-            return new Verdict(type, false);
+        } else if (!PdfCheck.inspect(file, bytes, this::check)) {
+            throw unparsed(file, bytes);
         }
-        boolean parsed = PdfCheck.inspect(file, bytes, this::requireInner);
-        if (!parsed) {
-            requireHarmlessBytes(file, bytes);
-        }
-        return new Verdict(type, !parsed);
-    }
-
-    private void requireInner(Candidate file) throws IOException {
-        if (check(file).damaged()) {
-            throw file.damaged();
-        }
+        return type;
     }
 
     /** The type of a file whose name has no extension. Any script would pass as plain text, so text is not detected. */
@@ -166,9 +156,9 @@ class FileCheck {
                 throw file.refused(reason.get());
             }
         } else if (type == FileType.ZIP) {
-            ZipCheck.require(file, this::requireInner);
+            ZipCheck.require(file, this::check);
         } else if (type == FileType.MAIL) {
-            MailCheck.require(file, bytes, this::requireInner);
+            MailCheck.require(file, bytes, this::check);
         } else if (type == FileType.XML) {
             XmlCheck.require(file);
         } else if (type.image() ? image(bytes).isEmpty() : !text(file.content(), bytes)) {
@@ -176,17 +166,9 @@ class FileCheck {
         }
     }
 
-    /** A PDF that cannot be parsed can only be judged by its raw bytes. */
-    private void requireHarmlessBytes(Candidate pdf, TextScan bytes) {
-        boolean looksWhole = (bytes.length() < TextScan.TAIL || bytes.tail().contains("%%EOF"))
-                && !bytes.contains(HTML)
-                && tika.join().detect(head(bytes)).equals(FileType.PDF.mediaType);
-        if (looksWhole && ACTS.stream().anyMatch(bytes::contains)) {
-            throw pdf.refused(PdfCheck.PROGRAM);
-        }
-        if (!looksWhole || bytes.contains(EMBEDDED)) {
-            throw pdf.damaged();
-        }
+    /** A PDF that cannot be parsed is always rejected. Its raw bytes give the reason. */
+    private static WrongFileType unparsed(Candidate pdf, TextScan bytes) {
+        return ACTS.stream().anyMatch(bytes::contains) ? pdf.refused(PdfCheck.PROGRAM) : pdf.damaged();
     }
 
     /** Text in any encoding. In a legacy encoding, only the absence of control characters shows that it is text. */

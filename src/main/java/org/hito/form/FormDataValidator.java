@@ -94,7 +94,9 @@ public final class FormDataValidator {
         } else if (field.type() == FieldType.LIST) {
             list(field, level.answers(), sent, initial, at);
         } else {
-            value(field, level.answers(), acceptable(field, sent, initial), at);
+            // An unchanged activity may have been stored before its code had to be listed.
+            boolean stored = TextCheck.isActivity(field) && sent != null && sent.isString() && sent.equals(initial);
+            value(field, level.answers(), acceptable(field, sent, initial), at, stored ? Mode.DRAFT : mode);
         }
     }
 
@@ -107,8 +109,8 @@ public final class FormDataValidator {
                 : sent;
     }
 
-    private void value(FormField field, ValidatedAnswers answers, @Nullable JsonNode sent, String at) {
-        ValueCheck.Result result = ValueCheck.of(field, sent, mode);
+    private void value(FormField field, ValidatedAnswers answers, @Nullable JsonNode sent, String at, Mode checked) {
+        ValueCheck.Result result = ValueCheck.of(field, sent, checked);
         if (result.error() != null) {
             validationCollector.reject(at, result.error());
         } else if (result.value() != null) {

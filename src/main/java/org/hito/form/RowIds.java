@@ -21,7 +21,7 @@ public final class RowIds {
     public static final String KEY = "_id";
 
     /** Prefix of the parameter with a row's id. The name of the row follows it. */
-    static final String PARAMETER = "_row.";
+    public static final String PARAMETER = "_row.";
 
     private static final int LENGTH = 12;
     private static final Pattern VALID = Pattern.compile("[0-9a-f]{" + LENGTH + "}");

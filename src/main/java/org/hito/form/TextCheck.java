@@ -46,7 +46,10 @@ final class TextCheck {
                     "pattern", null, null, NODES.stringNode(text), Map.of("kind", "scientific", "example", text));
         }
         FieldPattern pattern = checkedField.field().validation().pattern();
-        if (checkedField.complete() && pattern != null && isActivity(checkedField.field()) && !pattern.accepts(text)) {
+        if (checkedField.complete()
+                && pattern != null
+                && isActivity(checkedField.field())
+                && ActivityClasses.of(text).isEmpty()) {
             return checkedField.rejected("pattern", null, null, NODES.stringNode(text), ofActivity(text));
         }
         int length = text.codePointCount(0, text.length());
@@ -100,7 +103,7 @@ final class TextCheck {
         return textKind(field) == TypedText.HOUR ? TypedText.HOUR.read(raw) : raw;
     }
 
-    private static boolean isActivity(FormField field) {
+    static boolean isActivity(FormField field) {
         return textKind(field) == TypedText.ACTIVITY;
     }
 

@@ -10,7 +10,4 @@ public record ApiWarning(String code, String text) {
 
     /** The field of a response that lists them. */
     public static final String FIELD = "warnings";
-
-    /** The header that lists their codes if the response is {@link WithoutWarnings}. */
-    public static final String HEADER = "Hito-Warnings";
 }

@@ -70,14 +70,24 @@ class IncidentTest {
                 .contains(stuck);
 
         jdbc.update("UPDATE act_ru_job SET handler_cfg_ = ? WHERE id_ = ?", sound, job);
-        Answer.of(mvc, 302, post("/incidents/" + job + "/retry").with(as.visitor("admin")));
+        Answer.of(mvc, 422, post("/api/incidents/" + job + "/retry").with(as.person("admin")), "{}");
+        Answer.of(
+                mvc,
+                302,
+                post("/incidents/" + job + "/retry")
+                        .param("grounds", "Ya responde")
+                        .with(as.visitor("admin")));
 
         assertThat(Answer.of(mvc, 200, get(round).with(as.visitor(council.chair()))))
                 .doesNotContain(stuck);
         assertThat(homeWithoutMenu()).doesNotContain("href=\"/incidents\"");
         assertThat(jobRunner.run(job)).isTrue();
         assertThat(fixture.last(council).number()).isEqualTo(2);
-        Answer.of(mvc, 404, post("/api/incidents/" + job + "/retry").with(as.person("admin")));
+        Answer.of(
+                mvc,
+                404,
+                post("/api/incidents/" + job + "/retry").with(as.person("admin")),
+                "{\"grounds\":\"Otra vez\"}");
     }
 
     private String page(String person, String path) {

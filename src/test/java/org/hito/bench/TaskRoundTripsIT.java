@@ -13,6 +13,7 @@ import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
 import org.hito.testing.OwnContext;
+import org.hito.testing.Pdfs;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.engine.FormRoles;
 import org.hito.workflow.task.MyTasks;
@@ -73,12 +74,8 @@ class TaskRoundTripsIT {
     void completionOfATask() {
         UUID initiative = initiative("Turismo de Negocios, Ferias y Convenciones");
         as("director", () -> {
-            String document = upload.execute(
-                            initiative,
-                            "soporte.pdf",
-                            "%PDF-1.4\n%%EOF\n".getBytes(java.nio.charset.StandardCharsets.US_ASCII))
-                    .id()
-                    .toString();
+            String document =
+                    upload.execute(initiative, "soporte.pdf", Pdfs.blank()).id().toString();
             List<String> first = trips(initiative, criticalActivities(document));
             System.out.printf(
                     "round trips: complete %d, stock engine %d, ratio %.2f%n",

@@ -256,7 +256,7 @@ class CarriedRowsTest {
     }
 
     @Test
-    void theApiAcceptsBothFaultsOfAMapWithWarningsAndThePageKeepsTheUnknownEnd() throws Exception {
+    void theApiRefusesTwoComponentsOfOneNameAndAConnectionToNothing() throws Exception {
         reach(MAP);
         List<Map<String, String>> components = Stream.of("Fincas", "fincas")
                 .map(it -> Map.of("name", it, "role", "INPUT", "state", "AS_IS", "presence", "LOW"))
@@ -274,11 +274,11 @@ class CarriedRowsTest {
                 .andReturn()
                 .getResponse();
 
-        assertThat(response.getStatus()).isEqualTo(200);
-        assertThat(response.getHeader("Hito-Warnings")).contains("REPEATED_NAME", "UNKNOWN_REFERENCE");
-        FormTab correction = correction(MAP);
-        assertThat(correction.value("links[0].to")).isEqualTo("Puerto");
-        assertThat(correction.text("form-fields")).contains("Puerto (sin reconocer)");
+        assertThat(response.getStatus()).isEqualTo(422);
+        JsonNode errors =
+                JsonMapper.shared().readTree(response.getContentAsByteArray()).path("errors");
+        assertThat(errors.findValuesAsString("field")).containsExactlyInAnyOrder("components[1].name", "links[0].to");
+        assertThat(errors.toString()).contains("Otra fila tiene este nombre", "«Puerto» no está en la lista");
     }
 
     @Test

@@ -167,9 +167,15 @@ class StaleFormsTest {
     private void conflictsOnce(UUID user, String page, String suffix, String field, String first, String second)
             throws Exception {
         String opened = Answer.of(mvc, 200, get(page).with(as.visitor(user)));
-        submit(302, user, form(opened, page + suffix).fill(field, first));
+        submit(
+                302,
+                user,
+                form(opened, page + suffix).fill("grounds", "Hay un festivo").fill(field, first));
 
-        String conflict = submit(409, user, form(opened, page + suffix).fill(field, second));
+        String conflict = submit(
+                409,
+                user,
+                form(opened, page + suffix).fill("grounds", "Hay un festivo").fill(field, second));
 
         assertThat(conflict).as(field).contains("Última edición", "Usted también cambió");
         submit(302, user, form(conflict, page + suffix));

@@ -279,7 +279,7 @@ class CouncilPermissionsTest {
                                 + clock.instant()
                                         .plus(Duration.ofDays(1))
                                         .toString()
-                                        .substring(0, 10) + "\"}")));
+                                        .substring(0, 10) + "\",\"grounds\":\"Hay un festivo\"}")));
         acts.put("propose-consent", () -> List.of(post(path + "/consent")));
         acts.put("object-to-consent", () -> List.of(post(path + "/consent/objection")));
         assertThat(acts.keySet())

@@ -70,7 +70,8 @@ class EvidenceHeapTest {
     private static String verdict(FileCheck check, Path file) {
         String name = file.getFileName().toString();
         try {
-            return name + (check.accept(name, new FileSystemResource(file)).damaged() ? " damaged" : " accepted");
+            check.accept(name, new FileSystemResource(file));
+            return name + " accepted";
         } catch (ProblemException rejected) {
             return name + " " + rejected.messageKey();
         }

@@ -45,9 +45,8 @@ class EvidenceUploadTest {
     }
 
     @Test
-    void theApiStoresADamagedPdfWithAWarning() {
-        assertThat(JsonPath.<List<String>>read(upload(201, "a.pdf", DAMAGED), "$.warnings[*].code"))
-                .containsExactly("DAMAGED_PDF");
+    void theApiRefusesADamagedPdf() {
+        assertThat(upload(415, "a.pdf", DAMAGED)).contains("wrong-file-type", "«a.pdf» está dañado");
         assertThat(upload(201, "a.pdf", Pdfs.blank())).doesNotContain("warnings");
         assertThat(upload(415, "a.pdf", Pdfs.sample("pdf-needs-password.pdf"))).contains("wrong-file-type", "PDF");
     }

@@ -18,8 +18,10 @@ import org.hito.platform.TooLarge;
 import org.hito.platform.file.TextScan;
 import org.hito.platform.file.WrongFileType;
 import org.hito.testing.Mutator;
+import org.hito.testing.Pdfs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.ClassPathResource;
@@ -38,7 +40,7 @@ class FileCheckTest {
         assertThat(acceptedName("photo-without-extension", "Foto 10.32.15")).isEqualTo("Foto 10.32.15.png");
         assertThat(acceptedName("hidden-row.xlsx", "lista")).isEqualTo("lista.xlsx");
         assertThat(acceptedName("libreoffice.ods", "lista")).isEqualTo("lista.ods");
-        assertThat(check("acta", bytes(PDF))).isEqualTo(FileType.PDF);
+        assertThat(check("acta", Pdfs.blank())).isEqualTo(FileType.PDF);
         refused("acta", PDF.replace("/Catalog", "/JavaScript"));
         refused("acta", "echo hola");
     }
@@ -49,9 +51,8 @@ class FileCheckTest {
     }
 
     @Test
-    void aPdfWithoutPagesIsMarkedAsDamaged() {
-        assertThat(check.accept("acta.pdf", new ByteArrayResource(bytes(PDF))).damaged())
-                .isTrue();
+    void aPdfWithoutPagesIsRefusedAsDamaged() {
+        refused("problem.file-content", "acta.pdf", bytes(PDF));
     }
 
     @ParameterizedTest
@@ -196,12 +197,12 @@ class FileCheckTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/JavaScript", "/EmbeddedFile", "<hTmL", "EICAR-STANDARD-ANTIVIRUS-TEST-FILE"})
-    void aMarkerIsFoundAcrossTwoChunks(String marker) {
+    @CsvSource({"/JavaScript, problem.file-acts", "EICAR-STANDARD-ANTIVIRUS-TEST-FILE, problem.file-virus"})
+    void aMarkerIsFoundAcrossTwoChunks(String marker, String problem) {
         for (int before = 1; before < marker.length(); before++) {
             String start = "%PDF-1.4\n" + " ".repeat(3 * TextScan.CHUNK - before - 9);
-            assertThat(check("acta.pdf", bytes(start + "\n%%EOF\n"))).isEqualTo(FileType.PDF);
-            refused("acta.pdf", start + marker + "\n%%EOF\n");
+            refused("problem.file-content", "acta.pdf", bytes(start + "\n%%EOF\n"));
+            refused(problem, "acta.pdf", bytes(start + marker + "\n%%EOF\n"));
         }
     }
 

@@ -38,7 +38,7 @@ class PdfEvidenceTest {
         "pdf-invoice-with-xml.pdf, accepted",
         "pdf-open-script-compressed.pdf, acts",
         "pdf-needs-password.pdf, pdf-locked",
-        "pdf-not-a-pdf.pdf, damaged"
+        "pdf-not-a-pdf.pdf, content"
     })
     void whatOfficesSend(String name, String verdict) {
         assertThat(verdict(Pdfs.sample(name))).isEqualTo(verdict);
@@ -135,7 +135,7 @@ class PdfEvidenceTest {
     void aDamagedObjectHidesNoScript() {
         String lengthOfItself = "<</Length 4 0 R>>\nstream\nx\nendstream";
 
-        assertThat(verdict(Pdfs.page("", "", lengthOfItself))).isEqualTo("damaged");
+        assertThat(verdict(Pdfs.page("", "", lengthOfItself))).isEqualTo("content");
         assertThat(verdict(Pdfs.page("/OpenAction 5 0 R", "", lengthOfItself, "<</S/L#61unch>>")))
                 .isEqualTo("acts");
     }
@@ -168,7 +168,7 @@ class PdfEvidenceTest {
 
         assertThat(verdict(bomb)).isEqualTo("part-size");
         assertThat(verdict(Pdfs.page("/AF<</F(a.txt)/EF<</F 4 0 R>>>>", "", hugeRows)))
-                .isEqualTo("damaged");
+                .isEqualTo("content");
     }
 
     @Test

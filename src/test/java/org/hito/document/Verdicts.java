@@ -10,10 +10,11 @@ final class Verdicts {
 
     private Verdicts() {}
 
-    /** "accepted", "damaged" for a PDF that only the API stores, or the end of the rejection's message key. */
+    /** "accepted", or the end of the rejection's message key. */
     static String of(String name, byte[] content) {
         try {
-            return CHECK.accept(name, new ByteArrayResource(content)).damaged() ? "damaged" : "accepted";
+            CHECK.accept(name, new ByteArrayResource(content));
+            return "accepted";
         } catch (ProblemException rejected) {
             return rejected.messageKey().replace("problem.file-", "");
         }

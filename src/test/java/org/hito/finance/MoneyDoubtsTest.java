@@ -1,16 +1,23 @@
 package org.hito.finance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.hito.testing.Answer;
+import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
+import org.springframework.test.web.servlet.MockMvc;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Tests the warnings about implausible amounts: a page asks for confirmation first, while the REST API stores the entry
@@ -56,7 +63,7 @@ class MoneyDoubtsTest {
 
         assertThat(codes(
                         200,
-                        path + "/spendings",
+                        path + "/spendings?confirm=DUPLICATE_INVOICE",
                         money.entryData(5, "payee", "IMPRENTA SUR", "invoiceNumber", "fe 12")))
                 .containsExactly("DUPLICATE_INVOICE");
         assertThat(codes(200, path + "/spendings", money.entryData(49, "payee", "Otra", "invoiceNumber", "FE-12")))
@@ -69,6 +76,31 @@ class MoneyDoubtsTest {
         assertThat(codes(200, path + "/spendings", money.entryData(5, "day", money.today.minusDays(1))))
                 .containsExactly("BEFORE_RECEIPTS");
         assertThat(codes(201, "/api/contributions", money.pledgeData(10_000))).containsExactly("UNUSUAL_AMOUNT");
+    }
+
+    @Test
+    void theApiStoresAnInvoiceASecondTimeOnlyAfterConfirmation() {
+        String pledge = money.pledge(1000);
+        money.receive(pledge, 1000);
+        money.spend(pledge, 4, "payee", "Imprenta Sur", "invoiceNumber", "FE-12");
+        String path = "/api/contributions/" + pledge + "/spendings";
+        Map<String, Object> again = money.entryData(4, "payee", "Imprenta Sur", "invoiceNumber", "FE-12");
+        String key = UUID.randomUUID().toString();
+
+        JsonNode asked = withKey(409, path, key, again);
+        withKey(409, path + "?confirm=SEVERAL_PLEDGES", key, again);
+
+        assertThat(asked.path("type").asString()).isEqualTo("urn:hito:problem:confirmation-required");
+        assertThat(asked.path("codes").toString()).isEqualTo("[\"DUPLICATE_INVOICE\"]");
+        assertThat(asked.at("/warnings/0/text").asString()).startsWith("La factura FE-12 de Imprenta Sur");
+        assertThat(asked.path("detail").asString()).endsWith("confirm=DUPLICATE_INVOICE.");
+        assertThat(money.contribution(pledge).path("balance").asLong()).isEqualTo(996);
+
+        JsonNode saved = withKey(200, path + "?confirm=SEVERAL_PLEDGES,DUPLICATE_INVOICE", key, again);
+
+        assertThat(saved.path("warnings")).isEqualTo(asked.path("warnings"));
+        assertThat(withKey(200, path, key, again).path("warnings")).isEqualTo(asked.path("warnings"));
+        assertThat(money.contribution(pledge).path("balance").asLong()).isEqualTo(992);
     }
 
     @Test
@@ -95,6 +127,14 @@ class MoneyDoubtsTest {
         assertThat(codes(201, "/api/projects/" + project + "/spendings", money.sharedData(200)))
                 .containsExactly("ABOVE_PROJECT_CASH");
         money.submit(409, "/api/contributions/" + first + "/spendings", money.entryData(300));
+    }
+
+    private JsonNode withKey(int status, String path, String key, Map<String, Object> data) {
+        var request = post(path)
+                .header("Idempotency-Key", key)
+                .with(context.getBean(As.class).person(money.stage.director()));
+        String body = JsonMapper.shared().writeValueAsString(Map.of("data", data));
+        return JsonMapper.shared().readTree(Answer.of(context.getBean(MockMvc.class), status, request, body));
     }
 
     private List<String> codes(int status, String path, Map<String, Object> data) {

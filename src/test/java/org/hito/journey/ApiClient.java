@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import org.hito.platform.idempotency.Idempotency;
 import org.hito.testing.As;
+import org.hito.testing.Pdfs;
 import org.hito.testing.SendsTwice;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -25,8 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
 public class ApiClient {
 
     private static final String BOUNDARY = "----journey";
-    public static final byte[] PDF = "%PDF-1.4\n1 0 obj<</Type/Catalog>>endobj\ntrailer<</Root 1 0 R>>\n%%EOF\n"
-            .getBytes(StandardCharsets.ISO_8859_1);
+    public static final byte[] PDF = Pdfs.blank();
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final JsonMapper json = new JsonMapper();

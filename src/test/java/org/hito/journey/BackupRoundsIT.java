@@ -2,7 +2,6 @@ package org.hito.journey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.LocalDate;
@@ -30,6 +29,7 @@ import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
+import org.hito.testing.Pdfs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -174,7 +174,7 @@ class BackupRoundsIT {
     }
 
     private void upload(ConfigurableApplicationContext application, UUID initiative, String text) {
-        byte[] pdf = ("%PDF-1.4\n%" + text + "\n%%EOF\n").getBytes(StandardCharsets.US_ASCII);
+        byte[] pdf = Pdfs.page("", "", "(" + text + ")");
         asDirector(application, () -> application.getBean(UploadDocument.class).execute(initiative, "año.pdf", pdf));
     }
 

@@ -123,7 +123,7 @@ class FormatOneIT extends ReleasedData {
 
     private void anActionEndsLaterJustAsShownBefore(String actions, JsonNode action) {
         String path = actions + action.path("id").asString();
-        Map<String, Object> late = Map.of("progress", 50, "end", "2027-02-01");
+        Map<String, Object> late = Map.of("progress", 50, "end", "2027-02-01", "grounds", "Faltó el proveedor");
 
         JsonNode moves = client.post("professional", path + "/preview", late)
                 .must(200)

@@ -203,12 +203,9 @@ class InitiativeStatusIT {
         assertThat(levels(status(life, "director"))).containsEntry("PLAN", OFF);
         assertThat(page(life, plan)).contains(badge(OFF));
 
-        JsonNode moved = report(
-                life,
-                action,
-                Map.of("progress", 50, "end", calendar.today().plusDays(5).toString()));
-        assertThat(moved.at("/warnings/0/code").asString()).isEqualTo("MOVED_WITHOUT_REASON");
-        assertThat(overview(life, "director")).contains("Sin motivo registrado");
+        Map<String, Object> unexplained =
+                Map.of("progress", 50, "end", calendar.today().plusDays(5).toString());
+        life.client().post("director", "/api" + action, unexplained).must(422);
         assertThat(moveOnPage(action, " ", 422)).contains("#tell-grounds");
         moveOnPage(action + "/preview", "", 200);
         moveOnPage(action, "Se aplazó la <feria> {0}", 302);

@@ -488,7 +488,7 @@ class ProjectMoneyTest extends ProjectJourney {
         Map<String, Object> data = new HashMap<>(fields);
         data.putAll(Map.of("amount", 5, "concept", "Ensayos", "payee", "Laboratorio Central"));
         data.putAll(Map.of("contractNumber", "CT-7701", "invoiceNumber", "FE-88231", "budgetLine", "Rubro de ensayos"));
-        return client.post("secretary", path, Map.of("data", data));
+        return client.post("secretary", path + "?confirm=DUPLICATE_INVOICE", Map.of("data", data));
     }
 
     @Test

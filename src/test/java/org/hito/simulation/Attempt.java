@@ -75,6 +75,9 @@ final class Attempt {
         boolean offered = !operation.offer.isEmpty() && isOffered();
         Object input = operation.input.apply(this);
         Reply reply = chamber.client.write(new Call(person(), operation.route, path, input, names()));
+        if (reply.replacedTheTask()) {
+            return reply;
+        }
         assertThat(offered && List.of(403, 404, 409).contains(reply.status()))
                 .as("Hito offered '%s' and then refused it", operation.offer)
                 .isFalse();
@@ -227,8 +230,23 @@ final class Attempt {
 
     ObjectNode answers(JsonNode schemaAndData, Map<String, ?> fixed) {
         form = schemaAndData;
-        return new SchemaFiller(this::upload, new Answers(chamber, text(form, "/schema/id"), fixed), chamber.clock)
+        ObjectNode data = new SchemaFiller(
+                        this::upload, new Answers(chamber, text(form, "/schema/id"), fixed), chamber.clock)
                 .fill(form);
+        connectComponents(data);
+        return data;
+    }
+
+    /** A connection of the cluster's map must name its components. */
+    private static void connectComponents(ObjectNode data) {
+        List<String> names = data.path("components").findValuesAsString("name");
+        for (JsonNode link : data.path("links")) {
+            for (String end : List.of("from", "to")) {
+                if (!names.isEmpty() && !names.contains(link.path(end).asString(""))) {
+                    link.asObject().put(end, names.get(0));
+                }
+            }
+        }
     }
 
     private String upload() {

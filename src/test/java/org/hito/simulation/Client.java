@@ -117,7 +117,9 @@ final class Client {
         Reply reply = response.get();
         log.add(log.remove(log.size() - 1) + " -> " + reply.summary());
         count(call, reply);
-        if (!reply.succeeded() && !Chamber.text(reply.body(), "/type").endsWith("-failed")) {
+        if (!reply.succeeded()
+                && !Chamber.text(reply.body(), "/type").endsWith("-failed")
+                && !reply.replacedTheTask()) {
             // A failed step stores an incident, which the next check reports with its cause.
             assertThat(committed)
                     .as("changes by a refused call")
@@ -135,13 +137,20 @@ final class Client {
                 + StringUtils.truncate(sent, LONGEST_LOGGED_INPUT);
     }
 
+    /** The person confirms whatever Hito asks. */
     private Reply send(Call call) {
-        return call(call.person(), request(call.route(), call.path(), call.input()));
+        Reply reply = call(call.person(), request(call.route(), call.path(), call.input()));
+        if (!Chamber.text(reply.body(), "/type").endsWith(":confirmation-required")) {
+            return reply;
+        }
+        String codes = String.join(",", reply.body().path("warnings").findValuesAsString("code"));
+        String path = call.path() + (call.path().contains("?") ? "&" : "?") + "confirm=" + codes;
+        return call(call.person(), request(call.route(), path, call.input()));
     }
 
     private void count(Call call, Reply reply) {
         coverage.count(call.route(), reply);
-        if (reply.succeeded()) {
+        if (reply.succeeded() || reply.replacedTheTask()) {
             forgetReads();
             if (call.route().contains("/people/")) {
                 // Closing an account or changing its password revokes its tokens.

@@ -6,6 +6,11 @@ import tools.jackson.databind.JsonNode;
 /** @param body a missing node unless the response is JSON */
 record Reply(int status, JsonNode body, String text) {
 
+    /** The gaps changed by themselves, so Hito refused the submission and opened another task. */
+    boolean replacedTheTask() {
+        return Chamber.text(body, "/type").endsWith(":task-replaced");
+    }
+
     boolean succeeded() {
         return status < 400;
     }

@@ -18,9 +18,9 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.team.DirectorChangeKind;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
+import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.task.command.CommandForm;
-import org.hito.workflow.task.command.CommandFormLayout;
 import org.hito.workflow.task.command.FormCommand;
 import org.hito.workflow.task.command.FormInput;
 import org.hito.workflow.task.form.Answers;
@@ -28,7 +28,6 @@ import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
-import org.springframework.ui.Model;
 
 /** Names who directs an initiative from now on: a successor, or an acting director until a given day. */
 @Order(1)
@@ -49,6 +48,7 @@ class NameDirector implements FormCommand<DirectedInitiative, DirectedInitiative
     private final People people;
     private final CommunityCalendar calendar;
     private final MessageSource messages;
+    private final PlausibilityWarnings warnings;
 
     NameDirector(
             DirectorChangeAccess directorChangeAccess,
@@ -56,13 +56,15 @@ class NameDirector implements FormCommand<DirectedInitiative, DirectedInitiative
             HandOverInitiative handOverInitiative,
             People people,
             CommunityCalendar calendar,
-            MessageSource messages) {
+            MessageSource messages,
+            PlausibilityWarnings warnings) {
         this.directorChangeAccess = directorChangeAccess;
         this.seats = seats;
         this.handOverInitiative = handOverInitiative;
         this.people = people;
         this.calendar = calendar;
         this.messages = messages;
+        this.warnings = warnings;
     }
 
     @Override
@@ -112,27 +114,17 @@ class NameDirector implements FormCommand<DirectedInitiative, DirectedInitiative
                 || people.current().id().equals(initiative.director())) {
             seats.namedByDirector(initiative, person).require();
         }
+        if (seats.votes(initiative, person)) {
+            warnings.raise("DIRECTOR_LOSES_VOTE");
+        }
         handOverInitiative.to(
                 initiative, person, form.kind() == DirectorChangeKind.STAND_IN ? form.until() : null, form.grounds());
         return directorChangeAccess.changed(initiative);
     }
 
     @Override
-    public CommandFormLayout layout(CommandFormLayout standard, DirectedInitiative subject, Model model) {
-        return standard.warning(
-                data -> warnings(subject.initiative(), data.path("person").asString("")));
-    }
-
-    @Override
     public Redirect redirect(DirectedInitiative subject, DirectedInitiative changed, Redirect standard) {
         return directorChangeAccess.redirect(changed, standard).notice("creation.direction.named", "good");
-    }
-
-    /** Warns if the chosen person would lose a vote in the council. */
-    private List<String> warnings(Initiative initiative, String username) {
-        return people.findByUsername(username).filter(it -> seats.votes(initiative, it.id())).stream()
-                .map(it -> messages.getMessage("creation.direction.loses-vote", null, LocaleContextHolder.getLocale()))
-                .toList();
     }
 
     /** If other answers are invalid, a person who cannot direct is reported together with those errors. */

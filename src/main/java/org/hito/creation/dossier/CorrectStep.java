@@ -19,12 +19,10 @@ import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.WorkflowAuditEvents;
-import org.hito.workflow.correction.AnswersCorrected;
 import org.hito.workflow.correction.CorrectForm;
 import org.hito.workflow.task.answer.FormEntry;
 import org.hito.workflow.task.form.StaleForm;
 import org.hito.workflow.task.form.TaskForms;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -45,7 +43,6 @@ class CorrectStep {
     private final RecheckGaps recheck;
     private final Consultations consultations;
     private final Initiatives initiatives;
-    private final ObjectProvider<CorrectionWarnings> correctionWarnings;
     private final ReviewedWork reviewed;
 
     CorrectStep(
@@ -54,14 +51,12 @@ class CorrectStep {
             RecheckGaps recheck,
             Consultations consultations,
             Initiatives initiatives,
-            ObjectProvider<CorrectionWarnings> correctionWarnings,
             ReviewedWork reviewed) {
         this.dossiers = dossiers;
         this.forms = forms;
         this.recheck = recheck;
         this.consultations = consultations;
         this.initiatives = initiatives;
-        this.correctionWarnings = correctionWarnings;
         this.reviewed = reviewed;
     }
 
@@ -103,15 +98,6 @@ class CorrectStep {
     TaskForms.PreparedForm form(Initiative initiative, String form) {
         Dossiers.Found found = found(initiative, form);
         return forms.correctionForm(found.entry(), reviewed.includes(initiative, found.phase(), found.entry()));
-    }
-
-    List<String> warnings(Initiative initiative, String form, ObjectNode sent) {
-        FormEntry before = found(initiative, form).entry();
-        TaskForms.PreparedForm shown = forms.correctionForm(before, false);
-        AnswersCorrected correction = new AnswersCorrected(before, shown.schema(), sent, "", shown.sentIds());
-        return correctionWarnings.stream()
-                .flatMap(it -> it.of(correction).stream())
-                .toList();
     }
 
     private Dossiers.Found found(Initiative initiative, String form) {

@@ -1,7 +1,6 @@
 package org.hito.creation.dossier;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -72,12 +71,6 @@ public class DossierCorrections {
     public TaskForms.PreparedForm form(UUID id, String form) {
         Initiative initiative = access.requireWorkAccess(id);
         return form.equals(Registrations.FORM) ? registration.form(initiative) : steps.form(initiative, form);
-    }
-
-    /** Returns warnings about what these answers would change permanently. */
-    @Transactional(readOnly = true)
-    public List<String> warnings(UUID id, String form, ObjectNode sent) {
-        return form.equals(Registrations.FORM) ? List.of() : steps.warnings(access.requireWorkAccess(id), form, sent);
     }
 
     /** Stores the correction with its reason, and returns what that did to the justification of gaps. */

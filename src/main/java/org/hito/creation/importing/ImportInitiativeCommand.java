@@ -21,8 +21,10 @@ import org.hito.initiative.Phase;
 import org.hito.initiative.Registration;
 import org.hito.initiative.schedule.MilestonePlan;
 import org.hito.organisation.register.ParticipantTaxIds;
+import org.hito.platform.ApiWarning;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
+import org.hito.platform.PlausibilityWarnings;
 import org.hito.workflow.task.command.CommandForm;
 import org.hito.workflow.task.command.CommandFormLayout;
 import org.hito.workflow.task.command.FormCommand;
@@ -95,7 +97,11 @@ public class ImportInitiativeCommand implements FormCommand<None, Initiative> {
 
     @Override
     public Initiative execute(None none, FormInput input) {
-        Initiative created = create(input);
+        BringInInitiativeForm form = input.validate(BringInInitiativeForm.class, this::validate);
+        importNameWarnings
+                .warnings(input.data())
+                .forEach(it -> PlausibilityWarnings.add(new ApiWarning("DOUBTFUL_NAME", it)));
+        Initiative created = create(form, input);
         if (created.body() != null) {
             requestImportConfirmation.ask(created.id());
         }
@@ -104,7 +110,10 @@ public class ImportInitiativeCommand implements FormCommand<None, Initiative> {
 
     /** Does not ask the council. The caller checks the permission, and has the council asked in the same transaction. */
     public Initiative create(FormInput input) {
-        BringInInitiativeForm form = input.validate(BringInInitiativeForm.class, this::validate);
+        return create(input.validate(BringInInitiativeForm.class, this::validate), input);
+    }
+
+    private Initiative create(BringInInitiativeForm form, FormInput input) {
         Registration registration = new Registration(
                 form.name(),
                 form.economicActivity(),
@@ -121,7 +130,7 @@ public class ImportInitiativeCommand implements FormCommand<None, Initiative> {
     @Override
     public CommandFormLayout layout(CommandFormLayout standard, None none, Model model) {
         model.addAttribute("before", "creation/arrival-file :: offer");
-        return standard.warning(importNameWarnings::warnings);
+        return standard;
     }
 
     @Override

@@ -8,16 +8,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.creation.dossier.CorrectionWarnings;
 import org.hito.creation.dossier.NamedOrganisations;
 import org.hito.organisation.merge.OrganisationNameCorrector;
 import org.hito.platform.NameNormaliser;
+import org.hito.platform.PlausibilityWarnings;
 import org.hito.workflow.correction.AnswersCorrected;
 import org.hito.workflow.task.answer.FormEntries;
 import org.hito.workflow.task.answer.FormEntry;
-import org.springframework.context.MessageSource;
 import org.springframework.context.event.EventListener;
-import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -25,20 +23,20 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Renames or removes organisations in an initiative's list of participants when a user corrects the form in which they were
- * entered. Warns if a new name would merge two organisations.
+ * entered. Asks if a new name would merge two organisations.
  */
 @Component
-class ParticipantNameCorrectionListener implements CorrectionWarnings {
+class ParticipantNameCorrectionListener {
 
     private final FormEntries entries;
     private final OrganisationNameCorrector organisationNameCorrector;
-    private final MessageSource messages;
+    private final PlausibilityWarnings warnings;
 
     ParticipantNameCorrectionListener(
-            FormEntries entries, OrganisationNameCorrector organisationNameCorrector, MessageSource messages) {
+            FormEntries entries, OrganisationNameCorrector organisationNameCorrector, PlausibilityWarnings warnings) {
         this.entries = entries;
         this.organisationNameCorrector = organisationNameCorrector;
-        this.messages = messages;
+        this.warnings = warnings;
     }
 
     @EventListener
@@ -46,28 +44,13 @@ class ParticipantNameCorrectionListener implements CorrectionWarnings {
     public void on(AnswersCorrected event) {
         UUID initiative = event.before().initiative();
         if (initiative != null) {
-            namedWrongly(initiative, event)
-                    .forEach(it -> organisationNameCorrector.correct(initiative, it, event.grounds()));
+            for (OrganisationNameCorrector.Name name : namedWrongly(initiative, event)) {
+                organisationNameCorrector
+                        .mergeTarget(initiative, name)
+                        .ifPresent(now -> warnings.raise("ORGANISATIONS_MERGED", name.was(), now));
+                organisationNameCorrector.correct(initiative, name, event.grounds());
+            }
         }
-    }
-
-    @Override
-    public List<String> of(AnswersCorrected correction) {
-        UUID initiative = correction.before().initiative();
-        return initiative == null
-                ? List.of()
-                : namedWrongly(initiative, correction).stream()
-                        .flatMap(it ->
-                                organisationNameCorrector
-                                        .mergeTarget(initiative, it)
-                                        .map(now -> joined(it.was(), now))
-                                        .stream())
-                        .toList();
-    }
-
-    private String joined(String was, String now) {
-        return messages.getMessage(
-                "creation.correction.joins", new Object[] {was, now}, LocaleContextHolder.getLocale());
     }
 
     private List<OrganisationNameCorrector.Name> namedWrongly(UUID initiative, AnswersCorrected event) {

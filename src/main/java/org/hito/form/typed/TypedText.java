@@ -71,8 +71,7 @@ public enum TypedText {
                 return typed;
             }
             if (CODE.matcher(text).matches()) {
-                // an unknown code is changed so that the field's pattern rejects it, like unmatched words
-                return ActivityClasses.of(text).map(ActivityClass::code).orElse(LIST + " " + text);
+                return text;
             }
             return ActivityClasses.resolve(text).map(ActivityClass::code).orElse(typed);
         }

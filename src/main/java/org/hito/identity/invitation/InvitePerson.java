@@ -10,6 +10,7 @@ import org.hito.command.None;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.Permission;
+import org.hito.platform.PlausibilityWarnings;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
@@ -37,10 +38,18 @@ public class InvitePerson
 
     private final PersonInvitations invitations;
     private final People people;
+    private final SameNameFinder sameNameFinder;
+    private final PlausibilityWarnings warnings;
 
-    InvitePerson(PersonInvitations invitations, People people) {
+    InvitePerson(
+            PersonInvitations invitations,
+            People people,
+            SameNameFinder sameNameFinder,
+            PlausibilityWarnings warnings) {
         this.invitations = invitations;
         this.people = people;
+        this.sameNameFinder = sameNameFinder;
+        this.warnings = warnings;
     }
 
     @Override
@@ -50,11 +59,14 @@ public class InvitePerson
 
     @Override
     public PersonInvitations.IssuedInvitation execute(None none, InvitedPerson input, InputCheck check) {
+        String name = Objects.requireNonNullElse(input.displayName, "");
+        String email = Objects.requireNonNullElse(input.email, "");
+        if (email.isBlank()) {
+            sameNameFinder
+                    .of(name)
+                    .ifPresent(it -> warnings.raise("PERSON_WITH_SAME_NAME", it.displayName(), it.username()));
+        }
         return invitations.invite(new PersonInvitations.NewInvitation(
-                Objects.requireNonNullElse(input.displayName, ""),
-                Objects.requireNonNullElse(input.email, ""),
-                Objects.requireNonNullElse(input.roles, Set.of()),
-                input.seat,
-                input.language));
+                name, email, Objects.requireNonNullElse(input.roles, Set.of()), input.seat, input.language));
     }
 }

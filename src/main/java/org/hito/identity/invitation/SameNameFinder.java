@@ -11,7 +11,7 @@ import org.springframework.stereotype.Component;
 
 /** Finds an existing user with the same name as a person invited without a mail address, to prevent duplicate accounts. */
 @Component
-public class SameNameFinder {
+class SameNameFinder {
 
     private final People people;
 
@@ -19,7 +19,7 @@ public class SameNameFinder {
         this.people = people;
     }
 
-    public Optional<PersonView> of(String displayName) {
+    Optional<PersonView> of(String displayName) {
         return Optional.ofNullable(all().get(NameNormaliser.of(displayName)));
     }
 

@@ -14,7 +14,6 @@ import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.modelling.release.ReleaseStatus;
 import org.hito.platform.Permission;
-import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.StateConflict;
 
 /**
@@ -41,7 +40,6 @@ class SubmitRelease implements InputCommand<ModelRelease, ReasonRequest, SubmitR
     private final PutToVote putToVote;
     private final RoundList rounds;
     private final ReleaseComparison comparison;
-    private final PlausibilityWarnings plausibilityWarnings;
 
     SubmitRelease(
             ModelReleases releases,
@@ -49,15 +47,13 @@ class SubmitRelease implements InputCommand<ModelRelease, ReasonRequest, SubmitR
             Bodies bodies,
             PutToVote putToVote,
             RoundList rounds,
-            ReleaseComparison comparison,
-            PlausibilityWarnings plausibilityWarnings) {
+            ReleaseComparison comparison) {
         this.releases = releases;
         this.releaseVoteTextBuilder = releaseVoteTextBuilder;
         this.bodies = bodies;
         this.putToVote = putToVote;
         this.rounds = rounds;
         this.comparison = comparison;
-        this.plausibilityWarnings = plausibilityWarnings;
     }
 
     @Override
@@ -67,16 +63,16 @@ class SubmitRelease implements InputCommand<ModelRelease, ReasonRequest, SubmitR
 
     @Override
     public Permission precondition(ModelRelease release) {
-        return releases.withoutProblems(release);
+        return releases.withoutProblems(release)
+                .unless(
+                        comparison.isUnchanged(release),
+                        () -> StateConflict.harmless("problem.model-release-unchanged"));
     }
 
     @Override
     public SubmittedRelease execute(ModelRelease release, ReasonRequest input, InputCheck check) {
         String reasons = check.optionalGrounds(input.grounds());
         check.validate();
-        if (comparison.isUnchanged(release)) {
-            plausibilityWarnings.raise("RELEASE_UNCHANGED");
-        }
         UUID council = bodies.communityCouncil()
                 .filter(bodies::canDecide)
                 .orElseThrow(() -> new StateConflict("problem.model-vote-no-council"));

@@ -107,7 +107,7 @@ public class ChangeOrganisation
         if (organisations.mergedInto(before.id()).isPresent()) {
             throw StateConflict.harmless("problem.merged-already", before.name());
         }
-        Organisation after = form.validate(input, before.id());
+        Organisation after = form.validate(input, before.id(), name -> newlySimilar(before, name));
         organisations.change(before, after);
         events.publishEvent(new OrganisationCorrected(before.id()));
         return after;

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
 import org.hito.form.FieldError;
+import org.hito.platform.ApiWarning;
+import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.TaxId;
 import org.hito.workflow.task.command.CommandFormLayout;
 import org.hito.workflow.task.command.FormInput;
@@ -26,13 +28,18 @@ class OrganisationForm {
     }
 
     /** Locks the register first, so that a tax id cannot be given to two organisations. */
-    Organisation validate(FormInput input, UUID id) {
+    Organisation validate(FormInput input, UUID id, Function<String, List<Organisation>> similarTo) {
         table.lock();
-        return input.validate(RegisterActorForm.class, answers -> wrong(answers, id))
+        Organisation valid = input.validate(RegisterActorForm.class, answers -> wrong(answers, id))
                 .organisation(id);
+        similarTo
+                .apply(valid.name())
+                .forEach(it -> PlausibilityWarnings.add(
+                        new ApiWarning("SIMILAR_ORGANISATION", warning(it).text())));
+        return valid;
     }
 
-    /** Asks the user before saving whether one of the similar organisations is meant. */
+    /** Shows the same question with a link to each similar organisation, also while other answers are wrong. */
     CommandFormLayout warnOfSimilar(CommandFormLayout page, Function<String, List<Organisation>> similarTo) {
         return page.warning(
                 "actor.similar.other", data -> similarTo.apply(data.path("name").asString("")).stream()

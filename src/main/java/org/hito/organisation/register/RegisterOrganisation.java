@@ -52,7 +52,7 @@ public class RegisterOrganisation implements FormCommand<None, Organisation> {
 
     @Override
     public Organisation execute(None none, FormInput input) {
-        return organisations.add(form.validate(input, UUID.randomUUID()));
+        return organisations.add(form.validate(input, UUID.randomUUID(), organisations::similar));
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.hito.platform.ConfirmationRequired;
 import org.hito.platform.Sha256;
 import org.springframework.web.multipart.MultipartFile;
 import org.springframework.web.multipart.MultipartRequest;
@@ -28,7 +29,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class RequestContent {
 
-    private static final Set<String> TRANSPORT_FIELDS = Set.of("_csrf", Idempotency.FIELD);
+    private static final Set<String> TRANSPORT_FIELDS =
+            Set.of("_csrf", Idempotency.FIELD, ConfirmationRequired.PARAMETER);
 
     private final ObjectNode parameters = JsonNodeFactory.instance.objectNode();
     private final ObjectNode files = JsonNodeFactory.instance.objectNode();

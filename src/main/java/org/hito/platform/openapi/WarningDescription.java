@@ -3,21 +3,22 @@ package org.hito.platform.openapi;
 import io.swagger.v3.oas.models.Components;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.PathItem;
-import io.swagger.v3.oas.models.headers.Header;
 import io.swagger.v3.oas.models.media.ArraySchema;
 import io.swagger.v3.oas.models.media.JsonSchema;
 import io.swagger.v3.oas.models.media.MediaType;
 import io.swagger.v3.oas.models.media.ObjectSchema;
 import io.swagger.v3.oas.models.media.Schema;
 import io.swagger.v3.oas.models.media.StringSchema;
+import io.swagger.v3.oas.models.parameters.Parameter;
+import io.swagger.v3.oas.models.parameters.QueryParameter;
 import io.swagger.v3.oas.models.responses.ApiResponse;
 import java.util.List;
 import org.hito.platform.ApiWarning;
-import org.hito.platform.WithoutWarnings;
+import org.hito.platform.ConfirmationRequired;
 import org.springdoc.core.customizers.GlobalOpenApiCustomizer;
 import org.springframework.stereotype.Component;
 
-/** Adds the warnings to the response of each operation that changes data. */
+/** Adds the warnings, and the parameter that confirms them, to each operation that changes data. */
 @Component
 class WarningDescription implements GlobalOpenApiCustomizer {
 
@@ -34,6 +35,9 @@ class WarningDescription implements GlobalOpenApiCustomizer {
                         .required(List.of("code", "text")));
         document.getPaths().forEach((path, item) -> item.readOperationsMap().forEach((method, operation) -> {
             if (method != PathItem.HttpMethod.GET) {
+                if (operation.getRequestBody() != null) {
+                    operation.addParametersItem(confirm());
+                }
                 operation.getResponses().forEach((status, response) -> {
                     if (status.startsWith("2")) {
                         describe(response, components);
@@ -41,6 +45,14 @@ class WarningDescription implements GlobalOpenApiCustomizer {
                 });
             }
         }));
+    }
+
+    private static Parameter confirm() {
+        return new QueryParameter()
+                .name(ConfirmationRequired.PARAMETER)
+                .required(false)
+                .description("The `codes` of a 409 `confirmation-required`, to save the request anyway")
+                .schema(new ArraySchema().items(new StringSchema()));
     }
 
     private static void describe(ApiResponse response, Components components) {
@@ -51,13 +63,7 @@ class WarningDescription implements GlobalOpenApiCustomizer {
         }
         String name = SchemaClasses.referencedName(json.getSchema());
         Schema<?> body = components.getSchemas().get(name);
-        if (SchemaClasses.named(name).stream().anyMatch(it -> it.isAnnotationPresent(WithoutWarnings.class))) {
-            response.addHeaderObject(
-                    ApiWarning.HEADER,
-                    new Header()
-                            .description("The codes of the warnings, separated by commas")
-                            .schema(new StringSchema()));
-        } else if (body != null
+        if (body != null
                 && body.getProperties() != null
                 && !body.getProperties().containsKey(ApiWarning.FIELD)) {
             body.addProperty(

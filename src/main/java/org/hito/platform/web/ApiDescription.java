@@ -17,6 +17,8 @@ import io.swagger.v3.oas.models.security.SecurityScheme;
 import java.net.URI;
 import java.util.List;
 import java.util.stream.Stream;
+import org.hito.platform.ApiWarning;
+import org.hito.platform.ConfirmationRequired;
 import org.springdoc.core.customizers.GlobalOpenApiCustomizer;
 import org.springdoc.core.customizers.GlobalOperationCustomizer;
 import org.springdoc.core.customizers.ServerBaseUrlCustomizer;
@@ -110,6 +112,17 @@ class ApiDescription {
                                         .addProperty("message", new StringSchema())
                                         .required(List.of("field", "code", "message")))
                                 .description("The validation errors of a form-invalid problem"))
+                .addProperty(
+                        "codes",
+                        new ArraySchema()
+                                .items(new StringSchema())
+                                .description("What a confirmation-required problem asks to send as `confirm`. Any of "
+                                        + String.join(", ", ConfirmationRequired.CODES)))
+                .addProperty(
+                        ApiWarning.FIELD,
+                        new ArraySchema()
+                                .items(new Schema<>().$ref("#/components/schemas/ApiWarning"))
+                                .description("The questions of a confirmation-required problem"))
                 .additionalProperties(true)
                 .required(List.of("type", "title", "status", "detail"));
     }

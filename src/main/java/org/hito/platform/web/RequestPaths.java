@@ -9,8 +9,6 @@ import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.springframework.web.context.request.RequestContextHolder;
-import org.springframework.web.context.request.ServletRequestAttributes;
 
 /** Helpers for the request's path within the application, which also work during an error dispatch. */
 public final class RequestPaths {
@@ -21,12 +19,6 @@ public final class RequestPaths {
     private static final Pattern ENCODED = Pattern.compile("(?:%[0-9A-Fa-f]{2})+");
 
     private RequestPaths() {}
-
-    /** Whether the current thread serves a page. False for the API and for background work. */
-    public static boolean isPageRequest() {
-        return RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes current
-                && !of(current.getRequest()).startsWith("/api/");
-    }
 
     public static String of(HttpServletRequest request) {
         Object failed = request.getAttribute(RequestDispatcher.ERROR_REQUEST_URI);

@@ -2,10 +2,8 @@ package org.hito.platform.web;
 
 import java.lang.reflect.RecordComponent;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.hito.platform.ApiWarning;
 import org.hito.platform.PlausibilityWarnings;
-import org.hito.platform.WithoutWarnings;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.ResolvableType;
@@ -48,11 +46,6 @@ class ResponseWarnings implements ResponseBodyAdvice<Object> {
             ServerHttpResponse response) {
         List<ApiWarning> warnings = PlausibilityWarnings.raised();
         if (warnings.isEmpty() || !(body instanceof Record)) {
-            return body;
-        }
-        if (body.getClass().isAnnotationPresent(WithoutWarnings.class)) {
-            String codes = warnings.stream().map(ApiWarning::code).distinct().collect(Collectors.joining(", "));
-            response.getHeaders().set(ApiWarning.HEADER, codes);
             return body;
         }
         Class<?> warningType = warningType(body.getClass());

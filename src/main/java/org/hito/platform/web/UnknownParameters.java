@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.hito.platform.BadInput;
+import org.hito.platform.ConfirmationRequired;
 import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
 import org.springframework.web.method.HandlerMethod;
@@ -57,6 +58,8 @@ class UnknownParameters implements HandlerInterceptor, WebMvcConfigurer {
         known.add("lang");
         if (method.equals("GET") || method.equals("HEAD")) {
             known.add(AsOfPaths.AT);
+        } else {
+            known.add(ConfirmationRequired.PARAMETER);
         }
         if (route.endsWith(".csv") || route.endsWith("/export")) {
             known.add("excel");

@@ -90,7 +90,7 @@ public class DefineClusterCodes implements FormCommand<Initiative, ClusterScope>
         return scope;
     }
 
-    /** The registered activity is always accepted, because the API registers any four digits. */
+    /** The registered activity is always accepted, because earlier releases stored any four digits. */
     private static List<FieldError> errors(String typed, Initiative initiative) {
         List<String> codes = ActivityCodes.split(typed);
         String unknown = codes.stream()

@@ -204,7 +204,7 @@ class BeforeTheVoteTest {
     }
 
     private static String at(LocalDate day, String time) {
-        return "{\"date\":\"" + day + "\",\"time\":\"" + time + "\"}";
+        return "{\"date\":\"" + day + "\",\"time\":\"" + time + "\",\"grounds\":\"Hay un festivo\"}";
     }
 
     private List<String> noticesOf(UUID person) {

@@ -23,6 +23,7 @@ import org.apache.pdfbox.pdmodel.interactive.documentnavigation.outline.PDOutlin
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.hito.council.minutes.MinutesPdfText;
 import org.hito.council.rule.CouncilRule;
+import org.hito.platform.Sha256;
 import org.hito.testing.Pdfs;
 import org.junit.jupiter.api.Test;
 import org.springframework.mock.web.MockMultipartFile;
@@ -35,7 +36,13 @@ class MeetingPackTest extends SessionFixture {
         attach("estudio.pdf", pdf(2, false));
         attach("cifrado.pdf", pdf(1, true));
         attach("largo.pdf", pdf(301, false));
-        attach("roto.pdf", "%PDF-1.4\nnada\n%%EOF\n".getBytes(StandardCharsets.UTF_8));
+        attach("roto.pdf", pdf(1, false));
+        // Earlier releases stored a damaged file.
+        byte[] damaged = Pdfs.sample("pdf-not-a-pdf.pdf");
+        jdbc.sql("UPDATE council_agenda_paper SET content = :pdf, sha256 = :hash WHERE name = 'roto.pdf'")
+                .param("pdf", damaged)
+                .param("hash", Sha256.hex(damaged))
+                .update();
         attach("formato.pdf", Pdfs.sample("pdf-form-filled.pdf"));
         attach("cifras.csv", "a,b\n1,2\n".getBytes(StandardCharsets.UTF_8));
 
@@ -63,11 +70,14 @@ class MeetingPackTest extends SessionFixture {
     }
 
     @Test
-    void theApiWarnsOfADamagedDocumentAndThePageRefusesIt() throws Exception {
+    void theApiAndThePageRefuseADamagedDocument() throws Exception {
         convene(CouncilRule.SIMPLE);
         byte[] damaged = Pdfs.sample("pdf-not-a-pdf.pdf");
 
-        assertThat(attach("por-api.pdf", damaged)).contains("DAMAGED_PDF");
+        mvc.perform(multipart(session + "/items/1/papers")
+                        .file(new MockMultipartFile("file", "por-api.pdf", null, damaged))
+                        .header("Authorization", "Bearer " + client.token(secretary)))
+                .andExpect(status().isUnsupportedMediaType());
         var flash = mvc.perform(multipart("/sessions/" + client.id(session) + "/items/1/papers")
                         .file(new MockMultipartFile("file", "por-pagina.pdf", null, damaged))
                         .with(as.visitor(secretary)))
@@ -76,7 +86,7 @@ class MeetingPackTest extends SessionFixture {
                 .getFlashMap();
 
         assertThat(flash.values().toString()).contains("«por-pagina.pdf» está dañado");
-        assertThat(page(secretary, session)).contains("por-api.pdf").doesNotContain("por-pagina.pdf");
+        assertThat(page(secretary, session)).doesNotContain("por-api.pdf", "por-pagina.pdf");
     }
 
     @Test

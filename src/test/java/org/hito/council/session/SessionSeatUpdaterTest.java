@@ -197,7 +197,9 @@ class SessionSeatUpdaterTest extends SessionFixture {
                 secretary,
                 session + "/attendance",
                 client.attendance(5, "0", "2", "3", "4").replace("ABSENT", "SUBSTITUTE"));
-        send(200, member(1), openPoint(secretary) + "/recusals", "{}");
+        String recusals = openPoint(secretary) + "/recusals";
+        send(422, member(1), recusals, "{}");
+        send(200, member(1), recusals, "{'grounds':'Mi firma es parte'}");
         send(200, council.chair(), session + "/items/1/count", "{}");
 
         assertThat(page(secretary, close(secretary))).contains("Su suplente, elena, asistió y tampoco participó");

@@ -48,9 +48,6 @@ class CorrectionTest {
     JsonMapper json;
 
     @Autowired
-    DossierCorrections dossierCorrections;
-
-    @Autowired
     RecordCheck records;
 
     private Stage stage;
@@ -218,7 +215,7 @@ class CorrectionTest {
     }
 
     @Test
-    void aCorrectionThatMergesTwoOrganisationsWarnsFirst() {
+    void aCorrectionThatMergesTwoOrganisationsAsksFirst() {
         String typed = "Rehabilitación " + UUID.randomUUID();
         String other = "Bordados " + UUID.randomUUID();
         send(
@@ -229,18 +226,15 @@ class CorrectionTest {
         fixture.workUntil(stage, "record-commitments");
         fixture.work(stage, data -> data.putArray("commitments").add(money(typed, 5_000_000)));
 
-        assertThat(told(typed, other)).singleElement().asString().contains(typed, other, "No se puede deshacer");
-        assertThat(told(typed, "Una que nadie conoce " + UUID.randomUUID()))
-                .as("called by its right name")
-                .isEmpty();
-        assertThat(promised(typed)).as("only told").containsExactly(5_000_000);
-    }
+        ObjectNode data = standing("identify-actors").put("correctionGrounds", "Es la misma");
+        row(data, typed).put("name", other);
 
-    private List<String> told(String was, String now) {
-        ObjectNode data = standing("identify-actors");
-        row(data, was).put("name", now);
-        return fixture.as(
-                stage.director(), () -> dossierCorrections.warnings(stage.initiative(), "identify-actors", data));
+        assertThat(send(409, post(path("identify-actors")), data))
+                .contains("ORGANISATIONS_MERGED", typed, other, "No se puede deshacer");
+        assertThat(promised(typed)).as("only asked").containsExactly(5_000_000);
+
+        send(200, post(path("identify-actors") + "?confirm=ORGANISATIONS_MERGED"), data);
+        assertThat(promised(other)).containsExactly(5_000_000);
     }
 
     @Test

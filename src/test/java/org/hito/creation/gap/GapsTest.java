@@ -166,7 +166,7 @@ class GapsTest {
     }
 
     @Test
-    void theApiSubmitsSuchAGapWithAWarning() throws Exception {
+    void theApiReturnsToTheJustificationToo() throws Exception {
         letTheAppointmentExpireAtTheLastSubmission();
 
         MockHttpServletResponse response = mvc.perform(post("/api" + client.task(SUBMISSION) + "/complete")
@@ -176,9 +176,19 @@ class GapsTest {
                 .andReturn()
                 .getResponse();
 
-        assertThat(response.getStatus()).isEqualTo(200);
-        assertThat(response.getHeader("Hito-Warnings")).isEqualTo("GAP_NOT_JUSTIFIED");
-        assertThat(PhaseClient.unjustified(client.submittedDossier(1))).containsExactly(DIRECTION);
+        assertThat(response.getStatus()).isEqualTo(409);
+        assertThat(response.getContentAsString()).contains("urn:hito:problem:task-replaced");
+        assertThat(openMeasures()).containsEntry(DIRECTION, "");
+        client.complete(JUSTIFICATION, it -> it.at("/gaps/1").asObject().put("measure", "Renovarlo"));
+        assertThat(PhaseClient.unjustified(submit())).isEmpty();
+    }
+
+    /** Earlier releases accepted it, and so does a model without a way back to the justification. */
+    @Test
+    void theCouncilSeesAGapThatWasSubmittedWithoutAMeasure() {
+        letTheAppointmentExpireAtTheLastSubmission();
+
+        assertThat(PhaseClient.unjustified(submit())).containsExactly(DIRECTION);
         UUID chair = creation.chair(stage);
         assertThat(client.api().page(chair, "/initiatives/" + stage.initiative() + "/dossier?phase=IMPLEMENTATION"))
                 .contains("Sin justificar: " + DIRECTION);

@@ -26,6 +26,7 @@ import org.hito.initiative.InitiativeBodyRecords;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.document.UploadDocument;
 import org.hito.testing.Community;
+import org.hito.testing.Pdfs;
 import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.command.FormCommands;
 import org.hito.workflow.task.form.CompleteTask;
@@ -43,8 +44,7 @@ public class CreationFixture {
     /** One initiative under test. */
     public record Stage(UUID director, UUID initiative, SchemaClient client) {}
 
-    private static final byte[] PDF = "%PDF-1.4\n1 0 obj<</Type/Catalog>>endobj\ntrailer<</Root 1 0 R>>\n%%EOF\n"
-            .getBytes(java.nio.charset.StandardCharsets.US_ASCII);
+    private static final byte[] PDF = Pdfs.blank();
 
     private final Community community;
     private final JdbcClient jdbc;

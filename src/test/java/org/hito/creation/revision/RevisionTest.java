@@ -201,6 +201,8 @@ class RevisionTest {
                                 "components",
                                 List.of(Map.of(
                                         "name", "Viveros", "role", "INPUT", "state", "AS_IS", "presence", "LOW")),
+                                "links",
+                                List.of(),
                                 "asIs",
                                 "Pocos viveros",
                                 "shouldBe",

@@ -36,6 +36,7 @@ class PledgesAcrossPhasesTest {
 
     private static final String COMMITMENTS = "record-commitments";
     private static final String RESOURCES = "secure-resources";
+    private static final String CONFIRMED = "?confirm=SEVERAL_PLEDGES";
     private static final Pattern QUESTION = Pattern.compile("name=\"_warned\" value=\"([^\"]*)\"");
 
     @Autowired
@@ -79,7 +80,7 @@ class PledgesAcrossPhasesTest {
     }
 
     @Test
-    void theApiWarnsAndEachPledgeCountsOnceThroughCorrectionsAndRework() {
+    void theApiAsksAndEachPledgeCountsOnceThroughCorrectionsAndRework() {
         String paid = funding()
                 .valueStream()
                 .filter(it -> it.path("amount").asInt() == 120)
@@ -89,25 +90,25 @@ class PledgesAcrossPhasesTest {
                 .asString();
         money.receive(paid, 40);
 
-        MockHttpServletResponse completed =
-                complete(Map.of("cash", List.of(cash(150, "Sueldos")), "inKind", List.of(office())));
-        assertThat(completed.getContentAsByteArray()).asString().isEqualTo("{\"completed\":true}");
-        assertThat(completed.getHeader("Hito-Warnings")).isEqualTo("SEVERAL_PLEDGES");
+        Map<String, Object> answers = Map.of("cash", List.of(cash(150, "Sueldos")), "inKind", List.of(office()));
+        assertThat(warnings(complete(409, "", answers))).containsExactly("SEVERAL_PLEDGES");
+        assertThat(amounts()).containsExactlyInAnyOrder(120, 30);
+        assertThat(warnings(complete(200, CONFIRMED, answers))).containsExactly("SEVERAL_PLEDGES");
         assertThat(amounts()).containsExactlyInAnyOrder(150, 30, 18);
 
         correct(409, RESOURCES, Map.of("cash", List.of(cash(39, "Sueldos"))));
-        assertThat(correct(200, RESOURCES, Map.of("cash", List.of())).getHeader("Hito-Warnings"))
-                .isNull();
+        assertThat(warnings(correct(200, RESOURCES, Map.of("cash", List.of())))).isEmpty();
         assertThat(amounts()).containsExactlyInAnyOrder(120, 30, 18);
 
-        MockHttpServletResponse corrected = correct(200, RESOURCES, Map.of("cash", List.of(cash(35, "Viajes"))));
-        assertThat(corrected.getHeader("Hito-Warnings")).isEqualTo("SEVERAL_PLEDGES");
+        Map<String, Object> travel = Map.of("cash", List.of(cash(35, "Viajes")));
+        assertThat(warnings(correct(409, RESOURCES, travel))).containsExactly("SEVERAL_PLEDGES");
+        assertThat(warnings(correct(200, RESOURCES, CONFIRMED, travel))).containsExactly("SEVERAL_PLEDGES");
         assertThat(amounts()).containsExactlyInAnyOrder(120, 35, 18);
 
         fixture.completeAllSteps(stage);
         fixture.council(stage, Vote.RETURN);
         fixture.workOn(stage, "answer-remarks", data -> data.putArray("reopen").add(RESOURCES));
-        complete(Map.of("cash", List.of(cash(125, "Arranque"))));
+        complete(200, CONFIRMED, Map.of("cash", List.of(cash(125, "Arranque"))));
         assertThat(amounts()).containsExactlyInAnyOrder(125, 30, 18);
         assertThat(money.contribution(paid).path("outstanding").asInt()).isEqualTo(85);
     }
@@ -143,16 +144,20 @@ class PledgesAcrossPhasesTest {
         return HtmlUtils.htmlUnescape(question.group(1));
     }
 
-    private MockHttpServletResponse complete(Map<String, Object> answers) {
+    private MockHttpServletResponse complete(int status, String query, Map<String, Object> answers) {
         String task = "/api/tasks/" + fixture.open(stage).get(0).id();
         Map<String, Object> all = new HashMap<>(answers);
         all.putAll(Map.of("yearlyBudget", 200, "yearsCovered", 2));
-        return post(200, task + "/complete", Map.of("data", changed(task + "/form", all)));
+        return post(status, task + "/complete" + query, Map.of("data", changed(task + "/form", all)));
     }
 
     private MockHttpServletResponse correct(int status, String form, Map<String, Object> answers) {
+        return correct(status, form, "", answers);
+    }
+
+    private MockHttpServletResponse correct(int status, String form, String query, Map<String, Object> answers) {
         String path = money.path() + "/dossier/" + form + "/correction";
-        return post(status, path, Map.of("data", changed(path, answers).put("correctionGrounds", "Un error")));
+        return post(status, path + query, Map.of("data", changed(path, answers).put("correctionGrounds", "Un error")));
     }
 
     private MockHttpServletResponse post(int status, String path, Object body) {
@@ -165,6 +170,10 @@ class PledgesAcrossPhasesTest {
                 .exchange();
         assertThat(result).hasStatus(status);
         return result.getResponse();
+    }
+
+    private List<String> warnings(MockHttpServletResponse response) {
+        return json.readTree(response.getContentAsByteArray()).path("warnings").findValuesAsString("code");
     }
 
     private ObjectNode changed(String form, Map<String, Object> answers) {

@@ -153,10 +153,17 @@ class OnePaymentOnceTest {
     }
 
     @Test
-    void aRefundBesideAnEqualExpenseGetsAWarning() {
+    void aRefundBesideAnEqualExpenseNeedsConfirmation() {
         money.confirm(money.upload(HEADINGS + row(10, "CE-9;" + funder + ";Devolución;;20")));
 
-        assertThat(giveBack(200, "refunds", 20, Map.of()).path("warnings").findValuesAsString("code"))
+        String before = figures(old);
+
+        assertThat(giveBack(409, "refunds", 20, Map.of()).at("/codes/0").asString())
+                .isEqualTo("PAYMENT_ALREADY_RECORDED");
+        assertThat(figures(old)).isEqualTo(before);
+        assertThat(giveBack(200, "refunds?confirm=PAYMENT_ALREADY_RECORDED", 20, Map.of())
+                        .path("warnings")
+                        .findValuesAsString("code"))
                 .containsExactly("PAYMENT_ALREADY_RECORDED");
     }
 

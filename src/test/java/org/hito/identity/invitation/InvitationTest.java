@@ -70,6 +70,9 @@ class InvitationTest {
                 .andExpect(status().isUnprocessableContent())
                 .andExpect(content()
                         .string(allOf(containsString("con el usuario oscar.nino"), containsString("Es otra persona"))));
+        asked("{\"displayName\":\"Oscar Niño\"}")
+                .andExpect(status().isConflict())
+                .andExpect(jsonPath("$.codes[0]").value("PERSON_WITH_SAME_NAME"));
 
         mvc.perform(get(path)).andExpect(status().isOk()).andExpect(content().string(containsString("oscar.nino")));
         assertThat(jdbc.sql("SELECT count(*) FROM audit_entry WHERE leaf LIKE ?")

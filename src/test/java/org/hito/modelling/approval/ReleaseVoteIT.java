@@ -221,18 +221,17 @@ class ReleaseVoteIT extends ReleaseTestBase {
 
     /** Returns the path of the round. */
     @Test
-    void aReleaseWithoutChangesIsNotOfferedAndTheApiWarns() {
+    void aReleaseWithoutChangesCannotBeSubmitted() {
         assertThat(page(admin, release.path())).contains("/submit");
         release = draft(Map.of());
 
         assertThat(page(admin, release.path())).contains("changes nothing").doesNotContain("/submit");
         assertThat(read(admin, release.path()).at("/warnings/0/message").asString())
                 .contains("no cambia nada");
-        assertThat(send(200, admin, release.path() + "/submit", null)
-                        .path("warnings")
-                        .toString())
-                .contains("RELEASE_UNCHANGED");
-        send(200, admin, release.path() + "/withdraw", GROUNDS);
+        assertThat(send(409, admin, release.path() + "/submit", null)
+                        .path("detail")
+                        .asString())
+                .contains("no cambia nada");
     }
 
     @Test

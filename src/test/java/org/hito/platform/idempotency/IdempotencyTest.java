@@ -29,6 +29,7 @@ import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.Pdfs;
 import org.hito.testing.Statements;
 import org.hito.workflow.task.form.HandleTask;
 import org.junit.jupiter.api.BeforeEach;
@@ -336,8 +337,7 @@ class IdempotencyTest {
 
     private RequestBuilder upload(String text) {
         return multipart("/api/documents")
-                .file(new MockMultipartFile(
-                        "file", "acta.pdf", null, ("%PDF-1.4\n" + text + "\n%%EOF\n").getBytes(StandardCharsets.UTF_8)))
+                .file(new MockMultipartFile("file", "acta.pdf", null, Pdfs.page("", "", "(" + text + ")")))
                 .param("initiative", stage.initiative().toString())
                 .contentType("multipart/form-data; boundary=" + UUID.randomUUID())
                 .header(Idempotency.HEADER, key)

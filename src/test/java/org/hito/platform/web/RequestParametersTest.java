@@ -107,10 +107,15 @@ class RequestParametersTest {
     }
 
     @Test
-    void aResponseThatWasReleasedAsAMapOfBooleansIsDescribedWithoutWarnings() {
+    void aWriteIsDescribedWithItsWarningsAndTheirConfirmation() {
         JsonNode schemas = document().at("/components/schemas");
 
-        assertThat(schemas.at("/TaskCompletion/properties").propertyNames()).containsExactly("completed");
+        assertThat(schemas.at("/TaskCompletion/properties").propertyNames()).contains("completed", "warnings");
+        assertThat(queryParameters(document()
+                        .path("paths")
+                        .path("/api/tasks/{id}/complete")
+                        .path("post")))
+                .contains("confirm");
         assertThat(schemas.at("/ActorJson/properties").propertyNames()).contains("warnings");
     }
 

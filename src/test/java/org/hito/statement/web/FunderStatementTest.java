@@ -318,7 +318,7 @@ class FunderStatementTest {
     private void spend(String project, int amount, String... evidence) {
         submit(
                 201,
-                "/api/projects/" + project + "/spendings",
+                "/api/projects/" + project + "/spendings?confirm=DUPLICATE_INVOICE",
                 Map.of(
                         "spentOn",
                         calendar.today(),

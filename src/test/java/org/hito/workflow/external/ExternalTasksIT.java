@@ -209,7 +209,12 @@ class ExternalTasksIT extends ReleaseTestBase {
         call(204, id + "/failure");
         assertThat(call(400, lock, "'lockDuration':1000").path("message").asString())
                 .contains("reintentos");
-        Answer.of(mvc, 302, post("/incidents/" + id + "/retry").with(as.visitor("admin")));
+        Answer.of(
+                mvc,
+                302,
+                post("/incidents/" + id + "/retry")
+                        .param("grounds", "Ya responde")
+                        .with(as.visitor("admin")));
         command(stage, "hold");
         call(409, lock, "'lockDuration':1000");
         command(stage, "resume");
@@ -255,7 +260,12 @@ class ExternalTasksIT extends ReleaseTestBase {
         assertThat(fetch()).isEmpty();
         assertThat(Answer.of(mvc, 200, get("/incidents").with(as.visitor("admin"))))
                 .contains("Periodo cerrado", id + "/retry");
-        Answer.of(mvc, 302, post("/incidents/" + id + "/retry").with(as.visitor("admin")));
+        Answer.of(
+                mvc,
+                302,
+                post("/incidents/" + id + "/retry")
+                        .param("grounds", "Ya responde")
+                        .with(as.visitor("admin")));
         assertThat(incident(stage)).isEmpty();
         assertThat(fetch()).hasSize(1);
 

@@ -117,7 +117,7 @@ public class SetDeadline implements InputCommand<RoundContext, VoteDeadlineReque
     public None execute(RoundContext context, VoteDeadlineRequest input, InputCheck check) {
         LocalDate day = check.day("date", input.date());
         LocalTime time = check.optionalTime("time", input.time(), "17:00");
-        String grounds = check.optionalGrounds(input.grounds());
+        String grounds = check.grounds(input.grounds());
         check.validate();
         Instant deadline = time == null ? calendar.endOf(day) : calendar.at(day, time);
         within(context.round(), deadline, context.reader().now()).require();

@@ -17,7 +17,6 @@ import org.hito.council.round.RoundWriter;
 import org.hito.platform.Ids;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The command with which a council member declares a conflict of interest in a vote. The member's seat then no longer
@@ -61,7 +60,7 @@ public class Recuse implements InputCommand<RoundContext, RecusalRequest, None> 
     @Override
     public None execute(RoundContext context, RecusalRequest input, InputCheck check) {
         if (input.seat() == null) {
-            String grounds = check.optionalGrounds(input.grounds());
+            String grounds = check.grounds(input.grounds());
             check.validate();
             declare(context, grounds);
         } else {
@@ -80,7 +79,7 @@ public class Recuse implements InputCommand<RoundContext, RecusalRequest, None> 
         return ownSeat(context).orElseThrow().recused() ? standard : standard.notice("council.claim.made");
     }
 
-    private void declare(RoundContext context, @Nullable String grounds) {
+    private void declare(RoundContext context, String grounds) {
         Round round = context.round();
         Instant now = context.reader().now();
         RollSeat.Recusal recusal = new RollSeat.Recusal(RecusalKind.DECLARED, grounds, now);

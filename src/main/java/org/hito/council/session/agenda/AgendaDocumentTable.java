@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.council.session.AgendaDocument;
 import org.hito.document.CheckedFile;
+import org.hito.document.FileCheck;
 import org.hito.document.FileDownload;
-import org.hito.document.UploadCheck;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Rows;
 import org.hito.platform.database.StoredBytes;
@@ -28,11 +28,11 @@ public class AgendaDocumentTable {
     private static final String COLUMNS = "SELECT id, item, name, media_type, size, sha256 FROM council_agenda_paper ";
 
     private final JdbcClient jdbc;
-    private final UploadCheck check;
+    private final FileCheck check;
     private final CurrentUser currentUser;
     private final Clock clock;
 
-    AgendaDocumentTable(JdbcClient jdbc, UploadCheck check, CurrentUser currentUser, Clock clock) {
+    AgendaDocumentTable(JdbcClient jdbc, FileCheck check, CurrentUser currentUser, Clock clock) {
         this.jdbc = jdbc;
         this.check = check;
         this.currentUser = currentUser;

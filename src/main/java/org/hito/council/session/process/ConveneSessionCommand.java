@@ -39,6 +39,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
+import org.hito.platform.PlausibilityWarnings;
 import org.hito.workflow.task.command.CommandForm;
 import org.hito.workflow.task.command.FormCommand;
 import org.hito.workflow.task.command.FormInput;
@@ -88,6 +89,7 @@ public class ConveneSessionCommand
     private final CommunityCalendar calendar;
     private final MessageSource texts;
     private final JsonMapper json;
+    private final ConveneWarnings warnings;
 
     ConveneSessionCommand(
             ConveneSession convene,
@@ -102,7 +104,8 @@ public class ConveneSessionCommand
             People people,
             CommunityCalendar calendar,
             MessageSource texts,
-            JsonMapper json) {
+            JsonMapper json,
+            ConveneWarnings warnings) {
         this.convene = convene;
         this.access = access;
         this.noticePeriod = noticePeriod;
@@ -116,6 +119,7 @@ public class ConveneSessionCommand
         this.calendar = calendar;
         this.texts = texts;
         this.json = json;
+        this.warnings = warnings;
     }
 
     /** The id is that of a body, or of one of its saved agendas. */
@@ -277,6 +281,8 @@ public class ConveneSessionCommand
         dropUnneededUrgency(input.form(), input.raw());
         ConveneSessionForm form = input.validate(ConveneSessionForm.class, this::check);
         UUID body = UUID.fromString(form.body());
+        warnings.of(convenable.bodies().get(0), form.date().toString(), form.time())
+                .forEach(PlausibilityWarnings::add);
         UUID session = convene.execute(new ConveneSession.Plan(
                 body,
                 people.findByUsername(form.secretary()).map(PersonView::id).orElseThrow(),

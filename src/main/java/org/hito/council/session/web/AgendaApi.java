@@ -9,8 +9,8 @@ import org.hito.council.session.Session;
 import org.hito.council.session.SessionAccess;
 import org.hito.council.session.agenda.AgendaAttachments;
 import org.hito.council.session.agenda.AgendaDocumentTable;
+import org.hito.document.FileCheck;
 import org.hito.document.ReturnsUploadedFile;
-import org.hito.document.UploadCheck;
 import org.hito.platform.Ids;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -42,7 +42,7 @@ class AgendaApi {
 
     @NotACommand(NotACommand.Reason.UPLOAD)
     @PostMapping(path = "/api/sessions/{id}/items/{number}/papers", consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
-    @Operation(summary = "Attach a file to an agenda point", description = UploadCheck.API_DESCRIPTION)
+    @Operation(summary = "Attach a file to an agenda point", description = FileCheck.API_DESCRIPTION)
     SessionView add(@PathVariable String id, @PathVariable int number, @RequestParam MultipartFile file) {
         attachments.add(seen(id).id(), number, name(file), file);
         return views.of(seen(id));

@@ -10,6 +10,7 @@ import org.hito.council.session.Session;
 import org.hito.council.session.SessionAccess;
 import org.hito.council.session.SessionList;
 import org.hito.council.session.SessionStatus;
+import org.hito.council.session.process.ConveneWarnings;
 import org.hito.council.session.process.RecordAttendance;
 import org.hito.council.session.process.RecordShowOfHands;
 import org.hito.form.FormDefinition;

@@ -6,6 +6,7 @@ import org.hito.command.NotACommand;
 import org.hito.council.body.Bodies;
 import org.hito.council.session.SessionId;
 import org.hito.council.session.process.ConveneSessionCommand;
+import org.hito.council.session.process.ConveneWarnings;
 import org.hito.council.session.web.SavedAgendaApi.AgendaView;
 import org.hito.form.FormSchema;
 import org.hito.platform.Ids;

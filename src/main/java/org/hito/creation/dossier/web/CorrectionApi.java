@@ -8,7 +8,6 @@ import org.hito.command.NotACommand;
 import org.hito.creation.dossier.DossierCorrections;
 import org.hito.form.FormDefinition;
 import org.hito.platform.Ids;
-import org.hito.platform.WithoutWarnings;
 import org.hito.workflow.task.form.FormSubmission;
 import org.hito.workflow.task.form.TaskForms;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -27,7 +26,6 @@ class CorrectionApi {
     /** @param data the current answers */
     record CorrectionForm(@Schema(implementation = FormDefinition.class) ObjectNode schema, ObjectNode data) {}
 
-    @WithoutWarnings
     record CorrectionResult(boolean corrected) {}
 
     private final DossierCorrections dossierCorrections;

@@ -104,8 +104,6 @@ class CorrectionPages {
                         true,
                         new CommandFormLayout.Crumb(dossier(initiative), text("creation.dossier.title")),
                         initiative)
-                .warning(data -> dossierCorrections.warnings(
-                        initiative, preparedForm.schema().id(), data))
                 .keepingDraftsAt(path + "/draft");
     }
 

@@ -6,9 +6,9 @@ import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.command.None;
 import org.hito.command.Target;
+import org.hito.command.UnconfirmedWarnings;
 import org.hito.identity.InvalidAccountData;
 import org.hito.identity.People;
-import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.identity.invitation.Invitation;
 import org.hito.identity.invitation.InvitePerson;
@@ -16,7 +16,6 @@ import org.hito.identity.invitation.PersonInvitations;
 import org.hito.identity.invitation.PersonInvitations.IssuedInvitation;
 import org.hito.identity.invitation.PersonInvitations.NewInvitation;
 import org.hito.identity.invitation.RenewPersonInvitation;
-import org.hito.identity.invitation.SameNameFinder;
 import org.hito.identity.web.FormErrorPage;
 import org.hito.platform.list.Column;
 import org.hito.platform.list.Lists;
@@ -46,19 +45,12 @@ class InvitationPages {
     private static final String LIST = "redirect:/invitations";
 
     private final PersonInvitations invitations;
-    private final SameNameFinder sameNameFinder;
     private final People people;
     private final Commands commands;
     private final Lists lists;
 
-    InvitationPages(
-            PersonInvitations invitations,
-            SameNameFinder sameNameFinder,
-            People people,
-            Commands commands,
-            Lists lists) {
+    InvitationPages(PersonInvitations invitations, People people, Commands commands, Lists lists) {
         this.invitations = invitations;
-        this.sameNameFinder = sameNameFinder;
         this.people = people;
         this.commands = commands;
         this.lists = lists;
@@ -120,23 +112,18 @@ class InvitationPages {
             @RequestParam(defaultValue = "") Set<Role> roles,
             @RequestParam @Nullable UUID seat,
             @RequestParam(defaultValue = "es") String language,
-            @RequestParam(defaultValue = "false") boolean another,
             Model model,
             RedirectAttributes redirect) {
         NewInvitation entered = new NewInvitation(displayName, email, roles, seat, language);
-        PersonView namesake = another || !email.isBlank() || !mayChange()
-                ? null
-                : sameNameFinder.of(displayName).orElse(null);
-        if (namesake != null) {
-            ModelAndView page = new ModelAndView("identity/invitation-new", "namesake", namesake);
-            page.setStatus(HttpStatus.UNPROCESSABLE_CONTENT);
-            return form(page, entered);
-        }
         try {
             var input = new InvitePerson.InvitedPerson(displayName, email, roles, seat, language);
             return showResult(commands.run(InvitePerson.class, Target.NONE, input), model, redirect);
         } catch (InvalidAccountData refused) {
             return form(FormErrorPage.page("identity/invitation-new", refused), entered);
+        } catch (UnconfirmedWarnings question) {
+            ModelAndView page = new ModelAndView("identity/invitation-new", "doubts", UnconfirmedWarnings.texts());
+            page.setStatus(HttpStatus.UNPROCESSABLE_CONTENT);
+            return form(page, entered);
         }
     }
 

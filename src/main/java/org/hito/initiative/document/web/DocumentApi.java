@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.command.NotACommand;
 import org.hito.document.DocumentView;
+import org.hito.document.FileCheck;
 import org.hito.document.ReturnsUploadedFile;
-import org.hito.document.UploadCheck;
 import org.hito.initiative.document.ReadDocument;
 import org.hito.initiative.document.UploadDocument;
 import org.hito.platform.Ids;
@@ -40,7 +40,7 @@ class DocumentApi {
     @PostMapping(path = "/api/documents", consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
     @NotACommand(NotACommand.Reason.UPLOAD)
     @ResponseStatus(HttpStatus.CREATED)
-    @Operation(summary = "Upload a document to an initiative", description = UploadCheck.API_DESCRIPTION)
+    @Operation(summary = "Upload a document to an initiative", description = FileCheck.API_DESCRIPTION)
     Uploaded upload(@RequestParam MultipartFile file, @RequestParam String initiative) {
         DocumentView document = upload.stream(
                 Ids.ofInitiative(initiative),

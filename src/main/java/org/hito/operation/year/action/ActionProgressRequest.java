@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param note one line on what happened; if omitted, the previous note stays
  * @param end a new last day; if omitted, it stays
  * @param following whether dependent actions move by the same working days; false if omitted
- * @param grounds why the end moves; if it is omitted, the move succeeds with a warning
+ * @param grounds why the end moves; required if it does
  * @param others unknown keys
  */
 @Schema(name = "SentProgress")

@@ -28,12 +28,21 @@ public class ProgressRules {
         this.checks = checks;
     }
 
-    /** For a report that is validated outside the command: a preview, or a report by the owner. */
+    /** For a report that is validated outside the command: a preview, or a report by the owner. Neither moves a date. */
     public ProgressReport read(OperatingYear operatingYear, YearAction action, ActionProgressRequest sent) {
-        return read(operatingYear, action, sent, checks.start(ReportActionProgress.NAME, sent));
+        return read(operatingYear, action, sent, checks.start(ReportActionProgress.NAME, sent), false);
     }
 
     ProgressReport read(OperatingYear operatingYear, YearAction action, ActionProgressRequest sent, InputCheck check) {
+        return read(operatingYear, action, sent, check, true);
+    }
+
+    private ProgressReport read(
+            OperatingYear operatingYear,
+            YearAction action,
+            ActionProgressRequest sent,
+            InputCheck check,
+            boolean needsReason) {
         check.between(Set.of("progress"), () -> progressErrors(sent.progress()));
         check.between(Set.of("progress"), () -> missingBaselineErrors(operatingYear, action, sent.progress()));
         String note =
@@ -48,9 +57,8 @@ public class ProgressRules {
                 () -> end != null && end.isBefore(action.start())
                         ? List.of(FieldError.notBefore("end", action.start()))
                         : List.of());
-        // The page always sends the field, so only API clients can move a date without a reason.
-        boolean explained = end != null && !end.equals(action.end()) && sent.grounds() != null;
-        String grounds = explained ? check.line("grounds", sent.grounds(), LONGEST_NOTE) : null;
+        boolean moves = end != null && !end.equals(action.end());
+        String grounds = moves && needsReason ? check.line("grounds", sent.grounds(), LONGEST_NOTE) : null;
         check.validate();
         return new ProgressReport(
                 sent.progress() == null ? 0 : sent.progress(),

@@ -26,7 +26,6 @@ import org.hito.operation.year.document.YearView;
 import org.hito.operation.year.query.ReadYear;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
-import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.WorkingDays;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.annotation.Propagation;
@@ -73,7 +72,6 @@ public class ReportActionProgress
     private final ActionAccess access;
     private final ProgressRules rules;
     private final ReadYear read;
-    private final PlausibilityWarnings plausibilityWarnings;
     private final ContinuedProgress continued;
 
     ReportActionProgress(
@@ -87,7 +85,6 @@ public class ReportActionProgress
             ActionAccess access,
             ProgressRules rules,
             ReadYear read,
-            PlausibilityWarnings plausibilityWarnings,
             ContinuedProgress continued) {
         this.operatingYearRepository = operatingYearRepository;
         this.actions = actions;
@@ -99,7 +96,6 @@ public class ReportActionProgress
         this.access = access;
         this.rules = rules;
         this.read = read;
-        this.plausibilityWarnings = plausibilityWarnings;
         this.continued = continued;
     }
 
@@ -155,9 +151,6 @@ public class ReportActionProgress
                                     move.after().end().toString())
                             .with("date", move.after().end().toString())
                             .with("grounds", progressReport.grounds()));
-            if (progressReport.grounds() == null) {
-                plausibilityWarnings.raise("MOVED_WITHOUT_REASON");
-            }
         }
         store(operatingYear, id, progressReport.progress(), progressReport.note(), OperationAuditEvents.ACTION_TOLD);
         return None.NONE;

@@ -2,8 +2,10 @@ package org.hito.workflow.task.command;
 
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hito.form.FieldError;
@@ -109,13 +111,14 @@ class StartFormView {
             Model model) {
         ObjectNode shown = FormDataValidator.overlay(form.schema(), answers, form.initial());
         model.addAttribute("around", layout);
+        Set<String> texts = new HashSet<>();
         // Warnings are not shown if the command was rejected anyway.
         model.addAttribute(
                 "warnings",
                 model.containsAttribute("refused")
                         ? List.of()
                         : Stream.concat(layout.warnings().apply(RowIds.removedFrom(shown)).stream(), doubts())
-                                .filter(it -> it.isShownWith(errors))
+                                .filter(it -> it.isShownWith(errors) && texts.add(it.text()))
                                 .toList());
         model.addAttribute("mends", !errors.isEmpty());
         model.addAttribute("topic", form.topic().toString());

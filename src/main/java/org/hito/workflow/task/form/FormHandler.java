@@ -105,7 +105,7 @@ public interface FormHandler<F> {
     }
 
     /**
-     * Called before a page submits the form, and never for the API. It may cancel a task that is out of date, and open another.
+     * Called before a page or the API submits the form. It may cancel a task that is out of date, and open another.
      *
      * @return the key of the message that explains it, or empty if the task can be submitted
      */

@@ -36,21 +36,14 @@ public class FormSubmission {
     private final JsonMapper json;
     private final CommunityCalendar calendar;
     private final FormDates dates;
-    private final RowNameChecks names;
 
     FormSubmission(
-            Documents documents,
-            InputChecks checks,
-            JsonMapper json,
-            CommunityCalendar calendar,
-            FormDates dates,
-            RowNameChecks names) {
+            Documents documents, InputChecks checks, JsonMapper json, CommunityCalendar calendar, FormDates dates) {
         this.documents = documents;
         this.checks = checks;
         this.json = json;
         this.calendar = calendar;
         this.dates = dates;
-        this.names = names;
     }
 
     /** @param evidence SHA-256 (hex) of the documents that the data name, by id */
@@ -80,7 +73,6 @@ public class FormSubmission {
         ObjectNode data = inspected.valid().data();
         rejectIfInvalid(schema, inspected.errors());
         dates.question(schema, new Answers(data), initial);
-        names.question(schema, data);
         return inspected.valid();
     }
 
@@ -99,7 +91,7 @@ public class FormSubmission {
                 .forEach(it -> errors.add(FieldError.of(it.field(), "document")));
         Answers answers = new Answers(outcome.data());
         errors.addAll(dates.errors(schema, answers, initial));
-        errors.addAll(names.errors(schema, outcome.data()));
+        errors.addAll(RowNameChecks.errors(schema, outcome.data(), initial));
         Set<String> refused = errors.stream().map(FieldError::field).collect(Collectors.toSet());
         Stream.of(
                         answers.notInFuture(schema.fields(), calendar),

@@ -4,7 +4,7 @@ import java.util.List;
 import org.hito.form.FormSchema;
 import org.hito.form.HtmlFormDecoder;
 import org.hito.form.ListIds;
-import org.hito.platform.web.RequestPaths;
+import org.hito.form.RowIds;
 import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
 import org.springframework.web.context.request.RequestContextHolder;
@@ -16,11 +16,11 @@ final class SentRowIds {
 
     private SentRowIds() {}
 
-    /** The API sends none. */
     static ListIds of(FormSchema schema, ObjectNode initial) {
         if (schema.lists().isEmpty()
-                || !RequestPaths.isPageRequest()
-                || !(RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes current)) {
+                || !(RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes current)
+                || current.getRequest().getParameterMap().keySet().stream()
+                        .noneMatch(it -> it.startsWith(RowIds.PARAMETER))) {
             return ListIds.NONE;
         }
         MultiValueMap<String, String> params = new LinkedMultiValueMap<>();

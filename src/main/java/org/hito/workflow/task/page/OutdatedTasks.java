@@ -2,11 +2,12 @@ package org.hito.workflow.task.page;
 
 import java.util.Optional;
 import org.hito.workflow.task.MyTasks;
+import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.form.FormHandler;
 import org.hito.workflow.task.form.TaskForms;
 import org.springframework.stereotype.Component;
 
-/** Leads a page to another task if its own is {@link FormHandler#replaceIfOutdated out of date}. */
+/** Leads to another task if the submitted one is {@link FormHandler#replaceIfOutdated out of date}. */
 @Component
 public class OutdatedTasks {
 
@@ -27,5 +28,17 @@ public class OutdatedTasks {
         return forms.handler(form)
                 .flatMap(it -> it.replaceIfOutdated(myTasks.load(task).row().facts()))
                 .map(notice -> new Replacement(nextStepFinder.after(task).path(), notice));
+    }
+
+    /** Throws after the replacement has committed, so call it outside a transaction. */
+    public void requireCurrent(String task) {
+        TaskRow row = myTasks.load(task).row();
+        if (row.state() == TaskRow.State.OPEN) {
+            forms.handler(row.form())
+                    .flatMap(it -> it.replaceIfOutdated(row.facts()))
+                    .ifPresent(notice -> {
+                        throw new TaskReplaced(notice);
+                    });
+        }
     }
 }

@@ -10,7 +10,6 @@ import org.hito.form.FormDefinition;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
-import org.hito.platform.WithoutWarnings;
 import org.hito.platform.idempotency.Idempotency;
 import org.hito.platform.past.Timeless;
 import org.hito.workflow.task.MyTasks;
@@ -21,6 +20,7 @@ import org.hito.workflow.task.form.FormSubmission;
 import org.hito.workflow.task.form.HandleTask;
 import org.hito.workflow.task.form.TaskDrafts;
 import org.hito.workflow.task.form.TaskForms;
+import org.hito.workflow.task.page.OutdatedTasks;
 import org.hito.workflow.task.page.TaskContext;
 import org.hito.workflow.task.routing.HandOverTask;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +46,6 @@ class TaskApi {
         }
     }
 
-    @WithoutWarnings
     record TaskCompletion(boolean completed) {}
 
     /** @param person the username of one of the task's colleagues */
@@ -62,6 +61,7 @@ class TaskApi {
     private final FormSubmission submission;
     private final TaskContext context;
     private final HandOverTask handOver;
+    private final OutdatedTasks outdated;
 
     TaskApi(
             MyTasks tasks,
@@ -72,7 +72,8 @@ class TaskApi {
             FormCommands commands,
             FormSubmission submission,
             TaskContext context,
-            HandOverTask handOver) {
+            HandOverTask handOver,
+            OutdatedTasks outdated) {
         this.tasks = tasks;
         this.handle = handle;
         this.drafts = drafts;
@@ -82,6 +83,7 @@ class TaskApi {
         this.submission = submission;
         this.context = context;
         this.handOver = handOver;
+        this.outdated = outdated;
     }
 
     @GetMapping("/api/tasks")
@@ -161,6 +163,7 @@ class TaskApi {
     @PostMapping("/api/tasks/{id}/complete")
     @Operation(summary = "Complete a task with the data of its form")
     TaskCompletion complete(@PathVariable String id, @RequestBody FormDataRequest sent) {
+        Idempotency.prepare(() -> outdated.requireCurrent(id));
         TaskCompletion response = new TaskCompletion(true);
         Idempotency.willRespond(response);
         complete.execute(id, data(id, sent));

@@ -157,7 +157,7 @@ class ActionLinksTest {
         YearAction study = planned("Hacer el estudio", null);
         String path = "/api" + begun(stage, List.of(study)) + "/actions/" + study.id();
         clock.moveTo(Instant.parse(YEAR + "-05-10T15:00:00Z"));
-        String told = "{\"progress\":%d,\"end\":\"" + YEAR + "-05-02\"}";
+        String told = "{\"progress\":%d,\"end\":\"" + YEAR + "-05-02\",\"grounds\":\"Faltó el proveedor\"}";
 
         Answer.of(mvc, 422, post(path).with(as.person(stage.director())), told.formatted(50));
         Answer.of(mvc, 200, post(path).with(as.person(stage.director())), told.formatted(100));

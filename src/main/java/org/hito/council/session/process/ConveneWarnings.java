@@ -1,10 +1,11 @@
-package org.hito.council.session.web;
+package org.hito.council.session.process;
 
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.format.DateTimeParseException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -13,6 +14,7 @@ import org.hito.council.body.Body;
 import org.hito.council.rule.RuleMessage;
 import org.hito.council.rule.VoteCall;
 import org.hito.council.session.SessionAccess;
+import org.hito.platform.ApiWarning;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +27,7 @@ import org.springframework.stereotype.Component;
  * is convened.
  */
 @Component
-class ConveneWarnings {
+public class ConveneWarnings {
 
     private static final VoteCall AT_A_SESSION = new VoteCall(true, false);
 
@@ -49,12 +51,19 @@ class ConveneWarnings {
     }
 
     /** An invalid date or time produces no warning. */
-    List<String> of(UUID id, @Nullable String date, @Nullable String time) {
+    public List<String> of(UUID id, @Nullable String date, @Nullable String time) {
         Body body = bodies.get(id);
         access.convenePermission(body).require();
-        return Stream.concat(quorumUnreachable(body).stream(), timePassed(date, time).stream())
-                .map(it -> it.in(texts, LocaleContextHolder.getLocale()))
-                .toList();
+        return of(body, date, time).map(ApiWarning::text).toList();
+    }
+
+    Stream<ApiWarning> of(Body body, @Nullable String date, @Nullable String time) {
+        Locale language = LocaleContextHolder.getLocale();
+        return Stream.concat(
+                quorumUnreachable(body)
+                        .map(it -> new ApiWarning("QUORUM_UNREACHABLE", it.in(texts, language)))
+                        .stream(),
+                timePassed(date, time).map(it -> new ApiWarning("TIME_PASSED", it.in(texts, language))).stream());
     }
 
     private Optional<RuleMessage> quorumUnreachable(Body body) {
