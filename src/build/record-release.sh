@@ -38,14 +38,14 @@ stop_database() {
   fi
 }
 
-# The arguments are further settings. Private addresses are allowed because the webhook receiver is on this machine.
+# Private addresses are allowed because the webhook receiver is on this machine.
 start_hito() {
   port=$(free_port)
   java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar "$jar" --spring.profiles.active=demo --hito.data-dir="$live/data" \
     --server.address=127.0.0.1 --server.port="$port" --hito.network.private-addresses=true \
     --spring.datasource.url="jdbc:postgresql://127.0.0.1:$db_port/hito" \
     --spring.datasource.username=hito_app --spring.datasource.password=app \
-    --spring.flyway.user=hito_owner --spring.flyway.password=owner "$@" >"$work/hito.log" 2>&1 &
+    --spring.flyway.user=hito_owner --spring.flyway.password=owner >"$work/hito.log" 2>&1 &
   hito=$!
   until curl -sf -o /dev/null "http://127.0.0.1:$port/actuator/health"; do
     kill -0 "$hito" 2>/dev/null || fail "Hito did not start. See $work/hito.log."
@@ -78,11 +78,6 @@ finish() {
   mv "$live" "$work/$1"
 }
 
-run_class() {
-  java -XX:TieredStopAtLevel=1 -Dhito.test.date=now -cp "target/test-classes:target/classes:$(cat "$work/classpath")" \
-    "org.hito.journey.recording.$1" "${@:2}"
-}
-
 build_jar() {
   rm -rf "$work/checkout"
   git clone -q --no-checkout . "$work/checkout"
@@ -109,7 +104,8 @@ play_scenario() {
   resume demonstration
   start_hito
   mkdir "$live/fixture"
-  run_class Scenario "$port" "$live/fixture"
+  java -XX:TieredStopAtLevel=1 -Dhito.test.date=now -cp "target/test-classes:target/classes:$(cat "$work/classpath")" \
+    org.hito.journey.recording.Scenario "$port" "$live/fixture"
   stop_hito
   "$PG_BIN/pg_dump" -h 127.0.0.1 -p "$db_port" -U postgres hito | gzip -9n >"$live/fixture/hito.sql.gz"
   mkdir "$live/fixture/data"
@@ -118,28 +114,17 @@ play_scenario() {
   finish scenario
 }
 
-record_requests() {
-  echo "Recording the requests"
-  resume scenario
-  sql -d hito -f "$INPUT/ids.sql" >"$live/ids.json"
-  start_hito --hito.webhooks.scheduled=false
-  run_class RequestRecorder "$port" "$live/fixture" "$INPUT/requests.jsonl" "$live/ids.json"
-  stop
-}
-
 copy_interfaces() {
-  local fixture="$live/fixture" settings
-  git show "$commit:src/docs/openapi.json" >"$fixture/openapi.json"
-  echo "{}" >"$fixture/corrected.json"
-  mkdir "$fixture/region"
-  git archive "$commit" bpmn forms | tar -x -C "$fixture/region"
+  local settings
+  git show "$commit:src/docs/openapi.json" >"$folder/openapi.json"
+  git archive --format=zip -9 "$commit" bpmn forms >"$folder/region.zip"
   mapfile -t settings < <(git show "$commit:src/docs/reference/settings.md" | sed -n 's/^| `\(hito\.[a-z0-9.-]*[a-z0-9]\).*/\1/p' | sort -u)
-  cat "$fixture"/region/forms/*/*.form | jq -cn '
+  git archive "$commit" forms | tar -xO | jq -cn '
     def fields($at): .components[]? |
       (select(.key // .path) | {($at + (.key // .path)): [.type, .values[]?.value]}),
       fields($at + (if .path then .path + "." else "" end));
     {settings: $ARGS.positional, forms: ([inputs | {(.id): ([fields("")] | add)}] | add)}' \
-    --args "${settings[@]}" >"$fixture/forms-and-settings.json"
+    --args "${settings[@]}" >"$folder/forms-and-settings.json"
 }
 
 configure() {
@@ -150,7 +135,6 @@ configure() {
   commit=$(git rev-parse --verify --quiet "$1^{commit}") || fail "$1 is not a commit of this repository."
   commit=${commit:0:8}
   PG_BIN=${PG_BIN:-/usr/lib/postgresql/15/bin}
-  INPUT=src/test/resources/released/recording
   folder=src/test/resources/released/$commit
   work=$PWD/target/recording/$commit
   live=$work/live
@@ -172,10 +156,9 @@ main() {
   mvn -B -q process-test-classes dependency:build-classpath -Dhito.test.skip-servers=false -Dmdep.outputFile="$work/classpath"
   [ -d "$work/demonstration" ] || create_demonstration
   [ -d "$work/scenario" ] || play_scenario
-  record_requests
+  cp -R "$work/scenario/fixture" "$folder"
   copy_interfaces
-  mv "$live/fixture" "$folder"
-  echo "Recorded $folder. Its upgrade test opens it at $(cat "$live/written")."
+  echo "Recorded $folder. Its upgrade test opens it at $(cat "$work/scenario/written")."
 }
 
 if [ "${BASH_SOURCE[0]}" = "$0" ]; then

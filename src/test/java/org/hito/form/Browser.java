@@ -7,14 +7,14 @@ import org.springframework.util.MultiValueMap;
 import org.springframework.web.util.HtmlUtils;
 
 /** Reads rendered fields and submits them as a browser would, without a pressed button or a chosen file. */
-final class Browser {
+public final class Browser {
     private static final Pattern FIELD = Pattern.compile(
             "<input([^>]*)>|<textarea([^>]*)>(.*?)</textarea>|<select([^>]*)>(.*?)</select>", Pattern.DOTALL);
     private static final Pattern CHOSEN = Pattern.compile("<option(?=[^>]*selected)([^>]*)>");
 
     private Browser() {}
 
-    static MultiValueMap<String, String> submit(String html) {
+    public static MultiValueMap<String, String> submit(String html) {
         MultiValueMap<String, String> params = new LinkedMultiValueMap<>();
         Matcher field = FIELD.matcher(html);
         while (field.find()) {

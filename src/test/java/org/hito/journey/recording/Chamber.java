@@ -187,6 +187,16 @@ final class Chamber {
                 .setAll(given);
     }
 
+    /** Records a receipt or an expense of a contribution, and returns its id. */
+    String movement(String contribution, String kind, String day, long amount, String concept) {
+        JsonNode changed = post(
+                "director",
+                "/api/contributions/" + contribution + "/" + kind,
+                "{data: {day: '%s', amount: %s, concept: '%s'}}".formatted(day, amount, concept),
+                200);
+        return id(find(changed.path("movements"), "/concept", concept));
+    }
+
     /** Uploads a PDF of one blank page, and returns its id. */
     String upload(String person, String initiative, String name) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();

@@ -48,7 +48,7 @@ record CreationScenario(Chamber chamber) {
         objectedPhoneVote();
         openRework();
         misspeltMap();
-        placeholderSeatsAndDroppedPledge();
+        placeholderSeatsAndUnlistedPledge();
         phaseFour();
     }
 
@@ -158,11 +158,11 @@ record CreationScenario(Chamber chamber) {
     }
 
     /** Phase III lists only the office that the regional government lends, and keeps the proposed advisory seats. */
-    private void placeholderSeatsAndDroppedPledge() {
+    private void placeholderSeatsAndUnlistedPledge() {
         String initiative = chamber.name("placeholderSeats", withoutGaps("Café de Occidente"));
         JsonNode pledges = chamber.get("director", "/api/initiatives/" + initiative + "/funding")
                 .path("contributions");
-        chamber.name("droppedPledge", id(find(pledges, "/organisation/name", "Gobernación de Altamira")));
+        chamber.name("unlistedPledge", id(find(pledges, "/organisation/name", "Gobernación de Altamira")));
         chamber.passMilestone(initiative);
         chamber.answer(initiative, "map-cluster", MAP);
         chamber.passMilestone(initiative);

@@ -19,12 +19,14 @@ import org.hito.testing.WebhookReceiver;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Adds the tokens and the webhook that other systems use. */
+/** Adds the tokens and the webhook that other systems use, and what a program has left behind. */
 record IntegrationScenario(Chamber chamber) {
 
     void play() throws Exception {
         tokens();
         webhook();
+        council();
+        importPreview();
     }
 
     /** A person's token, a revoked one, one that is limited to an area, and the tokens of two service accounts. */
@@ -90,6 +92,26 @@ record IntegrationScenario(Chamber chamber) {
             issued.set("secret", created.required("secret"));
             issued.set("pendingEvent", pending.required("eventId"));
         }
+    }
+
+    /** The request names no rule. */
+    private void council() {
+        String council = "{kind: 'PROMOTER_COUNCIL', name: 'Consejo del Suroeste'}";
+        chamber.name("councilFromApi", id(chamber.post("admin", "/api/bodies", council, 201)));
+    }
+
+    private void importPreview() {
+        String file =
+                """
+                Nombre,Tipo,Municipio
+                Viveros El Retoño,Empresa,Rionegro
+                Empaques La Ceja,Empresa,La Ceja
+                """;
+        JsonNode preview = chamber.client()
+                .uploadFile("director", "/api/actor-imports", "empresas.csv", file.getBytes(UTF_8))
+                .must(201)
+                .body();
+        chamber.name("importPreview", id(preview));
     }
 
     private JsonNode awaitAttempt(String deliveries) {

@@ -66,10 +66,10 @@ record MoneyScenario(Chamber chamber) {
     }
 
     private void corrections(String agreement) {
-        String receipt = movement(agreement, "receipts", "2026-02-10", 5_000_000, "Segundo desembolso");
+        String receipt = chamber.movement(agreement, "receipts", "2026-02-10", 5_000_000, "Segundo desembolso");
         String correction = "{data: {amount: 50000000}, grounds: 'Faltaba un cero'}";
         chamber.post("director", "/api/records/movement/" + receipt + "/correct", correction, 200);
-        String expense = movement(agreement, "spendings", "2026-04-20", 3_000_000, "Pasajes");
+        String expense = chamber.movement(agreement, "spendings", "2026-04-20", 3_000_000, "Pasajes");
         chamber.post("director", "/api/records/movement/" + expense + "/annul", "{grounds: 'Es de otro'}", 200);
     }
 
@@ -115,15 +115,6 @@ record MoneyScenario(Chamber chamber) {
         chamber.name("endedProjectPledge", id(pledge));
         String project = chamber.name("endedProject", pledge.required("project").asString());
         chamber.post("director", "/api/projects/" + project + "/cancel", "{grounds: 'El operador se retiró'}", 200);
-    }
-
-    private String movement(String contribution, String kind, String day, long amount, String concept) {
-        JsonNode changed = chamber.post(
-                "director",
-                "/api/contributions/" + contribution + "/" + kind,
-                "{data: {day: '%s', amount: %s, concept: '%s'}}".formatted(day, amount, concept),
-                200);
-        return id(find(changed.path("movements"), "/concept", concept));
     }
 
     private JsonNode upload(String path, String name, byte[] content) {

@@ -54,37 +54,19 @@ record OperationScenario(Chamber chamber) {
 
     /** A project before each kind of work, one before its council and one before its advisers. */
     private void projects(String initiative, String advised) {
-        project(initiative, "{name: 'Idea por ajustar'}", "GO", "RECYCLE");
-        project(initiative, "{name: 'Revisión por hacer'}", "GO");
-        project(initiative, "{name: 'Cancelado por error'}", "GO", "KILL");
-        complete(initiative, project(initiative, "{name: 'Fuera del alcance'}", "GO"), "{purpose: 'JOBS'}");
-        complete(initiative, project(initiative, "{name: 'De una sola empresa'}", "GO"), "{severalFirms: false}");
-        project(initiative, "{name: 'Formulación por hacer'}", "GO", "GO");
-        project(initiative, "{name: 'Avance por informar'}", "GO", "GO", "GO");
-        project(initiative, "{name: 'Resultados por informar'}", "GO", "GO", "GO", "GO");
+        Projects projects = new Projects(chamber, initiative);
+        projects.propose("{name: 'Idea por ajustar'}", "GO", "RECYCLE");
+        projects.propose("{name: 'Revisión por hacer'}", "GO");
+        projects.propose("{name: 'Cancelado por error'}", "GO", "KILL");
+        projects.complete(projects.propose("{name: 'Fuera del alcance'}", "GO"), "{purpose: 'JOBS'}");
+        projects.complete(projects.propose("{name: 'De una sola empresa'}", "GO"), "{severalFirms: false}");
+        projects.propose("{name: 'Formulación por hacer'}", "GO", "GO");
+        projects.propose("{name: 'Avance por informar'}", "GO", "GO", "GO");
+        projects.propose("{name: 'Resultados por informar'}", "GO", "GO", "GO", "GO");
         String large = "{name: 'Ante el Consejo Promotor', executionEstimate: 2000000000}";
-        complete(initiative, project(initiative, large, "GO", "GO"), "{}");
-        complete(advised, project(advised, "{name: 'Ante el Consejo Asesor'}", "GO", "GO"), "{}");
-    }
-
-    private String project(String initiative, String proposal, String... decisions) {
-        String project = chamber.start(
-                "propose-project?initiative=" + initiative, "/api/initiatives/" + initiative + "/projects", proposal);
-        for (String decision : decisions) {
-            while (!task(initiative, project).path("definition").asString().equals("decide-gate")) {
-                complete(initiative, project, "{}");
-            }
-            complete(initiative, project, "{decision: '%s'}".formatted(decision));
-        }
-        return project;
-    }
-
-    private JsonNode task(String initiative, String project) {
-        return chamber.task("director", initiative, "/project/id", project);
-    }
-
-    private void complete(String initiative, String project, String answers) {
-        chamber.complete("director", initiative, task(initiative, project), answers);
+        projects.complete(projects.propose(large, "GO", "GO"), "{}");
+        Projects others = new Projects(chamber, advised);
+        others.complete(others.propose("{name: 'Ante el Consejo Asesor'}", "GO", "GO"), "{}");
     }
 
     /** A to-do with a comment, and a saved view of the task list. */

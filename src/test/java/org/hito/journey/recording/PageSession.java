@@ -12,7 +12,10 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
+import org.hito.form.Browser;
+import org.springframework.util.MultiValueMap;
 
 /** A person of the demonstration who is signed in to the pages, for what the API does not offer. */
 final class PageSession {
@@ -36,11 +39,57 @@ final class PageSession {
     void submit(String page, String action, String fields) throws IOException, InterruptedException {
         String token =
                 TOKEN.matcher(get(page)).results().findFirst().orElseThrow().group(1);
-        send(
+        post(action, fields + "&_csrf=" + URLEncoder.encode(token, UTF_8), 302);
+    }
+
+    /** Opens the form of a task or a step. Unlike the API, its page sends the ids of rows. */
+    Form open(String path) throws IOException, InterruptedException {
+        return new Form(path, get(path));
+    }
+
+    final class Form {
+
+        private final String path;
+        private final MultiValueMap<String, String> fields;
+
+        private Form(String path, String page) {
+            int start = page.indexOf("action=\"" + path + "\"");
+            this.path = path;
+            fields = Browser.submit(page.substring(start, page.indexOf("</form>", start)));
+        }
+
+        Form type(String field, String value) {
+            fields.set(field, value);
+            return this;
+        }
+
+        Form remove(String row) throws IOException, InterruptedException {
+            return new Form(path, press("remove:" + row, 200));
+        }
+
+        void save() throws IOException, InterruptedException {
+            press("draft", 302);
+        }
+
+        void complete() throws IOException, InterruptedException {
+            press("complete", 302);
+        }
+
+        private String press(String button, int status) throws IOException, InterruptedException {
+            StringJoiner body = new StringJoiner("&");
+            fields.set("_action", button);
+            fields.forEach((name, values) -> values.forEach(
+                    value -> body.add(URLEncoder.encode(name, UTF_8) + "=" + URLEncoder.encode(value, UTF_8))));
+            return post(path, body.toString(), status);
+        }
+    }
+
+    private String post(String action, String fields, int status) throws IOException, InterruptedException {
+        return send(
                 HttpRequest.newBuilder(URI.create(url + action))
                         .header("Content-Type", "application/x-www-form-urlencoded")
-                        .POST(BodyPublishers.ofString(fields + "&_csrf=" + URLEncoder.encode(token, UTF_8))),
-                302);
+                        .POST(BodyPublishers.ofString(fields)),
+                status);
     }
 
     private String send(HttpRequest.Builder request, int status) throws IOException, InterruptedException {

@@ -17,6 +17,7 @@ record RequestScenario(Chamber chamber) {
         review(initiative, sendBack("El proveedor es pariente de quien compra"));
         JsonNode correction = chamber.task("professional", initiative, "/form", TYPE + "-start");
         chamber.complete("professional", initiative, correction, "{amount: 4900000}");
+        review(initiative, APPROVE);
 
         chamber.name("requestWithConditions", ask(initiative, "Comprar un cuarto frío", 30_000_000));
         review(initiative, APPROVE);

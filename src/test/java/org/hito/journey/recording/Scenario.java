@@ -19,6 +19,9 @@ final class Scenario {
 
         new CreationScenario(chamber).play();
         new OperationScenario(chamber).play();
+        new ReworkScenario(chamber).play();
+        new FundingScenario(chamber).play();
+        new SessionScenario(chamber).play();
         new CouncilScenario(chamber).play();
         new PeopleScenario(chamber).play();
         new ModelScenario(chamber).play();
