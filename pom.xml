@@ -12,7 +12,7 @@
 
   <groupId>org.hito</groupId>
   <artifactId>hito</artifactId>
-  <version>0.6.0</version>
+  <version>0.7.0</version>
   <name>Hito</name>
   <description>Takes a regional cluster initiative from first idea to running organisation.</description>
   <licenses>

@@ -9,7 +9,7 @@ import org.springframework.util.FileSystemUtils;
 /** The jar of the last release: the one that {@code -Dhito.bench.released} names, or one built once from the Git history. */
 final class ReleasedJar {
 
-    private static final String COMMIT = "116fa0a0";
+    private static final String COMMIT = "b1ef84df";
     private static final String SETTING = "hito.bench.released";
 
     private ReleasedJar() {}

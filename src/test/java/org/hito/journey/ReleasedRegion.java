@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Map;
+import org.hito.testing.RegionArchive;
 import org.camunda.bpm.engine.RepositoryService;
 import org.hito.platform.MovableClock;
 import org.hito.testing.As;
@@ -59,11 +60,7 @@ abstract class ReleasedRegion {
 
     static void open(DynamicPropertyRegistry settings, String commit, String written) throws IOException, SQLException {
         ReleasedFolder.of(commit).open(settings, written);
-        settings.add("hito.models-dir", () -> folder(commit).toString());
-    }
-
-    private static Path folder(String commit) {
-        return Path.of("src/test/resources/released", commit, "region");
+        settings.add("hito.models-dir", RegionArchive.unpack(commit)::toString);
     }
 
     @BeforeEach
@@ -76,6 +73,7 @@ abstract class ReleasedRegion {
 
     @Test
     void deployedModelsEqualTheFilesInTheRegionFolder() throws IOException {
+        Map<String, byte[]> released = RegionArchive.files(commit());
         String deployment = repository
                 .createProcessDefinitionQuery()
                 .processDefinitionKey("initiative-lifecycle")
@@ -88,8 +86,7 @@ abstract class ReleasedRegion {
                     .hasSize(fileCount())
                     .allSatisfy(file -> assertThat(repository.getResourceAsStream(deployment, file))
                             .as(file)
-                            .hasBinaryContent(
-                                    Files.readAllBytes(folder(commit()).resolve(file))));
+                            .hasBinaryContent(released.get(file)));
         }
     }
 

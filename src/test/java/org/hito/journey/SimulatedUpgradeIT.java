@@ -26,7 +26,7 @@ class SimulatedUpgradeIT extends SimulationTestBase {
 
     @DynamicPropertySource
     static void open(DynamicPropertyRegistry settings) throws IOException, SQLException {
-        ReleasedFolder.of(FormatThirteenIT.COMMIT).open(settings, FormatThirteenIT.WRITTEN);
+        ReleasedFolder.of(FormatFourteenIT.COMMIT).open(settings, FormatFourteenIT.WRITTEN);
     }
 
     @Override

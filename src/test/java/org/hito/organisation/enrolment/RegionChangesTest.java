@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.testing.RegionArchive;
 import org.camunda.bpm.engine.RepositoryService;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
@@ -143,14 +144,13 @@ class RegionChangesTest extends AuditedCommandsCheck {
     }
 
     @Test
-    void aRegionalTableWithItsOwnListDecidesAndTheSettingsPageSaysSo() throws IOException {
+    void aRegionalTableWithItsOwnListDecidesAndTheSettingsPageSaysSo() {
         assertThat(api.page(admin, "/community")).doesNotContain("su propia tabla");
         String deployment = repositoryService
                 .createDeployment()
                 .addString(
                         "firm-eligibility.dmn",
-                        Files.readString(
-                                Path.of("src/test/resources/released/279c79ee/region/bpmn/actor/firm-eligibility.dmn")))
+                        RegionArchive.text("279c79ee", "bpmn/actor/firm-eligibility.dmn"))
                 .deploy()
                 .getId();
         try {

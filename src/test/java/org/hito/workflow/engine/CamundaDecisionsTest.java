@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.hito.testing.RegionArchive;
 import org.camunda.bpm.engine.RepositoryService;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
@@ -60,11 +61,11 @@ class CamundaDecisionsTest {
     }
 
     @Test
-    void aReleasedCopyKeepsItsThresholdsAndItsCatchAllRowHidesNoNewSignal() throws IOException {
+    void aReleasedCopyKeepsItsThresholdsAndItsCatchAllRowHidesNoNewSignal() {
         String shipped = "bpmn/operation/initiative-status.dmn";
         String deployment = repository
                 .createDeployment()
-                .addString(shipped, Files.readString(Path.of("src/test/resources/released/279c79ee/region", shipped)))
+                .addString(shipped, RegionArchive.text("279c79ee", shipped))
                 .deploy()
                 .getId();
         try {

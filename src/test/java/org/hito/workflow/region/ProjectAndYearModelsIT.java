@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.testing.RegionArchive;
 import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
@@ -45,7 +45,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 @AtDepth(Depth.THOROUGH)
 class ProjectAndYearModelsIT extends ReleaseTestBase {
 
-    private static final String RELEASED = "src/test/resources/released/18e81ffd/region";
+    private static final String RELEASED = "18e81ffd";
     private static final String YEAR = "bpmn/operation/operating-year.bpmn";
 
     @Autowired
@@ -104,7 +104,7 @@ class ProjectAndYearModelsIT extends ReleaseTestBase {
 
     @ParameterizedTest
     @ValueSource(strings = {"project/project-gating", "project/project-stage", "project/project-gate"})
-    void aProjectStartsOnOneReleasedModelAndEndsAfterItIsReplaced(String process) throws IOException {
+    void aProjectStartsOnOneReleasedModelAndEndsAfterItIsReplaced(String process) {
         activate(released(process));
         Stage stage = creation.registered();
         UUID project = propose(stage);
@@ -118,7 +118,7 @@ class ProjectAndYearModelsIT extends ReleaseTestBase {
     }
 
     @Test
-    void theLifecycleRunsWithReleasedPhasesAndVotes() throws IOException {
+    void theLifecycleRunsWithReleasedPhasesAndVotes() {
         activate(released(
                 "creation/phase-mobilisation",
                 "creation/phase-strategy",
@@ -130,7 +130,7 @@ class ProjectAndYearModelsIT extends ReleaseTestBase {
     }
 
     @Test
-    void twoReportsAYearCoverHalfYearsUnderTheReleasedLifecycle() throws IOException {
+    void twoReportsAYearCoverHalfYearsUnderTheReleasedLifecycle() {
         Map<String, String> files = released("creation/initiative-lifecycle");
         files.put(YEAR, shipped(YEAR).replaceFirst("quartersLeft [^}]+", "quartersLeft > 2"));
         activate(files);
@@ -200,11 +200,11 @@ class ProjectAndYearModelsIT extends ReleaseTestBase {
                 .isEmpty();
     }
 
-    private static Map<String, String> released(String... processes) throws IOException {
+    private static Map<String, String> released(String... processes) {
         Map<String, String> files = new HashMap<>();
         for (String process : processes) {
             String file = "bpmn/" + process + ".bpmn";
-            files.put(file, Files.readString(Path.of(RELEASED, file)));
+            files.put(file, RegionArchive.text(RELEASED, file));
         }
         return files;
     }

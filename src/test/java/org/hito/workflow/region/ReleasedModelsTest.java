@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.hito.testing.RegionArchive;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.instance.FlowElement;
 import org.hito.form.FormSchema;
@@ -31,23 +32,18 @@ import tools.jackson.databind.json.JsonMapper;
 class ReleasedModelsTest {
 
     /** The releases that have a regional folder, oldest first. */
-    static final List<String> RELEASES = List.of("18e81ffd", "279c79ee", "e7529605", "116fa0a0");
+    static final List<String> RELEASES = List.of("18e81ffd", "279c79ee", "e7529605", "116fa0a0", "b1ef84df");
 
     private static final String FORM = "forms/creation/record-commitments.form";
 
-    private final SortedMap<String, byte[]> released = filesOf(RELEASES.get(0));
+    private final SortedMap<String, byte[]> released = RegionArchive.files(RELEASES.get(0));
     private final SortedMap<String, byte[]> shipped =
             RegionFolder.read(Path.of("target/classes")).files();
 
-    static SortedMap<String, byte[]> filesOf(String commit) {
-        return RegionFolder.read(Path.of("src/test/resources/released", commit, "region"))
-                .files();
-    }
-
     @ParameterizedTest
-    @CsvSource({"18e81ffd, 153", "279c79ee, 174", "e7529605, 179", "116fa0a0, 181"})
+    @CsvSource({"18e81ffd, 153", "279c79ee, 174", "e7529605, 179", "116fa0a0, 181", "b1ef84df, 181"})
     void theReleasedFolderPassesTodaysCheck(String commit, int files) {
-        SortedMap<String, byte[]> folder = filesOf(commit);
+        SortedMap<String, byte[]> folder = RegionArchive.files(commit);
 
         assertThat(folder).hasSize(files);
         assertThat(new RegionModels(shipped, folder).faults()).isEmpty();
@@ -56,7 +52,7 @@ class ReleasedModelsTest {
     @ParameterizedTest
     @FieldSource("RELEASES")
     void eachReleasedFilePassesAloneAmongTodaysFiles(String commit) {
-        SortedMap<String, byte[]> folder = filesOf(commit);
+        SortedMap<String, byte[]> folder = RegionArchive.files(commit);
 
         assertThat(Depth.sample(List.copyOf(folder.keySet()), 20))
                 .isNotEmpty()
@@ -67,7 +63,7 @@ class ReleasedModelsTest {
     @ParameterizedTest
     @FieldSource("RELEASES")
     void everyReleasedElementKeepsItsIdAndScopeSoThatInstancesCanMigrate(String commit) {
-        SortedMap<String, byte[]> folder = filesOf(commit);
+        SortedMap<String, byte[]> folder = RegionArchive.files(commit);
 
         assertThat(folder.keySet())
                 .filteredOn(file -> file.endsWith(".bpmn"))
@@ -81,7 +77,7 @@ class ReleasedModelsTest {
         Map<String, Set<String>> fields = new TreeMap<>();
         Vocabulary used = Vocabulary.of(Map.of());
         for (String commit : RELEASES) {
-            SortedMap<String, byte[]> folder = filesOf(commit);
+            SortedMap<String, byte[]> folder = RegionArchive.files(commit);
             used = used.plus(Vocabulary.of(folder));
             folder.forEach((file, content) -> {
                 if (file.endsWith(".form")) {

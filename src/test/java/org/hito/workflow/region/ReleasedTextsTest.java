@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.hito.testing.RegionArchive;
 import org.junit.jupiter.api.Test;
 
 class ReleasedTextsTest {
@@ -20,7 +21,7 @@ class ReleasedTextsTest {
         if (Boolean.getBoolean("docs.write")) {
             Set<String> fingerprints = new TreeSet<>();
             for (String commit : ReleasedModelsTest.RELEASES) {
-                RegionTranslations.spanish(ReleasedModelsTest.filesOf(commit))
+                RegionTranslations.spanish(RegionArchive.files(commit))
                         .forEach((key, text) -> fingerprints.add(ReleasedTexts.fingerprint(key, text)));
             }
             Files.write(Path.of("src/main/resources", ReleasedTexts.FILE), fingerprints);
@@ -29,7 +30,7 @@ class ReleasedTextsTest {
 
         SortedMap<String, byte[]> shipped = files(Path.of(""));
         for (String commit : ReleasedModelsTest.RELEASES) {
-            SortedMap<String, byte[]> released = ReleasedModelsTest.filesOf(commit);
+            SortedMap<String, byte[]> released = RegionArchive.files(commit);
             assertThat(released).isNotEmpty();
             assertThat(RegionTranslations.texts(shipped, released))
                     .as("texts of %s that lose their English", commit)
