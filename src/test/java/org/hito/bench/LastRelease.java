@@ -17,9 +17,6 @@ final class LastRelease {
 
     private static final Aim AIM = Aim.atMost(1.1);
 
-    /** The overview lists the steps of the phase and checks the milestone, which the release did not. */
-    private static final Aim OVERVIEW_AIM = Aim.atMost(1.3);
-
     private static final int MOST_TURNS = 101;
 
     /** The times are fixed, so that a slow machine makes fewer turns instead of a longer run. */
@@ -37,7 +34,7 @@ final class LastRelease {
     }
 
     void measure(Table table) throws Exception {
-        comparePages(table, Pages.mainPages(new Person(released, "director")), AIM);
+        comparePages(table, Pages.mainPages(new Person(released, "director")));
         table.add(completions("completion, small form", 1, ReadyTasks::next));
         table.add(completions("completion, large form", 1, ReadyTasks::withLongForm));
     }
@@ -49,10 +46,10 @@ final class LastRelease {
 
     /** Call it before any completions, which register more initiatives. */
     void measureOverviews(Table table) throws Exception {
-        comparePages(table, Pages.overviewsInCreation(new Person(released, "director")), OVERVIEW_AIM);
+        comparePages(table, Pages.overviewsInCreation(new Person(released, "director")));
     }
 
-    private void comparePages(Table table, List<Pages.Page> compared, Aim aim) throws Exception {
+    private void comparePages(Table table, List<Pages.Page> compared) throws Exception {
         Map<String, List<Turns.Work>> pages = new LinkedHashMap<>();
         for (Pages.Page page : compared) {
             Person now = new Person(current, page.by());
@@ -67,7 +64,6 @@ final class LastRelease {
         for (var page : pages.entrySet()) {
             table.add(compare(
                     page.getKey(),
-                    aim,
                     PER_PAGE,
                     page.getValue().get(0),
                     page.getValue().get(1)));
@@ -79,7 +75,6 @@ final class LastRelease {
         try {
             return compare(
                     name,
-                    AIM,
                     PER_FORM.multipliedBy(clients),
                     completing(threads, clients, current, form),
                     completing(threads, clients, released, form));
@@ -97,15 +92,14 @@ final class LastRelease {
     }
 
     /** Each version is measured twice per turn, so that both get the same warm-up; the release's two results give the A/A control. */
-    private static Row compare(String name, Aim aim, Duration time, Turns.Work now, Turns.Work before)
-            throws Exception {
+    private static Row compare(String name, Duration time, Turns.Work now, Turns.Work before) throws Exception {
         double[] medians = Turns.atOnePace(MOST_TURNS, time, List.of(now, before, now, before));
         return Row.of(
                 name + ROW_SUFFIX,
                 (medians[0] + medians[2]) / 2,
                 (medians[1] + medians[3]) / 2,
                 Row::millis,
-                aim,
+                AIM,
                 medians[3] / medians[1]);
     }
 }

@@ -4,10 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
-import java.security.MessageDigest;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.assertj.core.groups.Tuple;
@@ -51,7 +48,8 @@ class FormatFourteenIT extends ReleasedScenario {
 
     @Test
     void aPledgeThatPhaseThreeDidNotListStays() {
-        assertThat(texts(contribution("unlistedPledge"), "/amount", "/status")).isEqualTo(tuple("120000000", "PROMISED"));
+        assertThat(texts(contribution("unlistedPledge"), "/amount", "/status"))
+                .isEqualTo(tuple("120000000", "PROMISED"));
     }
 
     /** The plan has since moved the first action to another axis, and has lost the second. */
@@ -93,11 +91,16 @@ class FormatFourteenIT extends ReleasedScenario {
         assertThat(answers(initiative, "identify-actors").path("actors"))
                 .extracting(it -> it.path("name").asString())
                 .containsExactly(
-                        "Cultivos de Valleflor", "Mieles del Altiplano", "Alcaldía de Valleflor", "Corporación de Valleflor");
+                        "Cultivos de Valleflor",
+                        "Mieles del Altiplano",
+                        "Alcaldía de Valleflor",
+                        "Corporación de Valleflor");
 
-        people.work(initiative, any -> true, () -> !player.tasks("chair", initiative).isEmpty());
+        people.work(initiative, any -> true, () -> !player.tasks("chair", initiative)
+                .isEmpty());
 
-        assertThat(round(player.newestRound(initiative)).at("/item/submission").asInt()).isEqualTo(2);
+        assertThat(round(player.newestRound(initiative)).at("/item/submission").asInt())
+                .isEqualTo(2);
     }
 
     @Test
@@ -108,7 +111,8 @@ class FormatFourteenIT extends ReleasedScenario {
                 as.session("director"), "/initiatives/" + initiative + "/dossier/design-organisation/correction");
 
         assertThat(page).contains("Nubia Cardona", "advisorySeats[8].holder").doesNotContain("Persona por designar");
-        people.work(initiative, any -> true, () -> !player.tasks("chair", initiative).isEmpty());
+        people.work(initiative, any -> true, () -> !player.tasks("chair", initiative)
+                .isEmpty());
     }
 
     @Test
@@ -139,7 +143,8 @@ class FormatFourteenIT extends ReleasedScenario {
     @Test
     void aProjectThatTheCouncilReturnedIsApprovedAtItsNextVote() {
         String project = named("returnedProject");
-        assertThat(round(named("returnedProjectVote")).path("outcome").asString()).isEqualTo("RETURNED");
+        assertThat(round(named("returnedProjectVote")).path("outcome").asString())
+                .isEqualTo("RETURNED");
         assertThat(gateDecisions(project)).last().isEqualTo(tuple("G2", "RECYCLE"));
 
         people.work(
@@ -167,7 +172,10 @@ class FormatFourteenIT extends ReleasedScenario {
 
     @Test
     void aTrialKeepsItsMoney() {
-        assertThat(get("auditor", "/api/initiatives/" + named("trial")).path("trial").asBoolean()).isTrue();
+        assertThat(get("auditor", "/api/initiatives/" + named("trial"))
+                        .path("trial")
+                        .asBoolean())
+                .isTrue();
         assertThat(amounts(contribution("trialPledge"), "received", "spent")).containsExactly(999_000_000L, 9_000_000L);
     }
 
@@ -181,7 +189,8 @@ class FormatFourteenIT extends ReleasedScenario {
                 .contains(
                         tuple("Saldo sin ejecutar: 25.000.000 COP de Fundación Siembra", "RETURNED_TO_GIVER"),
                         tuple("Saldo sin ejecutar: 7.000.000 COP de Fundación Siembra", "HANDED_OVER"));
-        assertThat(amounts(contribution("returnedCash"), "received", "spent")).containsExactly(40_000_000L, 15_000_000L);
+        assertThat(amounts(contribution("returnedCash"), "received", "spent"))
+                .containsExactly(40_000_000L, 15_000_000L);
         assertThat(amounts(contribution("handedOverCash"), "received", "spent")).containsExactly(7_000_000L, 0L);
     }
 
@@ -206,7 +215,10 @@ class FormatFourteenIT extends ReleasedScenario {
                 .extracting(it -> it.at("/ballot/vote").asString())
                 .containsExactly("APPROVE", "APPROVE", "RETURN", "APPROVE", "APPROVE", "ABSTAIN", "APPROVE");
         assertThat(round.at("/roll/2/ballot/grounds").asString()).isEqualTo("Falta la cadena de frío");
-        assertThat(post("secretary", session + "/close", Map.of()).path("status").asString()).isEqualTo("CLOSED");
+        assertThat(post("secretary", session + "/close", Map.of())
+                        .path("status")
+                        .asString())
+                .isEqualTo("CLOSED");
     }
 
     @Test
@@ -254,7 +266,10 @@ class FormatFourteenIT extends ReleasedScenario {
     @Test
     void anOpenElectionKeepsItsBallotAndIsDecided() {
         String election = named("openElection");
-        assertThat(only(round(election).path("roll"), "/voted", "true").path("person").asString()).isEqualTo("council5");
+        assertThat(only(round(election).path("roll"), "/voted", "true")
+                        .path("person")
+                        .asString())
+                .isEqualTo("council5");
 
         voteUntilDecided(election, Map.of("option", "2"));
 
@@ -281,7 +296,8 @@ class FormatFourteenIT extends ReleasedScenario {
     }
 
     private JsonNode draft(String initiative, String step) {
-        return get("professional", "/api/initiatives/" + initiative + "/steps/" + step + "/form").path("data");
+        return get("professional", "/api/initiatives/" + initiative + "/steps/" + step + "/form")
+                .path("data");
     }
 
     private JsonNode round(String id) {
@@ -291,7 +307,8 @@ class FormatFourteenIT extends ReleasedScenario {
     private void voteUntilDecided(String round, Map<String, String> ballot) {
         for (String member : DemoUserDriver.COUNCIL) {
             if (!round(round).hasNonNull("outcome")) {
-                client.put(member, "/api/rounds/" + round + "/ballot", Map.of("data", ballot)).must(200);
+                client.put(member, "/api/rounds/" + round + "/ballot", Map.of("data", ballot))
+                        .must(200);
             }
         }
     }

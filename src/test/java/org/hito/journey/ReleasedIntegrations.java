@@ -8,6 +8,7 @@ import com.standardwebhooks.Webhook;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.LocalDate;
 import java.util.HexFormat;
 import java.util.List;
@@ -166,25 +167,33 @@ abstract class ReleasedIntegrations extends ReleasedData {
         }
     }
 
-    /** Hito adds a warning and rejects the download if signatures or the PDF differ from the audit log. */
     @Test
     void signedMinutesKeepTheirSignaturesAndTheirPdf() throws Exception {
-        String path = "/api/minutes/" + issued("/minutes/id");
+        assertSignedAsIssued("/minutes");
+    }
+
+    /** Hito adds a warning and rejects the download if signatures or the PDF differ from the audit log. */
+    JsonNode assertSignedAsIssued(String pointer) throws Exception {
+        String path = "/api/minutes/" + issued(pointer + "/id");
         JsonNode minutes = get("chair", path);
 
         assertThat(minutes.path("status").asString()).isEqualTo("SIGNED");
         assertThat(minutes.hasNonNull("integrityWarning")).isFalse();
-        assertThat(minutes.path("digest").asString()).isEqualTo(issued("/minutes/digest"));
-        assertThat(minutes.path("checkpoint").asString()).isEqualTo(issued("/minutes/checkpoint"));
+        assertThat(minutes.path("digest").asString()).isEqualTo(issued(pointer + "/digest"));
+        assertThat(minutes.path("checkpoint").asString()).isEqualTo(issued(pointer + "/checkpoint"));
         assertThat(minutes.path("signatures")).hasSize(2);
         for (int i = 0; i < 2; i++) {
             JsonNode signature = minutes.path("signatures").get(i);
-            issued.at("/minutes/signatures/" + i)
+            issued.at(pointer + "/signatures/" + i)
                     .forEachEntry((name, value) ->
                             assertThat((Object) signature.path(name)).as(name).isEqualTo(value));
         }
-        byte[] pdfHash = MessageDigest.getInstance("SHA-256").digest(client.bytes("chair", path + "/pdf"));
-        assertThat(HexFormat.of().formatHex(pdfHash)).isEqualTo(issued("/minutes/pdfSha256"));
+        assertThat(sha256(client.bytes("chair", path + "/pdf"))).isEqualTo(issued(pointer + "/pdfSha256"));
+        return minutes;
+    }
+
+    static String sha256(byte[] file) throws NoSuchAlgorithmException {
+        return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(file));
     }
 
     /** The proof is verified against the same checkpoint files, so it also proves the hash that the minutes print. */

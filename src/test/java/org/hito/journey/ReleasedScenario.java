@@ -5,15 +5,10 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
-import org.hito.testing.AtDepth;
-import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
-import org.springframework.test.context.DynamicPropertyRegistry;
-import org.springframework.test.context.DynamicPropertySource;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -142,13 +137,14 @@ abstract class ReleasedScenario extends ReleasedIntegrations {
     }
 
     @Test
-    void placeholderSeatsStayAsTheyWereStored() {
+    void storedPlaceholdersAreReadAsOpenSeats() {
         JsonNode seats =
                 answers(named("placeholderSeats"), "design-organisation").path("advisorySeats");
 
         assertThat(rows(seats, "/firm", "/holder"))
                 .hasSize(9)
-                .contains(tuple("Empresa por invitar 1", "Persona por designar 2"));
+                .startsWith(tuple("Comercializadora El Guadual", ""))
+                .containsOnly(tuple("Comercializadora El Guadual", ""), tuple("", ""));
     }
 
     @Test

@@ -3,14 +3,10 @@ package org.hito.organisation.enrolment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.testing.RegionArchive;
 import org.camunda.bpm.engine.RepositoryService;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
@@ -24,6 +20,7 @@ import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.AuditedCommandsCheck;
 import org.hito.testing.HitoTest;
+import org.hito.testing.RegionArchive;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -148,9 +145,7 @@ class RegionChangesTest extends AuditedCommandsCheck {
         assertThat(api.page(admin, "/community")).doesNotContain("su propia tabla");
         String deployment = repositoryService
                 .createDeployment()
-                .addString(
-                        "firm-eligibility.dmn",
-                        RegionArchive.text("279c79ee", "bpmn/actor/firm-eligibility.dmn"))
+                .addString("firm-eligibility.dmn", RegionArchive.text("279c79ee", "bpmn/actor/firm-eligibility.dmn"))
                 .deploy()
                 .getId();
         try {

@@ -2,14 +2,11 @@ package org.hito.workflow.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.hito.testing.RegionArchive;
 import org.camunda.bpm.engine.RepositoryService;
 import org.hito.testing.HitoTest;
+import org.hito.testing.RegionArchive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
