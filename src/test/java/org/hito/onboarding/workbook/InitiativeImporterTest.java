@@ -82,7 +82,7 @@ class InitiativeImporterTest {
                         .list())
                 .containsExactly(taxId.digits());
         JsonNode other = read(
-                "?answer=sheet.2:",
+                "?answer=sheet.3:",
                 sample("actor-export-in-initiative.xlsx"),
                 csv("Nombre;NIT;Tipo\nOtra;901648213;Empresa"));
         assertThat(other.path("faults")).isEmpty();
