@@ -21,20 +21,15 @@ import tools.jackson.databind.node.ObjectNode;
 public abstract class EditRecord<T extends Record> implements FormCommand<T, T>, Edit<T>, SubjectLoader<T> {
 
     private final Register<T> register;
-    private final String[] events;
+    private final String event;
 
-    /** @param events those that {@link #event} may return; the first is its default */
-    protected EditRecord(Register<T> register, String... events) {
+    protected EditRecord(Register<T> register, String event) {
         this.register = register;
-        this.events = events.clone();
+        this.event = event;
     }
 
     /** Changes the columns before they are stored. The input has been validated. */
     protected void complete(ObjectNode columns, T before) {}
-
-    protected String event(T before, ObjectNode columns) {
-        return events[0];
-    }
 
     @Override
     public Permission permission(T record) {
@@ -44,7 +39,7 @@ public abstract class EditRecord<T extends Record> implements FormCommand<T, T>,
     @Override
     public ChangeLog changes(T record) {
         StoredRow row = register.row(record);
-        return ChangeLog.of(row.stream(), events).about(row.id());
+        return ChangeLog.of(row.stream(), event).about(row.id());
     }
 
     @Override
@@ -68,7 +63,7 @@ public abstract class EditRecord<T extends Record> implements FormCommand<T, T>,
     @Override
     public T execute(T before, FormInput input) {
         ObjectNode columns = register.annullable().accept(register.row(before), input, it -> complete(it, before));
-        return register.store().change(before, event(before, columns), columns);
+        return register.store().change(before, event, columns);
     }
 
     @Override

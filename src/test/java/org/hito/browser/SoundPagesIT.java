@@ -219,7 +219,6 @@ class SoundPagesIT {
         see(
                 pages,
                 "director",
-                anchor + "/contacts",
                 anchor + "/contacts/new",
                 anchor + "/merge?with="
                         + id("SELECT id::text FROM organisation WHERE NOT anchor ORDER BY name_key LIMIT 1"));
@@ -342,15 +341,7 @@ class SoundPagesIT {
         see(pages, "director", operating + "/encounters", operating + "/encounters/new", ahead, ahead + "/door");
         see(pages, "director", past, past + "/deals", past + "/contacts", ahead + "/meetings", ahead + "/changes");
         see(pages, "director", ahead + "/call-off");
-        see(
-                pages,
-                "director",
-                "/deals/" + id("SELECT id::text FROM encounter_deal WHERE encounter IS NOT NULL LIMIT 1")
-                        + "/correction");
-        see(
-                pages,
-                "director",
-                "/deals/" + id("SELECT id::text FROM encounter_deal WHERE encounter IS NULL LIMIT 1") + "/edit");
+        see(pages, "director", "/records/deal/" + id("SELECT id::text FROM encounter_deal LIMIT 1") + "/correct");
         see(pages, "firm", "/firm" + operating + "/directory", "/firm" + operating + "/listing");
         String network = "/networks/" + id("SELECT id::text FROM business_network ORDER BY at LIMIT 1");
         see(pages, "director", operating + "/networks", operating + "/networks/new", network, network + "/events");

@@ -235,20 +235,10 @@ class FirmTradeTest {
         String atEvent = id(send(201, director, event + "/deals", deal));
         send(422, director, path + "/deals", deal, "channel", "PLATFORM", "buyer", seller.name());
         String direct = id(send(201, director, path + "/deals", deal, "channel", "PLATFORM"));
-        String edit = "/deals/" + direct + "/edit";
-        send(
-                200,
-                director,
-                edit,
-                deal,
-                "action",
-                "CORRECT",
-                "channel",
-                "DIRECTORY",
-                "amount",
-                2500,
-                "grounds",
-                "Faltaba una factura");
+        String record = "/api/records/deal/" + direct;
+        String correction =
+                "{\"data\":{\"channel\":\"DIRECTORY\",\"amount\":2500},\"grounds\":\"Faltaba una factura\"}";
+        Answer.of(mvc, 200, post(record + "/correct").with(as.person(director)), correction);
 
         assertThat(values(director, path + "/deals", "channel")).containsExactlyInAnyOrder("EVENT", "DIRECTORY");
         assertThat(values(director, table("deals"), "id")).containsExactlyInAnyOrder(atEvent, direct);
@@ -258,11 +248,9 @@ class FirmTradeTest {
         read(403, fixture.chair(stage), path + "/deals");
         assertMatchesAuditLog();
 
-        Map<String, Object> removal = Map.of("action", "REMOVE", "grounds", "Se registró dos veces");
-        send(404, fixture.chair(stage), edit, removal);
-        send(404, director, "/deals/" + atEvent + "/edit", removal);
-        send(404, director, "/deals/" + direct + "/correction", removal);
-        send(200, director, edit, removal);
+        String removal = "{\"grounds\":\"Se registró dos veces\"}";
+        Answer.of(mvc, 404, post(record + "/annul").with(as.person(fixture.chair(stage))), removal);
+        Answer.of(mvc, 200, post(record + "/annul").with(as.person(director)), removal);
         assertThat(values(director, path + "/deals", "id")).containsExactly(atEvent);
         assertMatchesAuditLog();
     }

@@ -8,7 +8,6 @@ import org.hito.testing.SendsTwice;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Tests an initiative's register of incoming and outgoing letters over HTTP: how they are numbered and who can find
@@ -17,10 +16,13 @@ import tools.jackson.databind.node.ObjectNode;
 @ExtendWith(SendsTwice.class)
 class CorrespondenceTest extends ProjectJourney {
 
+    private static final Map<String, Object> CORRECTION =
+            Map.of("data", Map.of("party", "Gobernación"), "grounds", "Otro remitente");
+
     @Test
-    void numbersRunByDirectionAndYearAndAreNotReused() {
+    void numbersRunByDirectionAndYearAndSurviveACorrection() {
         JsonNode first = file("INCOMING", "2025-03-01", "").must(201).body();
-        client.post("secretary", "/api" + path(first) + "/correct", correction(first, true))
+        client.post("secretary", "/api" + record(first) + "/correct", CORRECTION)
                 .must(200);
         file("INCOMING", "2025-03-02", "").must(201);
         file("OUTGOING", "2025-03-03", "").must(201);
@@ -34,11 +36,10 @@ class CorrespondenceTest extends ProjectJourney {
         JsonNode rest =
                 read("auditor", letters() + "?after=" + page.path("next").asString());
         assertThat(rest.findValuesAsString("number")).containsExactly("E-2025-0002", "E-2025-0001");
-        assertThat(rest.findValuesAsString("annulled")).containsExactly("false", "true");
+        assertThat(rest.findValuesAsString("party")).containsExactly("Alcaldía", "Gobernación");
         assertThat(read("auditor", "/api/tables/letters.json?initiative=" + initiative)
                         .findValuesAsString("number"))
-                .hasSize(4)
-                .doesNotContain("E-2025-0001");
+                .hasSize(5);
         assertThat(read("auditor", letters() + "?q=alcaldia+cc-77").findValuesAsString("number"))
                 .containsExactly("CC-77");
     }
@@ -75,13 +76,11 @@ class CorrespondenceTest extends ProjectJourney {
             assertThat(client.get("council1", path).raw().body()).as(path).doesNotContain(subject());
         }
         assertThat(page("secretary", "/initiatives/" + initiative + "/letters")).contains(path(letter));
-        assertThat(page("secretary", path(letter)))
-                .contains("/records/letter/" + letter.path("id").asString() + "/correct");
-        assertThat(page("secretary", path(letter) + "/correct")).contains(subject());
-        client.post("council1", "/api" + path(letter) + "/correct", correction(letter, false))
+        assertThat(page("secretary", path(letter))).contains(record(letter) + "/correct");
+        assertThat(page("secretary", record(letter) + "/correct")).contains(subject());
+        client.post("council1", "/api" + record(letter) + "/correct", CORRECTION)
                 .must(404);
-        client.post("auditor", "/api" + path(letter) + "/correct", correction(letter, false))
-                .must(403);
+        client.post("auditor", "/api" + record(letter) + "/correct", CORRECTION).must(403);
     }
 
     private ApiClient.Answer file(String direction, String day, String number) {
@@ -103,9 +102,8 @@ class CorrespondenceTest extends ProjectJourney {
                                 subject())));
     }
 
-    private static Map<String, JsonNode> correction(JsonNode letter, boolean annulled) {
-        ObjectNode data = (ObjectNode) letter.deepCopy();
-        return Map.of("data", data.put("annulled", annulled).remove(List.of("id", "initiative")));
+    private static String record(JsonNode letter) {
+        return "/records/letter/" + letter.path("id").asString();
     }
 
     private JsonNode read(String person, String path) {

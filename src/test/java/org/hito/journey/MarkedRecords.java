@@ -113,7 +113,10 @@ final class MarkedRecords {
         String deal = keep(
                 "deals",
                 jdbc.queryForObject("SELECT id::text FROM encounter_deal WHERE encounter = ?::uuid", String.class, id));
-        submit("correct-deal", deal, "/api/deals/" + deal + "/correction", Map.of(), "what", "grounds");
+        Map<String, Object> correction =
+                Map.of("data", Map.of("what", mark("correct-dealwhat")), "grounds", mark("correct-dealgrounds"));
+        client.post("director", "/api/records/deal/" + deal + "/correct", correction)
+                .must(200);
     }
 
     private void charge() {

@@ -7,9 +7,10 @@ import org.jspecify.annotations.Nullable;
  * everything except the action and the reason is null.
  */
 record CorrectContactForm(
-        CorrectFirmEventResult.Action action,
-        @Nullable String firm,
-        @Nullable String other,
-        @Nullable String agreed,
-        String grounds)
-        implements CorrectFirmEventResult.Correction {}
+        Action action, @Nullable String firm, @Nullable String other, @Nullable String agreed, String grounds) {
+
+    enum Action {
+        CORRECT,
+        REMOVE
+    }
+}

@@ -48,14 +48,14 @@ class DealAuditWriter {
                 .with(TERMS, terms(it)));
     }
 
-    void direct(String event, Deal it, @Nullable String grounds) {
-        AuditEntry entry = AuditEntry.of(AuditStream.initiative(it.initiative()), event)
+    void direct(Deal it) {
+        auditLog.record(AuditEntry.of(AuditStream.initiative(it.initiative()), FirmAuditEvents.DIRECT_DEAL_RECORDED)
                 .with(DEAL, it.id().toString())
                 .with("firm", it.seller().name())
                 .with("amount", it.amount())
                 .with("currency", it.currency())
-                .with("grounds", grounds);
-        auditLog.record(event.equals(FirmAuditEvents.DIRECT_DEAL_REMOVED) ? entry : entry.with(TERMS, terms(it)));
+                .with("grounds", null)
+                .with(TERMS, terms(it)));
     }
 
     static Map<String, @Nullable Object> terms(Deal it) {

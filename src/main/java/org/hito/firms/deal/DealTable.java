@@ -68,13 +68,6 @@ class DealTable {
                 .list();
     }
 
-    Optional<Deal> direct(UUID id) {
-        return jdbc.sql(DEALS + " WHERE d.id = ? AND d.encounter IS NULL")
-                .param(id)
-                .query(DEAL)
-                .optional();
-    }
-
     List<Deal> ofSeller(UUID firm) {
         return jdbc.sql(DEALS
                         + " WHERE s.id = :firm AND d.seller = ANY (ARRAY(SELECT id FROM organisation_view WHERE id = :firm OR merged_into = :firm))"
@@ -144,25 +137,6 @@ class DealTable {
                 .update();
     }
 
-    void correct(Deal it) {
-        Counterparty buyer = it.buyer();
-        jdbc.sql(
-                        """
-                        UPDATE encounter_deal SET seller = ?, buyer = ?, buyer_name = ?, what = ?, amount = ?, currency = ?, day = ?, channel = ?
-                        WHERE id = ?
-                        """)
-                .param(it.seller().id())
-                .param(buyer == null ? null : buyer.id())
-                .param(buyer == null ? null : buyer.name())
-                .param(it.what())
-                .param(it.amount())
-                .param(it.currency())
-                .param(it.day())
-                .param(storedChannel(it))
-                .param(it.id())
-                .update();
-    }
-
     private static @Nullable String storedChannel(Deal it) {
         return it.encounter() == null ? it.channel().name() : null;
     }
@@ -177,34 +151,19 @@ class DealTable {
                 .update();
     }
 
-    void removeDeal(UUID id) {
-        jdbc.sql("DELETE FROM encounter_deal WHERE id = ?").param(id).update();
-    }
-
     void removeContact(UUID id) {
         jdbc.sql("DELETE FROM encounter_contact WHERE id = ?").param(id).update();
     }
 
-    /** Returns null if there is none. */
-    @Nullable
-    UUID firmEventOfDeal(UUID id) {
-        return firmEvent("SELECT encounter FROM encounter_deal WHERE id = ? AND encounter IS NOT NULL", id);
-    }
-
-    /** Returns null if there is none. */
-    @Nullable
-    UUID firmEventOfContact(UUID id) {
-        return firmEvent("SELECT encounter FROM encounter_contact WHERE id = ?", id);
-    }
-
-    private @Nullable UUID firmEvent(String sql, UUID id) {
+    Optional<UUID> firmEventOfContact(UUID id) {
         return RequestCache.read(
-                        new FirmEventOf(sql, id),
-                        () -> jdbc.sql(sql).param(id).query(UUID.class).optional())
-                .orElse(null);
+                new FirmEventOf(id), () -> jdbc.sql("SELECT encounter FROM encounter_contact WHERE id = ?")
+                        .param(id)
+                        .query(UUID.class)
+                        .optional());
     }
 
-    private record FirmEventOf(String sql, UUID id) {}
+    private record FirmEventOf(UUID id) {}
 
     void opinion(UUID question, Contentment content, Instant at) {
         jdbc.sql("INSERT INTO encounter_opinion (question, content, at) VALUES (?, ?, ?) ON CONFLICT DO NOTHING")

@@ -4,7 +4,6 @@ import java.time.Clock;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
-import org.hito.firms.FirmAuditEvents;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.enrolment.Participation;
@@ -78,7 +77,7 @@ public class RecordDirectDeal implements FormCommand<Initiative, Deal> {
         input.reject(form.errors(initiative.id(), dealParties));
         Deal deal = form.toDeal(UUID.randomUUID(), initiative.id(), clock.instant(), dealParties);
         table.add(deal, null, currentUser.person());
-        auditLog.direct(FirmAuditEvents.DIRECT_DEAL_RECORDED, deal, null);
+        auditLog.direct(deal);
         return deal;
     }
 }

@@ -17,7 +17,8 @@ public final class RegionModels {
 
     public RegionModels(SortedMap<String, byte[]> standard, SortedMap<String, byte[]> region) {
         this.standard = standard;
-        this.region = region;
+        this.region = new TreeMap<>(region);
+        this.region.keySet().removeIf(ReleasedModels::isRetiredFile);
     }
 
     /** Returns all the files to deploy. */

@@ -95,6 +95,7 @@ public final class RegionTranslations {
     /** Reports English keys that match no text of the region, as they are probably mistyped. */
     static void check(SortedMap<String, byte[]> region, SortedMap<String, byte[]> all, List<ModelFault> faults) {
         Set<String> unknown = new TreeSet<>(given(region).keySet());
+        unknown.removeIf(ReleasedModels::isRetiredText);
         // Most keys belong to the region's own files, which are few. Parsing all files takes much longer.
         for (SortedMap<String, byte[]> files : List.of(region, all)) {
             if (!unknown.isEmpty()) {

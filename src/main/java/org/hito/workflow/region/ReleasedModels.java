@@ -19,6 +19,18 @@ record ReleasedModels(Vocabulary vocabulary, Map<String, Set<String>> fields) {
 
     private static final String RESOURCE = "region/released.json";
 
+    /** Forms that Hito no longer ships, as the prefixes of their texts. A chamber's copies and translations of them are ignored. */
+    private static final Set<String> RETIRED =
+            Set.of("business.correct-deal", "business.correct-direct-deal", "operation.correct-letter");
+
+    static boolean isRetiredFile(String file) {
+        return RETIRED.stream().anyMatch(it -> file.equals("forms/" + it.replace('.', '/') + ".form"));
+    }
+
+    static boolean isRetiredText(String key) {
+        return RETIRED.stream().anyMatch(it -> (key + ".").startsWith(it + "."));
+    }
+
     static ReleasedModels load() {
         try (InputStream json = new ClassPathResource(RESOURCE).getInputStream()) {
             return JsonMapper.shared().readValue(json, ReleasedModels.class);

@@ -223,8 +223,8 @@ class ChangedFirmEventsTest extends AuditedCommandsCheck {
         String path = convened(today);
         assertThat(task("plan-meetings").due()).as("not late when it comes up").isEqualTo(calendar.endOf(today));
         send(200, post(path + "/guests"), "{\"marks\":[{\"firm\":\"" + maker + "\"}]}");
-        String sale = "/api/deals/" + JsonPath.read(send(201, post(path + "/deals"), deal("9000", today)), "$.id")
-                + "/correction";
+        String sale =
+                "/api/records/deal/" + JsonPath.read(send(201, post(path + "/deals"), deal("9000", today)), "$.id");
         assertThat(send(422, post(path + "/deals"), deal("9000", today.minusDays(1))))
                 .contains("\"field\":\"day\"");
         fixture.workOn(stage, "plan-meetings");
@@ -232,17 +232,14 @@ class ChangedFirmEventsTest extends AuditedCommandsCheck {
         assertThat(send(422, post(conclusion), "{\"data\":{\"held\":\"NO\",\"summary\":\"No se hizo\"}}"))
                 .contains("Se registró la asistencia de Telares", "Hay ventas de Telares");
 
-        String corrected = deal("900", today)
-                .replace("{\"seller\"", "{\"action\":\"CORRECT\",\"grounds\":\"Sobraba un cero\",\"seller\"");
-        send(200, post(sale), corrected);
+        String corrected = "{\"data\":{\"amount\":900},\"grounds\":\"Sobraba un cero\"}";
+        send(200, post(sale + "/correct"), corrected);
         assertThat(JsonPath.<List<Integer>>read(results(), "$.items[*].sold.USD"))
                 .containsExactly(900);
-        send(200, post(sale), "{\"data\":{\"action\":\"REMOVE\",\"grounds\":\"No hubo tal venta\"}}");
+        send(200, post(sale + "/annul"), "{\"grounds\":\"No hubo tal venta\"}");
         assertThat(JsonPath.<List<Integer>>read(results(), "$.items[*].deals")).containsExactly(0);
-        assertThat(JsonPath.<List<String>>read(
-                        send(200, get(path + "/changes"), null), "$.items[*].answers[?(@.key == 'amount')].before"))
-                .containsExactly("900 USD", "9000 USD");
-        send(404, post(sale), corrected);
+        assertThat(send(200, get(sale), null)).contains("Sobraba un cero", "No hubo tal venta", "9000");
+        send(409, post(sale + "/correct"), corrected);
     }
 
     @Test
