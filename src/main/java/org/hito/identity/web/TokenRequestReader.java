@@ -3,7 +3,6 @@ package org.hito.identity.web;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.regex.Pattern;
 import org.hito.command.InputChecks;
 import org.hito.identity.token.TokenRequest;
 import org.hito.platform.BadInput;
@@ -16,12 +15,10 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Reads the optional body of {@code POST /api/tokens}. Unlike {@code @RequestBody}, it accepts an empty body of any content
- * type, which released clients send.
+ * type, as curl and many HTTP libraries send it.
  */
 @Component
 class TokenRequestReader {
-
-    private static final Pattern FIELD = Pattern.compile("name|scope|expiresAt|topics|areas|serviceAccount");
 
     private final JsonMapper json;
     private final InputChecks checks;
@@ -32,11 +29,8 @@ class TokenRequestReader {
     }
 
     TokenRequest read(HttpServletRequest request) throws IOException {
-        // Ignoring a scope that was sent as a form or in the query would create a token with more rights than
-        // requested.
-        if (request.getParameterMap().keySet().stream()
-                .anyMatch(it ->
-                        request.getQueryString() == null || FIELD.matcher(it).find())) {
+        // Ignoring a scope that was sent as a form would create a token with more rights than requested.
+        if (request.getParameterMap().keySet().stream().anyMatch(it -> !it.equals("lang"))) {
             throw new BadInput("problem.token-needs-json");
         }
         String body = StreamUtils.copyToString(request.getInputStream(), StandardCharsets.UTF_8)

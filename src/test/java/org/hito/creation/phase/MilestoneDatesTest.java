@@ -97,7 +97,7 @@ class MilestoneDatesTest {
         String page = Answer.of(
                 mvc,
                 200,
-                get("/initiatives/" + stage.initiative() + "/plan?longer=true").with(as.visitor(stage.director())));
+                get("/initiatives/" + stage.initiative() + "/plan?days=15").with(as.visitor(stage.director())));
 
         assertThat(page).contains("previsto para el 1 oct 2031", "+15").doesNotContain("previsto para el 22 oct 2031");
     }

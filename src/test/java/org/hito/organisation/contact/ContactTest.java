@@ -112,7 +112,7 @@ class ContactTest {
         for (String other : List.of("auditor", "admin")) {
             send(403, as.view(other).id(), get("/api/actors/" + firm + "/contacts"), null);
         }
-        String page = Answer.of(mvc, 200, get("/actors/" + firm + "/contacts").with(as.visitor(stage.director())));
+        String page = Answer.of(mvc, 200, get("/actors/" + firm).with(as.visitor(stage.director())));
         assertThat(page).contains(person);
         assertThat(offered(stage.director(), person)).contains("data-name=\"" + person + "\"");
         assertThat(offered(stranger, person)).doesNotContain("data-name");
@@ -213,7 +213,7 @@ class ContactTest {
         assertThat(send(200, as.view("auditor").id(), get(actors), null)).doesNotContain(person);
         send(403, as.view("auditor").id(), get(path), null);
         send(403, fixture.registered().director(), post(path + "/erase"), null);
-        assertThat(Answer.of(mvc, 200, get("/actors/" + firm + "/contacts").with(as.visitor(stage.director()))))
+        assertThat(Answer.of(mvc, 200, get("/actors/" + firm).with(as.visitor(stage.director()))))
                 .contains(person, "Borrar estos nombres");
 
         assertThat(JsonPath.<List<String>>read(send(200, stage.director(), post(path + "/erase"), null), "$.items"))

@@ -42,7 +42,6 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @Controller
 class PlanPages {
 
-    private static final String THREE_WEEKS = "15";
     private static final Pattern DAYS = Pattern.compile("\\+?[0-9]{1,4}");
     private static final ReplanMilestoneRequest NOTHING = new ReplanMilestoneRequest(null, null, null, true, null);
 
@@ -74,23 +73,19 @@ class PlanPages {
         this.replan = replan;
     }
 
-    /**
-     * @param added previews what moves if the running phase takes this many working days more
-     * @param longer the same for three weeks, for existing links
-     */
+    /** @param added previews what moves if the running phase takes this many working days more */
     @TodayOnly
     @GetMapping("/initiatives/{id}/plan")
     String form(
             @PathVariable String id,
             @RequestParam(name = "days", required = false) @Nullable String added,
-            @RequestParam(defaultValue = "false") boolean longer,
             Model model) {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
         Phase phase = openPhase(initiative);
-        if (phase == null || (added == null && !longer)) {
+        if (phase == null || added == null) {
             return show(initiative.id(), NOTHING, model);
         }
-        String typed = added == null ? THREE_WEEKS : added.strip();
+        String typed = added.strip();
         model.addAttribute("days", typed);
         if (!DAYS.matcher(typed).matches()) {
             model.addAttribute("daysInvalid", true);

@@ -87,8 +87,4 @@ public class ContactCards {
                 invitable.map(it -> views.get(it.id())).orElse(null),
                 first.restrictedTo() == null ? null : first.teamName());
     }
-
-    public void requireRead(Organisation organisation) {
-        contacts.of(organisation.id());
-    }
 }

@@ -80,14 +80,6 @@ class FirmPage {
         this.initiatives = initiatives;
     }
 
-    /** Bookmarks may name the contacts, which only the team may open. */
-    @GetMapping("/contacts")
-    String contacts(
-            @PathVariable String id, @ModelAttribute TimelineQuery query, Model model, RedirectAttributes flash) {
-        contacts.requireRead(find(id));
-        return page(id, query, model, flash);
-    }
-
     @GetMapping
     String page(@PathVariable String id, @ModelAttribute TimelineQuery query, Model model, RedirectAttributes flash) {
         Organisation organisation = find(id);

@@ -17,7 +17,6 @@ import org.hito.organisation.sheet.OrganisationImporter;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.past.TodayOnly;
-import org.hito.spreadsheet.upload.Upload;
 import org.hito.spreadsheet.upload.UploadForm;
 import org.hito.spreadsheet.upload.UploadedFile;
 import org.jspecify.annotations.Nullable;
@@ -91,14 +90,6 @@ class ImportPages {
                 model,
                 response,
                 () -> bring(initiative, model));
-    }
-
-    /** The former address of the page where columns are assigned. */
-    @TodayOnly
-    @GetMapping("/waiting/{id}")
-    String columns(@PathVariable String id) {
-        organisations.requireEditor();
-        return "redirect:" + Upload.columnsPath(of(id));
     }
 
     @TodayOnly

@@ -1,6 +1,5 @@
 package org.hito.project.register.web;
 
-import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.Optional;
 import org.hito.platform.EnumParser;
 import org.hito.platform.Ids;
@@ -11,7 +10,6 @@ import org.hito.project.register.ProjectStatus;
 import org.jspecify.annotations.Nullable;
 
 /** The query parameters of the project list. A missing or empty parameter does not restrict. */
-@Schema(name = "AskedProjects")
 public record ProjectQuery(
         @Nullable String initiative, @Nullable String stage, @Nullable String status, @Nullable String kind) {
 
