@@ -18,10 +18,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/**
- * The REST endpoint that lists audit integrity alarms, for administrators and auditors: resolved ones by default, open ones
- * on request.
- */
+/** The REST endpoint that lists audit integrity alarms, for administrators and auditors. */
 @RestController
 @RequestMapping("/api/audit/alarms")
 class SolvedAlarmApi {
@@ -58,10 +55,9 @@ class SolvedAlarmApi {
 
     @GetMapping
     @Operation(
-            summary = "List audit integrity alarms, newest first",
-            description =
-                    "Returns resolved alarms by default. Use `state=STANDING` for open ones or `state=ALL` for both.")
-    List<AlarmJson> all(@RequestParam(defaultValue = "SOLVED") StateFilter state) {
+            summary = "List audit integrity alarms, open ones first",
+            description = "Use `state=STANDING` for open ones only, or `state=SOLVED` for resolved ones.")
+    List<AlarmJson> all(@RequestParam(defaultValue = "ALL") StateFilter state) {
         Stream<AlarmJson> ofLog = Stream.concat(
                         state == StateFilter.SOLVED ? Stream.of() : alarms.unresolved().stream(),
                         state == StateFilter.STANDING ? Stream.of() : alarms.all().stream())

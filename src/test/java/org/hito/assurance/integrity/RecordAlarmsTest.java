@@ -86,6 +86,10 @@ class RecordAlarmsTest {
             assertThat(alarmsOf(initiative)).hasSize(forgery).first().matches(RecordAlarm::isOpen);
             assertThat(openAlarmsMetric()).isEqualTo(1);
             assertThat(api("/api/audit/alarms?state=STANDING")).contains("RECORD_DIFFERS", initiative.toString());
+            assertThat(api("/api/audit/alarms"))
+                    .contains(initiative.toString())
+                    .startsWith(api("/api/audit/alarms?state=STANDING").replaceFirst("]$", ""));
+            assertThat(api("/api/audit/alarms?state=SOLVED")).doesNotContain(initiative.toString());
 
             jdbc.update("UPDATE initiative SET name = ? WHERE id = ?", name, initiative);
             page(auditor, page);
