@@ -128,8 +128,7 @@ class SimultaneousWorkTest extends ProjectJourney {
                 new ArrayList<>(start(42, () -> client.get("auditor", "/api/initiatives/" + operating + "?at=" + day)
                         .status()));
         readers.addAll(start(8, () -> client.get(
-                        "auditor",
-                        "/api/portfolio/report?format=xlsx&periodFrom=" + day.minusDays(60) + "&periodTo=" + day)
+                        "auditor", "/api/portfolio/report?format=xlsx&from=" + day.minusDays(60) + "&to=" + day)
                 .status()));
 
         assertOthersAreServed();

@@ -20,7 +20,7 @@ public record ReportPeriod(String key, LocalDate from, LocalDate to) {
     private static final Pattern KEY = Pattern.compile("(\\d{4})(?:-(H[12]|Q[1-4]|0[1-9]|1[0-2]))?");
     private static final int FIRST_YEAR = 1990;
 
-    /** Reads the request parameters. Without any, the period is the last twelve months. */
+    /** Reads the request parameters. By default, the period ends today and lasts twelve months. */
     public static ReportPeriod of(
             @Nullable String key, @Nullable LocalDate from, @Nullable LocalDate to, LocalDate today) {
         String name = key == null ? "" : key.strip();
@@ -30,10 +30,8 @@ public record ReportPeriod(String key, LocalDate from, LocalDate to) {
         if (!name.isEmpty()) {
             throw new BadInput("problem.report-period-twice");
         }
-        if (from == null || to == null) {
-            throw new BadInput("problem.report-period-incomplete");
-        }
-        return checked("", from, to, today);
+        LocalDate last = Objects.requireNonNullElse(to, today);
+        return checked("", from == null ? Achievements.startOfLastTwelveMonths(last) : from, last, today);
     }
 
     /** The calendar year whose money the report shows. */
@@ -47,7 +45,7 @@ public record ReportPeriod(String key, LocalDate from, LocalDate to) {
 
     /** The query string that selects this period. */
     public String query() {
-        return key.isEmpty() ? "periodFrom=" + from + "&periodTo=" + to : "period=" + key;
+        return key.isEmpty() ? "from=" + from + "&to=" + to : "period=" + key;
     }
 
     private static ReportPeriod named(String key, LocalDate today) {

@@ -53,7 +53,7 @@ class WriteReportComment extends AddRecord<Initiative, ReportComment> {
     public Redirect redirect(Initiative initiative, ReportComment comment, Redirect standard) {
         String period = comment.day().equals(calendar.today())
                 ? ""
-                : "&periodFrom=" + comment.day().withDayOfYear(1) + "&periodTo=" + comment.day();
+                : "&from=" + comment.day().withDayOfYear(1) + "&to=" + comment.day();
         return standard.to("/reports?q=" + initiative.reference() + period);
     }
 }

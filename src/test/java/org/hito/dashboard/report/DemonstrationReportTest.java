@@ -88,7 +88,7 @@ class DemonstrationReportTest {
 
     @Test
     void theAchievementsAreThoseOfTheirOwnPages() {
-        JsonNode item = get("/api/portfolio/achievements?q=energia&periodFrom=2000-01-01&periodTo=" + calendar.today())
+        JsonNode item = get("/api/portfolio/achievements?q=energia&from=2000-01-01&to=" + calendar.today())
                 .at("/initiatives/0");
         JsonNode numbers = item.path("numbers");
         String initiative = "/api/initiatives/" + item.path("id").asString();

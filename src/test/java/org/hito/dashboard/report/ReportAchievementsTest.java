@@ -53,8 +53,8 @@ class ReportAchievementsTest {
                 .allSatisfy(it -> assertThat(it).containsPattern("21\\.?000").doesNotContain("Telares"));
         assertThat(DownloadedText.of(
                         request("/cockpit/report?from=2020-01-01&to=2020-01-31").getContentAsByteArray()))
-                .as("the released parameters select only decisions")
-                .contains("21.000");
+                .contains("2020")
+                .doesNotContain("21.000");
     }
 
     @Test
@@ -67,8 +67,7 @@ class ReportAchievementsTest {
         sell(100, "COP", fixture.today);
 
         assertThat(fixture.api.get(chair, API).at("/total/sales/COP").asInt()).isEqualTo(500);
-        String partMonth =
-                "?periodFrom=" + fixture.today.minusMonths(1).withDayOfMonth(2) + "&periodTo=" + fixture.today;
+        String partMonth = "?from=" + fixture.today.minusMonths(1).withDayOfMonth(2) + "&to=" + fixture.today;
         assertThat(fixture.api.get(chair, API + partMonth).at("/total/sales")).isEmpty();
     }
 
@@ -144,8 +143,7 @@ class ReportAchievementsTest {
     }
 
     private String days(int fromDaysAgo, int toDaysAgo) {
-        return "?periodFrom=" + fixture.today.minusDays(fromDaysAgo) + "&periodTo="
-                + fixture.today.minusDays(toDaysAgo);
+        return "?from=" + fixture.today.minusDays(fromDaysAgo) + "&to=" + fixture.today.minusDays(toDaysAgo);
     }
 
     /** The page, the PDF and the workbook. */

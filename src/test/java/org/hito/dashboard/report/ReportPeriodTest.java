@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.LocalDate;
 import java.util.List;
 import org.hito.platform.BadInput;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,6 +29,14 @@ class ReportPeriodTest {
         assertThat(List.of(period.from(), period.to())).containsExactly(from, to);
     }
 
+    @Test
+    void aPeriodWithoutAnEndEndsTodayAndOneWithoutAStartLastsTwelveMonths() {
+        LocalDate day = LocalDate.of(2025, 12, 31);
+
+        assertThat(ReportPeriod.of(null, day, null, TODAY)).isEqualTo(new ReportPeriod("", day, TODAY));
+        assertThat(ReportPeriod.of(null, null, day, TODAY)).isEqualTo(new ReportPeriod("", day.withDayOfYear(1), day));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "2026-Q5,,, unknown",
@@ -36,7 +45,6 @@ class ReportPeriodTest {
         "2027-Q2,,, range",
         "0026,,, range",
         "2026, 2026-01-01, 2026-02-01, twice",
-        ", 2026-01-01,, incomplete",
         ", 2026-03-01, 2026-02-01, backwards"
     })
     void aBadPeriodSaysWhatIsWrong(String key, LocalDate from, LocalDate to, String problem) {

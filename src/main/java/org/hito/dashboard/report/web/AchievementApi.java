@@ -16,7 +16,7 @@ class AchievementApi {
 
     static final String PERIOD =
             "`period` is `last-12-months` (the default), a year (`2026`), a half (`2026-H1`), a quarter (`2026-Q3`) or a month"
-                    + " (`2026-09`). For other dates, send `periodFrom` and `periodTo` instead.";
+                    + " (`2026-09`). For other dates, send `from` and `to` instead.";
 
     private final AchievementLoader achievements;
     private final CommunityCalendar calendar;

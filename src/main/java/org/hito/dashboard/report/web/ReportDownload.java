@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Objects;
 import org.hito.dashboard.goal.GoalProgress;
 import org.hito.dashboard.goal.GoalReport;
 import org.hito.dashboard.report.Report;
@@ -21,12 +20,9 @@ import org.hito.initiative.list.InitiativeFilterParams;
 import org.hito.initiative.list.InitiativeList.Filter;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.web.DateFormatter;
 import org.hito.platform.web.ExpensiveExport;
 import org.hito.platform.web.XlsxSheet;
-import org.jspecify.annotations.Nullable;
 import org.springdoc.core.annotations.ParameterObject;
-import org.springframework.format.annotation.DateTimeFormat;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
@@ -47,7 +43,6 @@ class ReportDownload {
     private final ReportWorkbook workbook;
     private final ReportProgress progress;
     private final CommunityCalendar calendar;
-    private final DateFormatter dateFormatter;
 
     ReportDownload(
             ReportLoader reportLoader,
@@ -55,15 +50,13 @@ class ReportDownload {
             ReportPdf reportPdf,
             ReportWorkbook workbook,
             ReportProgress progress,
-            CommunityCalendar calendar,
-            DateFormatter dateFormatter) {
+            CommunityCalendar calendar) {
         this.reportLoader = reportLoader;
         this.goalReport = goalReport;
         this.reportPdf = reportPdf;
         this.workbook = workbook;
         this.progress = progress;
         this.calendar = calendar;
-        this.dateFormatter = dateFormatter;
     }
 
     @GetMapping({"/cockpit/report", "/api/portfolio/report"})
@@ -71,8 +64,7 @@ class ReportDownload {
     @Operation(
             summary = "Download the portfolio report as a PDF or a workbook",
             description =
-                    AchievementApi.PERIOD
-                            + " `from` and `to` select only the decisions: by default those of the chosen period, or else of the last month.")
+                    AchievementApi.PERIOD + " The decisions are those of the chosen period, or else of the last month.")
     @ApiResponse(
             responseCode = "200",
             description = "The report in the requested format",
@@ -80,23 +72,17 @@ class ReportDownload {
     ResponseEntity<byte[]> report(
             @RequestParam(defaultValue = "pdf") String format,
             @ParameterObject InitiativeFilterParams filterParams,
-            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate from,
-            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate to,
             @ParameterObject ReportPeriodParams periodParams)
             throws IOException {
         if (!format.equals("pdf") && !format.equals("xlsx")) {
             throw new BadInput("problem.bad-choice", "format", "pdf, xlsx");
         }
         ReportPeriod covered = periodParams.toPeriod(calendar.today());
-        LocalDate last = Objects.requireNonNullElse(to, covered.to());
-        LocalDate first =
-                Objects.requireNonNullElseGet(from, () -> periodParams.chosen() ? covered.from() : last.minusMonths(1));
-        if (first.isAfter(last)) {
-            throw new BadInput("problem.days-backwards", dateFormatter.day(first), dateFormatter.day(last));
-        }
+        LocalDate last = covered.to();
+        ReportPeriod decided = periodParams.chosen() ? covered : new ReportPeriod("", last.minusMonths(1), last);
         Filter filter = filterParams.toFilter();
         boolean pdf = format.equals("pdf");
-        Report content = reportLoader.of(filter, covered, new ReportPeriod("", first, last));
+        Report content = reportLoader.of(filter, covered, decided);
         List<GoalProgress> goals = content.goals();
         byte[] report = pdf ? reportPdf.print(content, goals) : workbook(content, goals);
         progress.end();

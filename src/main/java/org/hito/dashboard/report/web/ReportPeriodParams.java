@@ -13,16 +13,16 @@ import org.springframework.util.StringUtils;
 record ReportPeriodParams(
         @Parameter(schema = @Schema(type = "string")) @Nullable String period,
         @Parameter(schema = @Schema(type = "string", format = "date")) @DateTimeFormat(iso = ISO.DATE) @Nullable
-                LocalDate periodFrom,
+                LocalDate from,
         @Parameter(schema = @Schema(type = "string", format = "date")) @DateTimeFormat(iso = ISO.DATE) @Nullable
-                LocalDate periodTo) {
+                LocalDate to) {
 
     ReportPeriod toPeriod(LocalDate today) {
-        return ReportPeriod.of(period, periodFrom, periodTo, today);
+        return ReportPeriod.of(period, from, to, today);
     }
 
     /** Whether the request names a period, instead of leaving the default. */
     boolean chosen() {
-        return StringUtils.hasText(period) || periodFrom != null;
+        return StringUtils.hasText(period) || from != null || to != null;
     }
 }

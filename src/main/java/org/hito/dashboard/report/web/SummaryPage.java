@@ -75,8 +75,8 @@ class SummaryPage {
         ReportLoader.Preview preview = reportLoader.preview(filter, INITIATIVES, covered);
         model.addAttribute("period", covered);
         model.addAttribute("periods", choices.around(covered, calendar.today()));
-        model.addAttribute("periodFrom", Objects.requireNonNullElse(periodParams.periodFrom(), covered.from()));
-        model.addAttribute("periodTo", Objects.requireNonNullElse(periodParams.periodTo(), covered.to()));
+        model.addAttribute("periodFrom", Objects.requireNonNullElse(periodParams.from(), covered.from()));
+        model.addAttribute("periodTo", Objects.requireNonNullElse(periodParams.to(), covered.to()));
         model.addAttribute("periodQuery", covered.query());
         model.addAttribute("achievements", preview.achievements());
         List<InitiativeChart> charts = charts(preview);
