@@ -5,7 +5,6 @@ import io.swagger.v3.oas.annotations.media.Schema.RequiredMode;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
@@ -87,12 +86,14 @@ public class AddBody implements InputCommand<None, AddBody.NewBody, Body> {
         return add(
                 RequiredFields.value(input.kind(), "kind"),
                 RequiredFields.name(input.name(), "name", check),
-                Objects.requireNonNullElse(input.settings(), CouncilRule.SIMPLE),
+                input.settings() == null
+                        ? CouncilRule.DEFAULT
+                        : input.settings().replacing(CouncilRule.DEFAULT),
                 input.initiative(),
                 false);
     }
 
-    /** The page names a rule pack instead of sending the settings. Its bodies wait for everyone present. */
+    /** The page names a rule pack instead of sending the settings. */
     @Override
     public NewBody fromPage(Target target) {
         SimpleTypeConverter converter = new SimpleTypeConverter();
@@ -108,7 +109,7 @@ public class AddBody implements InputCommand<None, AddBody.NewBody, Body> {
         return new NewBody(
                 kind,
                 name,
-                rule.get().withWaitForAllPresent(true),
+                rule.get().withWaitForAllPresent(CouncilRule.DEFAULT.waitForAllPresent()),
                 converter.convertIfNecessary(target.parameter("initiative"), UUID.class));
     }
 

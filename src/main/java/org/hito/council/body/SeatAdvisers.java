@@ -59,7 +59,7 @@ public class SeatAdvisers {
     public void execute(UUID id, String name, List<Adviser> advisers) {
         Initiative initiative = initiatives.get(id);
         UUID body = initiative.advisoryBody() == null
-                ? addBody.add(BodyKind.ADVISORY_COUNCIL, name, CouncilRule.SIMPLE, id, initiative.demo())
+                ? addBody.add(BodyKind.ADVISORY_COUNCIL, name, CouncilRule.DEFAULT, id, initiative.demo())
                         .id()
                 : initiative.advisoryBody();
         KnownFirms known = firms.known(id);

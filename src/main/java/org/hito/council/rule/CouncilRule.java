@@ -49,6 +49,9 @@ public record CouncilRule(
 
     public static final CouncilRule SIMPLE = new CouncilRule("simple", Share.HALF, Share.HALF, false, 5);
 
+    /** The rule of a new body, unless its creator states another. */
+    public static final CouncilRule DEFAULT = SIMPLE.withWaitForAllPresent(true);
+
     private static final int LONGEST_OPEN = 60;
 
     public CouncilRule {
@@ -200,7 +203,7 @@ public record CouncilRule(
         return with(false, BallotsShown.AT_CLOSING, waitForAllPresent());
     }
 
-    /** A rule that leaves the setting out does not wait. */
+    /** A stored rule that leaves the setting out does not wait. */
     @Override
     public Boolean waitForAllPresent() {
         return Boolean.TRUE.equals(waitForAllPresent);
@@ -210,7 +213,7 @@ public record CouncilRule(
         return with(tieBreakByChair, ballotsShown, wait);
     }
 
-    /** This rule as the successor of another. A client that does not know {@code waitForAllPresent} leaves it unchanged. */
+    /** This rule as the successor of another. If {@code waitForAllPresent} was left out, it stays unchanged. */
     public CouncilRule replacing(CouncilRule current) {
         return withWaitForAllPresent(either(waitForAllPresent, current.waitForAllPresent()));
     }

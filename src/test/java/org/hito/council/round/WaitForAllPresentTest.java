@@ -69,7 +69,7 @@ class WaitForAllPresentTest {
         fixture.vote(council, 6, Vote.APPROVE);
 
         assertThat(fixture.last(council).tally().count(Vote.REJECT)).isEqualTo(1);
-        assertThat(round()).contains("\"outcome\":\"APPROVED\"", "\"endedBy\":\"SETTLED\"");
+        assertThat(round()).contains("\"outcome\":\"APPROVED\"", "\"endedBy\":\"ALL_PRESENT_VOTED\"");
     }
 
     @Test
@@ -115,7 +115,7 @@ class WaitForAllPresentTest {
     }
 
     @Test
-    void aRequestWithoutTheSettingMeansOffForANewBodyAndUnchangedForAnExistingOne() {
+    void aRequestWithoutTheSettingMeansOnForANewBodyAndUnchangedForAnExistingOne() {
         UUID admin = fixture.person("admin", "ADMINISTRATOR");
         String created = client.refused(
                 201,
@@ -123,15 +123,17 @@ class WaitForAllPresentTest {
                 post("/api/bodies"),
                 "{\"kind\":\"COMMITTEE\",\"name\":\"%s\",\"settings\":{}}".formatted(UUID.randomUUID()));
         String body = "/api/bodies/" + JsonPath.read(created, "$.id");
-        assertThat(waits(created)).isFalse();
+        assertThat(waits(created)).isTrue();
+        String bare = "{\"kind\":\"COMMITTEE\",\"name\":\"%s\"}".formatted(UUID.randomUUID());
+        assertThat(waits(client.refused(201, admin, post("/api/bodies"), bare))).isTrue();
 
-        assertThat(waits(client.ok(admin, put(body + "/settings"), "{\"waitForAllPresent\":true}")))
-                .isTrue();
         assertThat(waits(client.ok(admin, put(body + "/settings"), "{\"noticeDays\":3}")))
                 .isTrue();
         assertThat(waits(client.refused(201, admin, post(body + "/rules"), "{\"settings\":{}}")))
                 .isTrue();
         assertThat(waits(client.ok(admin, put(body + "/settings"), "{\"waitForAllPresent\":false}")))
+                .isFalse();
+        assertThat(waits(client.ok(admin, put(body + "/settings"), "{\"noticeDays\":4}")))
                 .isFalse();
     }
 
