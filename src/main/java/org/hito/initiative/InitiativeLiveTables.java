@@ -56,11 +56,11 @@ public final class InitiativeLiveTables {
                 .date(
                         "firstPlanned",
                         """
-                        coalesce((SELECT c.day_before FROM initiative_plan_change c
-                          WHERE c.initiative = it.initiative AND c.phase = it.phase ORDER BY c.id LIMIT 1), it.planned)
+                        CASE WHEN it.undocumented IS NOT TRUE THEN coalesce((SELECT c.day_before FROM initiative_plan_change c
+                          WHERE c.initiative = it.initiative AND c.phase = it.phase ORDER BY c.id LIMIT 1), it.planned) END
                         """)
-                .date("planned", "it.planned")
-                .time("decidedAt", "it.decided")
+                .date("planned", "CASE WHEN it.undocumented IS NOT TRUE THEN it.planned END")
+                .time("decidedAt", "CASE WHEN it.undocumented IS NOT TRUE THEN it.decided END")
                 .flag("late", LATE)
                 .flag("imported", "it.brought_in");
     }

@@ -41,7 +41,7 @@ class DeadlinesTest extends ProjectJourney {
                 "SELECT id::text FROM initiative WHERE demo AND name = 'Energía Eléctrica'", String.class);
         List<JsonNode> overdue = items("director", "/api/inbox?due=OVERDUE&initiative=" + energy).stream()
                 .filter(it ->
-                        Set.of("ACTION", "PLEDGE").contains(it.path("type").asString()))
+                        Set.of("ACTION", "PLEDGE").contains(it.path("kind").asString()))
                 .toList();
         List<String> urls = texts(overdue, "url");
         String address = client.sendJson("director", "POST", "/api/calendar/address")
@@ -54,7 +54,7 @@ class DeadlinesTest extends ProjectJourney {
                 .raw()
                 .body();
 
-        assertThat(texts(overdue, "type")).contains("ACTION", "PLEDGE");
+        assertThat(texts(overdue, "kind")).contains("ACTION", "PLEDGE");
         for (JsonNode item : overdue) {
             String day = item.path("due").asString();
             assertThat(texts(items("director", "/api/calendar?from=" + day + "&to=" + day), "path"))
@@ -104,9 +104,9 @@ class DeadlinesTest extends ProjectJourney {
 
     @Test
     void confidentialKindsStayWithTheTeamAndAuditors() {
-        assertThat(texts(calendar("auditor"), "type")).contains("PAYMENT", "ACTION", "MEASUREMENT");
-        assertThat(texts(calendar("council1"), "type")).contains("ACTION").doesNotContain("PAYMENT", "TODO");
-        assertThat(texts(calendar("admin"), "type"))
+        assertThat(texts(calendar("auditor"), "kind")).contains("PAYMENT", "ACTION", "MEASUREMENT");
+        assertThat(texts(calendar("council1"), "kind")).contains("ACTION").doesNotContain("PAYMENT", "TODO");
+        assertThat(texts(calendar("admin"), "kind"))
                 .doesNotContain("PAYMENT", "DELIVERABLE", "ACTION", "MEASUREMENT", "PLEDGE");
     }
 
@@ -138,7 +138,7 @@ class DeadlinesTest extends ProjectJourney {
             Map<String, String> paths = new HashMap<>();
             calendar(person)
                     .forEach(it -> paths.putIfAbsent(
-                            it.path("type").asString(), it.path("path").asString()));
+                            it.path("kind").asString(), it.path("path").asString()));
             assertThat(paths).containsKey("ACTION");
             for (String path : paths.values()) {
                 assertThat(mvc.perform(get(path).with(as.visitor(person)))
@@ -154,7 +154,7 @@ class DeadlinesTest extends ProjectJourney {
     @Test
     void aMeasurementIsDueOnTheDayThatItsIndicatorShows() {
         assertThat(calendar("auditor"))
-                .filteredOn(it -> it.path("type").asString().equals("MEASUREMENT"))
+                .filteredOn(it -> it.path("kind").asString().equals("MEASUREMENT"))
                 .isNotEmpty()
                 .allSatisfy(it -> assertThat(
                                 client.get("auditor", "/api" + it.path("path").asString())

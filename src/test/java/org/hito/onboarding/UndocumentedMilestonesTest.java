@@ -51,7 +51,19 @@ class UndocumentedMilestonesTest {
                     .containsExactly("true", "true", "true", "false");
             assertThat(fixture.money.page(home + path)).contains("sin documentar");
         }
-        assertThat(fixture.get(stage, "/arrival").findValuesAsString("decided")).containsOnly(day.toString());
+        assertThat(fixture.get(stage, "/arrival").findValues("decided"))
+                .extracting(it -> it.stringValue(null))
+                .containsExactly(null, null, null, day.toString());
+        for (String field : List.of("planned", "firstPlanned", "decided")) {
+            assertThat(fixture.get(stage, "").path("milestones").findValues(field))
+                    .extracting(it -> it.isNull())
+                    .containsExactly(true, true, true, false);
+        }
+        assertThat(fixture.money
+                        .get("/api/tables/milestones.json?initiative=" + stage.initiative())
+                        .findValues("decidedAt"))
+                .extracting(it -> it.isNull())
+                .containsExactlyInAnyOrder(true, true, true, false);
         assertThat(fixture.money.page(home + "/history"))
                 .contains("no está documentado")
                 .doesNotContain("??");

@@ -5,5 +5,6 @@ public enum PeopleColumn {
     NAME,
     SURNAME,
     EMAIL,
-    ROLES
+    ROLES,
+    SEAT
 }

@@ -11,8 +11,8 @@ enum PersonField {
     SECOND_SURNAME(PeopleColumn.SURNAME),
     EMAIL(PeopleColumn.EMAIL),
     ROLES(PeopleColumn.ROLES),
-    /** A council seat. The released groups have no value for it, so it counts as a role. */
-    SEAT(PeopleColumn.ROLES);
+    /** A council seat. */
+    SEAT(PeopleColumn.SEAT);
 
     private final PeopleColumn group;
 

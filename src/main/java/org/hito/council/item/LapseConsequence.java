@@ -1,17 +1,12 @@
 package org.hito.council.item;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
-import io.swagger.v3.oas.annotations.Hidden;
-
 /** What follows when a condition of an approval lapses. */
 public enum LapseConsequence {
     /** The approved milestone goes before the body again. */
     MILESTONE_REOPENS,
     /** Nothing more is spent on the project. */
     STOP_MONEY,
-    /** It stays on record and is included in the annual report. The REST API shows it as {@code ON_RECORD}. */
-    @Hidden
-    @JsonProperty("ON_RECORD")
+    /** It stays on record and is included in the annual report. */
     IN_REPORT,
     /** It stays on record, and the chair may put the decision to the vote again. */
     ON_RECORD;

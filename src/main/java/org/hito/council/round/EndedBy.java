@@ -1,8 +1,5 @@
 package org.hito.council.round;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
-import io.swagger.v3.oas.annotations.Hidden;
-
 /** The reason why a council vote ended. */
 public enum EndedBy {
     SETTLED,
@@ -13,12 +10,8 @@ public enum EndedBy {
     WITHDRAWN,
     /** Counted at the session that voted on it. */
     SESSION,
-    /** Approved by consent. The REST API shows it as {@link #SESSION}. */
-    @Hidden
-    @JsonProperty("SESSION")
+    /** Approved by consent. */
     CONSENT,
-    /** Everyone present at the session has voted. The API shows it as {@link #SETTLED}. */
-    @Hidden
-    @JsonProperty("SETTLED")
+    /** Everyone present at the session has voted. */
     ALL_PRESENT_VOTED
 }

@@ -67,8 +67,13 @@ public record SessionSeat(
 
     /** Like {@link #currentMode}, as the attendance form shows it. */
     public AttendanceChoice choice() {
+        return present() ? lastChoice() : AttendanceChoice.ABSENT;
+    }
+
+    /** How the seat last attended, even if the attendee has left. */
+    public AttendanceChoice lastChoice() {
         return AttendanceChoice.of(
-                currentMode(), !stays.isEmpty() && stays.get(stays.size() - 1).remote());
+                mode, !stays.isEmpty() && stays.get(stays.size() - 1).remote());
     }
 
     /** Returns the periods of attendance. Older sessions stored only the last one. */

@@ -41,16 +41,10 @@ public record CalendarItem(
         this(kind, id, day, at, until, title, path, over, null, false);
     }
 
-    /** {@link Kind} is released and gains no values, so a deadline gets the nearest one. */
     static CalendarItem of(Deadline it) {
-        Kind kind =
-                switch (it.kind()) {
-                    case "PAYMENT", "PLEDGE" -> Kind.PAYMENT;
-                    default -> Kind.TASK;
-                };
         String title = it.initiativeName() == null ? it.title() : it.title() + " · " + it.initiativeName();
         return new CalendarItem(
-                kind,
+                Kind.DEADLINE,
                 it.kind().toLowerCase(Locale.ROOT) + "-" + it.id(),
                 it.day(),
                 null,
@@ -62,7 +56,7 @@ public record CalendarItem(
                 false);
     }
 
-    /** The exact kind. */
+    /** The name of its kind, or of its deadline's kind. */
     public String type() {
         return deadline == null ? kind.name() : deadline.kind();
     }
@@ -85,8 +79,8 @@ public record CalendarItem(
         VOTE,
         CONDITION,
         REVIEW,
-        /** Last day on which a firm pays for a service. */
-        PAYMENT,
+        /** A {@link Deadline}, which names its own kind. */
+        DEADLINE,
         /** One day of a firm event. */
         ENCOUNTER,
         TASK

@@ -1,7 +1,5 @@
 package org.hito.finance.statement;
 
-import io.swagger.v3.oas.annotations.Hidden;
-
 /**
  * The kinds of amount in a funder's issued statement that are later compared with the ledger. All other amounts are derived from them.
  */
@@ -11,7 +9,5 @@ public enum FigureKind {
     RECEIPT,
     EXPENSE,
     PROJECT_SHARE,
-    /** The API gives these as {@link OutstandingChange}, because released clients know only the other kinds. */
-    @Hidden
     OUTSTANDING
 }

@@ -32,6 +32,7 @@ public interface CommunitySetting {
     /** A group of settings that are shown and saved together. {@code community.part.<part>} is its heading. */
     enum Part {
         WHO_WE_ARE,
+        PERSONAL_DATA,
         TIME,
         ACCESS,
         PROJECTS,
@@ -53,14 +54,6 @@ public interface CommunitySetting {
 
     default Part part() {
         return Part.PROJECTS;
-    }
-
-    /**
-     * The heading on the settings page, {@code community.part.<section>}. {@code Part} is fixed by the released API, so a
-     * new heading needs a section.
-     */
-    default String section() {
-        return part().name();
     }
 
     /** Values that it has had but no longer offers, so that its history can name them. */

@@ -49,7 +49,7 @@ public class CommunitySettingQueries {
     /**
      * @param configured the default, which applies until the setting is changed
      * @param by who changed it last; null if nobody has, or if an upgrade stored the value
-     * @param section the heading under which the settings page shows it
+     * @param part the heading under which the settings page shows it
      * @param needsReasons whether the settings page asks for the reasons of a change
      * @param note a warning about the current value
      */
@@ -63,7 +63,6 @@ public class CommunitySettingQueries {
             List<CommunitySetting.SettingChoice> choices,
             @Nullable String by,
             @Nullable Instant at,
-            String section,
             boolean needsReasons,
             @Nullable String note) {}
 
@@ -129,7 +128,6 @@ public class CommunitySettingQueries {
                         .map(PersonView::displayName)
                         .orElse(null),
                 storedSetting == null ? null : storedSetting.at(),
-                setting.section(),
                 setting.needsReasons(),
                 setting.note()
                         .map(it -> texts.getMessage(it, null, LocaleContextHolder.getLocale()))

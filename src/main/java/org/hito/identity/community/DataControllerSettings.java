@@ -41,12 +41,7 @@ class DataControllerSettings {
 
         @Override
         public Part part() {
-            return Part.WHO_WE_ARE;
-        }
-
-        @Override
-        public String section() {
-            return "PERSONAL_DATA";
+            return Part.PERSONAL_DATA;
         }
 
         @Override

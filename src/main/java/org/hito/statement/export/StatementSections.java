@@ -127,7 +127,7 @@ final class StatementSections {
 
     /** A contribution that the statement no longer lists has no number, so its purpose names it. */
     private TableBuilder<?> differences() {
-        return text.table("differences", statement.allDifferences())
+        return text.table("differences", statement.differences())
                 .column("statement", it -> text.get("statement.short", String.valueOf(it.statement())))
                 .column("period-end", StatementDifference::to)
                 .column("contribution", it -> labels.get(it.contribution()))

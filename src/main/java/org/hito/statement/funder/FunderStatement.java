@@ -6,7 +6,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.finance.statement.OutstandingChange;
 import org.hito.finance.statement.StatementAccount;
 import org.hito.finance.statement.StatementDifference;
 import org.hito.finance.statement.StatementTotal;
@@ -23,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * @param initiatives the initiatives that the statement covers
  * @param documents the evidence files; only of initiatives whose files the reader may see
  * @param differences changes within the periods of issued statements that no issued statement has listed yet
- * @param outstandingChanges the same for what those statements gave as outstanding
  * @param number only in the file of an issued statement
  */
 public record FunderStatement(
@@ -38,19 +36,13 @@ public record FunderStatement(
         List<Outcome> initiatives,
         List<Evidence> documents,
         List<StatementDifference> differences,
-        List<OutstandingChange> outstandingChanges,
         @Nullable Integer number) {
-
-    public List<StatementDifference> allDifferences() {
-        return Stream.concat(differences.stream(), outstandingChanges.stream().map(OutstandingChange::asDifference))
-                .toList();
-    }
 
     /** The initiatives whose money it shows, also as a difference. */
     public List<UUID> coveredInitiatives() {
         return Stream.concat(
                         contributions.stream().map(StatementAccount::initiative),
-                        allDifferences().stream().map(StatementDifference::initiative))
+                        differences.stream().map(StatementDifference::initiative))
                 .distinct()
                 .sorted()
                 .toList();

@@ -11,10 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.finance.allocation.AvailableCashRule;
-import org.hito.finance.statement.FigureKind;
-import org.hito.finance.statement.OutstandingChange;
 import org.hito.finance.statement.StatementAccount;
-import org.hito.finance.statement.StatementDifference;
 import org.hito.finance.statement.StatementDifferences;
 import org.hito.finance.statement.StatementLedger;
 import org.hito.finance.statement.StatementLedger.Pledge;
@@ -93,7 +90,6 @@ public class FunderStatements {
         List<Pledge> pledges = readablePledges(funder, scope);
         StatementLedger statementLedger = queries.ledger(pledges, ids(pledges, Pledge::project));
         List<StatementAccount> accounts = statementLedger.accounts(pledges, scope);
-        List<StatementDifference> changed = differences.toReport(funder.id(), scope);
         return new FunderStatement(
                 funder,
                 scope.from(),
@@ -105,13 +101,7 @@ public class FunderStatements {
                 fundedProjects(ids(accounts, StatementAccount::project), statementLedger, scope),
                 outcomes.of(ids(accounts, StatementAccount::initiative), scope),
                 sources.documents(accounts.stream().flatMap(FunderStatements::evidence)),
-                changed.stream()
-                        .filter(it -> it.kind() != FigureKind.OUTSTANDING)
-                        .toList(),
-                changed.stream()
-                        .filter(it -> it.kind() == FigureKind.OUTSTANDING)
-                        .map(OutstandingChange::of)
-                        .toList(),
+                differences.toReport(funder.id(), scope),
                 number);
     }
 

@@ -88,8 +88,7 @@ class IssueStatement implements InputCommand<Funder, StatementScope, IssuedState
         }
         permissions.of(initiatives).require();
         IssuedStatement stored = issued.add(
-                new Draft(
-                        number, funder.id(), scope, initiatives, statement.contributions(), statement.allDifferences()),
+                new Draft(number, funder.id(), scope, initiatives, statement.contributions(), statement.differences()),
                 files.all(statement, scope));
         initiatives.forEach(notifications::refresh);
         return stored;

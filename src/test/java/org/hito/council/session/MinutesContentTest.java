@@ -308,7 +308,8 @@ class MinutesContentTest extends SessionFixture {
         send(200, secretary, session + "/attendance", attendance);
 
         assertThat(read("$.attendance[4].mode")).isEqualTo("SUBSTITUTE");
-        assertThat(read("$.attendance[4].stays[0].remote")).isEqualTo(true);
+        assertThat(read("$.attendance[4].stays[0].mode")).isEqualTo("SUBSTITUTE_REMOTE");
+        assertThat(read("$.attendance[4].now")).isEqualTo("SUBSTITUTE_REMOTE");
         assertThat(page(secretary, session)).contains("value=\"SUBSTITUTE_REMOTE\" selected");
         assertThat(text(close(secretary)))
                 .contains("Suplente de member4, virtual", "El quórum se mantuvo durante toda", "verificó la identidad");

@@ -200,8 +200,10 @@ class OnePaymentOnceTest {
         putOnTop(next);
 
         assertThat(figures(next)).isEqualTo("received 4, spent 0, outstanding 20");
-        assertThat(money.get("/api" + statement()).path("differences")).isEmpty();
-        assertThat(outstandingChanges()).singleElement().asString().contains("\"before\":16", "\"now\":20");
+        assertThat(differences())
+                .singleElement()
+                .asString()
+                .contains("\"kind\":\"OUTSTANDING\"", "\"before\":16", "\"now\":20");
         assertThat(money.page(statement()))
                 .contains("Traslado: Sobró", "Traslado adicional a lo comprometido: Sobró")
                 .doesNotContain("Reintegro:");
@@ -211,7 +213,7 @@ class OnePaymentOnceTest {
                         .asInt())
                 .isEqualTo(120);
         issue();
-        assertThat(outstandingChanges()).isEmpty();
+        assertThat(differences()).isEmpty();
     }
 
     @Test
@@ -232,9 +234,9 @@ class OnePaymentOnceTest {
                     .update();
             store.accept(earlier.toString());
             try {
-                assertThat(outstandingChanges()).isEmpty();
+                assertThat(differences()).isEmpty();
                 putOnTop(next);
-                assertThat(outstandingChanges()).singleElement().asString().contains("\"before\":16", "\"now\":20");
+                assertThat(differences()).singleElement().asString().contains("\"before\":16", "\"now\":20");
             } finally {
                 store.accept(stored);
             }
@@ -280,8 +282,8 @@ class OnePaymentOnceTest {
                 .asString();
     }
 
-    private JsonNode outstandingChanges() {
-        return money.get("/api" + statement()).path("outstandingChanges");
+    private JsonNode differences() {
+        return money.get("/api" + statement()).path("differences");
     }
 
     private String newAgreement() {

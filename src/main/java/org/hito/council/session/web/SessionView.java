@@ -17,7 +17,6 @@ import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.AgendaStatus;
 import org.hito.council.session.AttendanceChoice;
-import org.hito.council.session.AttendanceMode;
 import org.hito.council.session.Formalities;
 import org.hito.council.session.Office;
 import org.hito.council.session.SessionMode;
@@ -95,30 +94,21 @@ public record SessionView(
             @Nullable Who holder,
             @Nullable Who substitute,
             @Nullable Who attends,
-            AttendanceMode mode,
-            AttendanceMode now,
+            AttendanceChoice mode,
+            AttendanceChoice now,
             @Nullable OffsetDateTime arrived,
             @Nullable OffsetDateTime left,
             List<StayView> stays,
             boolean mine,
             boolean excused,
-            @Nullable String apologies) {
-
-        /** Like {@code now}, as the attendance form shows it. */
-        public AttendanceChoice choice() {
-            return AttendanceChoice.of(
-                    now, !stays.isEmpty() && stays.get(stays.size() - 1).remote());
-        }
-    }
+            @Nullable String apologies) {}
 
     /**
      * A period in which a person attended for a seat.
      *
      * @param until null if they stayed to the end
-     * @param remote the holder or substitute was online
      */
-    public record StayView(
-            Who who, AttendanceMode mode, OffsetDateTime from, @Nullable OffsetDateTime until, boolean remote) {}
+    public record StayView(Who who, AttendanceChoice mode, OffsetDateTime from, @Nullable OffsetDateTime until) {}
 
     /**
      * An agenda item.
@@ -308,7 +298,7 @@ public record SessionView(
     public Map<String, AttendanceChoice> attendanceValues() {
         return status == SessionStatus.CONVENED
                 ? Map.of()
-                : attendance.stream().collect(Collectors.toMap(it -> "seat-" + it.seat(), SeatLine::choice));
+                : attendance.stream().collect(Collectors.toMap(it -> "seat-" + it.seat(), SeatLine::now));
     }
 
     /** The members and substitutes who have attended so far. */

@@ -173,17 +173,13 @@ class SessionViews {
                 named.apply(seat.holder()),
                 named.apply(seat.substitute()),
                 named.apply(seat.person()),
-                seat.mode(),
-                seat.currentMode(),
+                seat.lastChoice(),
+                seat.choice(),
                 at(seat.arrived()),
                 at(seat.gone()),
                 seat.attendancePeriods().stream()
                         .map(it -> new SessionView.StayView(
-                                who(it.person(), names),
-                                it.mode(),
-                                calendar.at(it.from()),
-                                at(it.until()),
-                                it.remote()))
+                                who(it.person(), names), it.choice(), calendar.at(it.from()), at(it.until())))
                         .toList(),
                 seat.isOf(sessionRoles.person()),
                 apology != null,

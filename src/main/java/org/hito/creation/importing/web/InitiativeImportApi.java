@@ -53,18 +53,20 @@ class InitiativeImportApi {
     /**
      * @param decidedBy as free text
      * @param files ids of documents
-     * @param undocumented whether it has no record of its own, and repeats the data of the fourth milestone
+     * @param undocumented whether it has no record of its own. It is then unknown when and by whom it was decided
      */
     record PassedJson(
             Phase phase,
-            LocalDate decided,
-            String decidedBy,
+            @Nullable LocalDate decided,
+            @Nullable String decidedBy,
             @Nullable String minutes,
             List<String> files,
             boolean undocumented) {
 
         static PassedJson of(PassedMilestone it) {
-            return new PassedJson(it.phase(), it.day(), it.decidedBy(), it.minutes(), it.files(), it.undocumented());
+            return it.undocumented()
+                    ? new PassedJson(it.phase(), null, null, it.minutes(), it.files(), true)
+                    : new PassedJson(it.phase(), it.day(), it.decidedBy(), it.minutes(), it.files(), false);
         }
     }
 

@@ -47,15 +47,15 @@ public record InitiativeJson(
      * @param inTime whether it was approved by its planned date; null until it is approved, and if that was before the
      *     import
      * @param broughtIn whether it was decided before the initiative was imported
-     * @param undocumented whether it has no record of its own, and repeats the data of the fourth milestone
+     * @param undocumented whether it has no record of its own. Its dates are then null
      */
     record MilestoneJson(
             Phase phase,
             MilestoneStatus status,
             int round,
-            LocalDate planned,
+            @Nullable LocalDate planned,
             @Nullable Instant decided,
-            LocalDate firstPlanned,
+            @Nullable LocalDate firstPlanned,
             int replanned,
             @Nullable Boolean inTime,
             boolean broughtIn,

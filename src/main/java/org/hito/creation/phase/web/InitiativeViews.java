@@ -153,6 +153,10 @@ public class InitiativeViews implements ApiView<Initiative, InitiativeJson> {
     }
 
     private MilestoneJson milestone(Milestone milestone, List<PlanChange> its) {
+        if (milestone.undocumented()) {
+            return new MilestoneJson(
+                    milestone.phase(), milestone.status(), milestone.round(), null, null, null, 0, null, true, true);
+        }
         Instant decided = milestone.decided();
         return new MilestoneJson(
                 milestone.phase(),
@@ -166,6 +170,6 @@ public class InitiativeViews implements ApiView<Initiative, InitiativeJson> {
                         ? null
                         : !calendar.dayOf(decided).isAfter(milestone.planned()),
                 milestone.broughtIn(),
-                milestone.undocumented());
+                false);
     }
 }

@@ -5,7 +5,6 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
-import org.hito.dashboard.calendar.CalendarItem;
 import org.hito.dashboard.calendar.CalendarItems;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
@@ -26,20 +25,20 @@ class CalendarApi {
     private static final int YEARS = 2;
 
     /**
+     * @param kind SESSION, MILESTONE, VOTE, CONDITION, REVIEW, ENCOUNTER, TASK, or the kind of a deadline, such as ACTION, PLEDGE or
+     *     PAYMENT; more values may be added
      * @param at the start time or deadline; null for an all-day entry
      * @param path the page that the entry links to
-     * @param type the exact kind, such as ACTION or PLEDGE; more values may be added
      */
     @Schema(name = "DatedJson")
     record CalendarItemJson(
-            CalendarItem.Kind kind,
+            String kind,
             LocalDate day,
             @Nullable Instant at,
             @Nullable Instant until,
             String title,
             String path,
             boolean over,
-            String type,
             boolean overdue) {}
 
     private final CalendarItems calendarItems;
@@ -62,14 +61,13 @@ class CalendarApi {
         }
         List<CalendarItemJson> found = calendarItems.between(from, to).stream()
                 .map(it -> new CalendarItemJson(
-                        it.kind(),
+                        it.type(),
                         it.day(),
                         it.at(),
                         it.until(),
                         it.title(),
                         it.path(),
                         it.over(),
-                        it.type(),
                         it.overdue(calendar.today())))
                 .toList();
         return new PageOf<>(found, null);

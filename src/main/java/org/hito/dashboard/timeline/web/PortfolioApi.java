@@ -36,15 +36,15 @@ class PortfolioApi {
      * @param firstPlanned the date in the original plan
      * @param movedBy working days from the original to the current planned date; negative if it was brought forward
      * @param broughtIn whether it was decided before the initiative was imported
-     * @param undocumented whether it has no record of its own, and repeats the data of the fourth milestone
+     * @param undocumented whether it has no record of its own. Its dates are then null
      */
     @Schema(name = "StationJson")
     record MilestoneForecastJson(
             Phase phase,
-            LocalDate planned,
+            @Nullable LocalDate planned,
             @Nullable LocalDate expected,
             @Nullable Instant decided,
-            LocalDate firstPlanned,
+            @Nullable LocalDate firstPlanned,
             int movedBy,
             boolean broughtIn,
             boolean undocumented) {}
@@ -120,6 +120,9 @@ class PortfolioApi {
     }
 
     private static MilestoneForecastJson forecastJson(MilestoneForecast it, Move move) {
+        if (it.milestone().undocumented()) {
+            return new MilestoneForecastJson(it.milestone().phase(), null, null, null, null, 0, true, true);
+        }
         return new MilestoneForecastJson(
                 it.milestone().phase(),
                 it.milestone().planned(),
@@ -128,7 +131,7 @@ class PortfolioApi {
                 move.from(),
                 move.workingDays(),
                 it.milestone().broughtIn(),
-                it.milestone().undocumented());
+                false);
     }
 
     private static @Nullable CouncilJson council(Timeline.@Nullable Council it) {

@@ -142,10 +142,10 @@ class CommunityPages {
     /** @param typed the rejected input, which is shown again */
     private ModelAndView page(Locale language, Map<String, String> typed, Map<String, String> wrong) {
         List<CommunitySettingQueries.SettingView> settled = communitySettingQueries.currentSettings();
-        Map<String, List<CommunitySettingQueries.SettingView>> parts = settled.stream()
+        Map<CommunitySetting.Part, List<CommunitySettingQueries.SettingView>> parts = settled.stream()
                 .sorted(Comparator.comparing(CommunitySettingQueries.SettingView::part))
                 .collect(Collectors.groupingBy(
-                        CommunitySettingQueries.SettingView::section, LinkedHashMap::new, Collectors.toList()));
+                        CommunitySettingQueries.SettingView::part, LinkedHashMap::new, Collectors.toList()));
         return new ModelAndView("identity/community")
                 .addObject("parts", parts)
                 .addObject("typed", typed)
