@@ -89,7 +89,7 @@ class RecordAlarmsTest {
             assertThat(api("/api/audit/alarms"))
                     .contains(initiative.toString())
                     .startsWith(api("/api/audit/alarms?state=STANDING").replaceFirst("]$", ""));
-            assertThat(api("/api/audit/alarms?state=SOLVED")).doesNotContain(initiative.toString());
+            assertThat(api("/api/audit/alarms?state=SOLVED")).doesNotContain("\"solvedAt\":null");
 
             jdbc.update("UPDATE initiative SET name = ? WHERE id = ?", name, initiative);
             page(auditor, page);

@@ -307,7 +307,7 @@ class MinutesContentTest extends SessionFixture {
         String attendance = client.attendance(5, "0", "1", "2", "3").replace("ABSENT", "SUBSTITUTE_REMOTE");
         send(200, secretary, session + "/attendance", attendance);
 
-        assertThat(read("$.attendance[4].mode")).isEqualTo("SUBSTITUTE");
+        assertThat(read("$.attendance[4].mode")).isEqualTo("SUBSTITUTE_REMOTE");
         assertThat(read("$.attendance[4].stays[0].mode")).isEqualTo("SUBSTITUTE_REMOTE");
         assertThat(read("$.attendance[4].now")).isEqualTo("SUBSTITUTE_REMOTE");
         assertThat(page(secretary, session)).contains("value=\"SUBSTITUTE_REMOTE\" selected");

@@ -238,7 +238,8 @@ class ChangedFirmEventsTest extends AuditedCommandsCheck {
                 .containsExactly(900);
         send(200, post(sale + "/annul"), "{\"grounds\":\"No hubo tal venta\"}");
         assertThat(JsonPath.<List<Integer>>read(results(), "$.items[*].deals")).containsExactly(0);
-        assertThat(send(200, get(sale), null)).contains("Sobraba un cero", "No hubo tal venta", "9000");
+        assertThat(Answer.of(mvc, 200, get(sale.replace("/api", "")).with(as.visitor(stage.director()))))
+                .contains("Sobraba un cero", "No hubo tal venta", "9.000");
         send(409, post(sale + "/correct"), corrected);
     }
 

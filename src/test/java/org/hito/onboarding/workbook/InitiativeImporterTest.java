@@ -84,7 +84,7 @@ class InitiativeImporterTest {
         JsonNode other = read(
                 "?answer=sheet.3:",
                 sample("actor-export-in-initiative.xlsx"),
-                csv("Nombre;NIT;Tipo\nOtra;901648213;Empresa"));
+                csv("Nombre;NIT;Tipo;Municipio\nOtra;901648213;Academia;Andes"));
         assertThat(other.path("faults")).isEmpty();
         assertThat(other.path("warnings").findValuesAsString("text"))
                 .anyMatch(it -> it.contains("Otra") && it.contains("Molienda Quebradona"));

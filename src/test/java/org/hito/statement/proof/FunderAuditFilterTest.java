@@ -88,7 +88,6 @@ class FunderAuditFilterTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of(),
                 null);
         return new FunderAuditFilter(statement, organisation -> true)
                 .includes(new HistoryEntry("", 1, Instant.EPOCH, null, null, event, null, Map.of(), data, ""));
