@@ -41,7 +41,7 @@ class DeadlinesTest extends ProjectJourney {
                 "SELECT id::text FROM initiative WHERE demo AND name = 'Energía Eléctrica'", String.class);
         List<JsonNode> overdue = items("director", "/api/inbox?due=OVERDUE&initiative=" + energy).stream()
                 .filter(it ->
-                        Set.of("ACTION", "PLEDGE").contains(it.path("kind").asString()))
+                        Set.of("ACTION", "PLEDGE").contains(it.path("type").asString()))
                 .toList();
         List<String> urls = texts(overdue, "url");
         String address = client.sendJson("director", "POST", "/api/calendar/address")
@@ -54,7 +54,7 @@ class DeadlinesTest extends ProjectJourney {
                 .raw()
                 .body();
 
-        assertThat(texts(overdue, "kind")).contains("ACTION", "PLEDGE");
+        assertThat(texts(overdue, "type")).contains("ACTION", "PLEDGE");
         for (JsonNode item : overdue) {
             String day = item.path("due").asString();
             assertThat(texts(items("director", "/api/calendar?from=" + day + "&to=" + day), "path"))

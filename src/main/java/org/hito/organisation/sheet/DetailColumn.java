@@ -1,8 +1,8 @@
 package org.hito.organisation.sheet;
 
 /**
- * The extra column types of an organisation spreadsheet: activity codes and contact details. They are separate from
- * {@link Column}, because its constants are published in the REST API and cannot be extended.
+ * The extra column types of an organisation spreadsheet: activity codes and contact details. Unlike a
+ * {@link Column}, they fill no field of the form that registers an organisation.
  */
 public enum DetailColumn {
     MAIN_ACTIVITY,

@@ -21,7 +21,6 @@ import org.hito.organisation.sheet.ImportEnrolment;
 import org.hito.organisation.sheet.ImportLine;
 import org.hito.organisation.sheet.OrganisationImport;
 import org.hito.organisation.sheet.OrganisationImportLoader;
-import org.hito.organisation.sheet.SkippedPart;
 import org.hito.organisation.sheet.TakenColumn;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageLimit;
@@ -29,6 +28,7 @@ import org.hito.platform.PageOf;
 import org.hito.spreadsheet.mapping.ImportWarning;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.ProblemGroup;
+import org.hito.spreadsheet.table.IgnoredPart;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -37,6 +37,19 @@ import org.springframework.stereotype.Component;
 /** Builds the JSON for an uploaded file of organisations, with messages in the user's language. */
 @Component
 class ImportJson implements ApiView<OrganisationImport, ImportJson.Read> {
+
+    /**
+     * @param heading as written in the file
+     * @param column what it holds, such as NAME, TAX_ID, MAIN_ACTIVITY or CONTACT_MAIL; null if it is not used
+     */
+    @Schema(name = "TakenColumn")
+    record ColumnJson(String heading, @Nullable String column) {
+
+        static ColumnJson of(TakenColumn it) {
+            return new ColumnJson(
+                    it.heading(), Objects.toString(it.column() == null ? it.detail() : it.column(), null));
+        }
+    }
 
     /**
      * @param status PREVIEWED until the valid rows are registered, then CONFIRMED
@@ -67,10 +80,10 @@ class ImportJson implements ApiView<OrganisationImport, ImportJson.Read> {
             String sha256,
             OffsetDateTime at,
             OrganisationImport.Status status,
-            List<TakenColumn> columns,
+            List<ColumnJson> columns,
             List<String> unused,
             @Nullable ActorKind kind,
-            List<SkippedPart> left,
+            List<IgnoredPart> left,
             int lines,
             int good,
             int bad,
@@ -147,12 +160,10 @@ class ImportJson implements ApiView<OrganisationImport, ImportJson.Read> {
                 it.sha256(),
                 calendar.at(it.at()),
                 it.status(),
-                it.columns(),
+                it.columns().stream().map(ColumnJson::of).toList(),
                 it.unused(),
                 it.kind(),
-                it.left().stream()
-                        .flatMap(part -> SkippedPart.of(part).stream())
-                        .toList(),
+                it.left(),
                 it.lines(),
                 it.good(),
                 it.bad(),
