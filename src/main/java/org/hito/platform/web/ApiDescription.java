@@ -81,17 +81,8 @@ class ApiDescription {
                                         .scheme("basic")
                                         .description(
                                                 "User name and password for POST /api/tokens; any user name and a READ token for /api/tables"))
-                        .addSchemas(ApiConventions.PROBLEM, problem())
-                        .addSchemas("AskedProjects", releasedProjectFilter()))
+                        .addSchemas(ApiConventions.PROBLEM, problem()))
                 .addSecurityItem(new SecurityRequirement().addList(BEARER));
-    }
-
-    /** No operation uses it, but released schema names are permanent. */
-    private static Schema<?> releasedProjectFilter() {
-        Schema<?> filter =
-                new ObjectSchema().deprecated(true).description("Use the query parameters of GET /api/projects");
-        List.of("initiative", "stage", "status", "kind").forEach(it -> filter.addProperty(it, new StringSchema()));
-        return filter;
     }
 
     private static Schema<?> problem() {
