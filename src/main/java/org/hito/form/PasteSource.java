@@ -1,9 +1,26 @@
 package org.hito.form;
 
 import java.util.List;
+import java.util.Map;
 
 /** What a paste contained and how it was read, so that the user can have it read in another way. */
-public record PasteSource(String text, boolean headed, List<Column> columns) {
+public record PasteSource(String text, boolean headed, List<Column> columns, List<PasteQuestion> questions) {
+
+    /**
+     * Something that the paste does not settle. No row is taken while it is open.
+     *
+     * @param options the label of each value
+     * @param answer empty while it is open
+     */
+    public record PasteQuestion(String key, String text, Map<String, String> options, String answer) {}
+
+    public List<PasteQuestion> openQuestions() {
+        return questions.stream().filter(it -> it.answer.isEmpty()).toList();
+    }
+
+    public List<PasteQuestion> answeredQuestions() {
+        return questions.stream().filter(it -> !it.answer.isEmpty()).toList();
+    }
 
     /**
      * @param name empty if it has no data

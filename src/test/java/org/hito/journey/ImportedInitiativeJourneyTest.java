@@ -441,7 +441,7 @@ class ImportedInitiativeJourneyTest {
                 Quién aporta;Origen;Monto;Moneda;Estado;Disponible desde;Disponible hasta;Destino
                 Universidad Ejemplo;Público regional;50000000;COP;Firmado;2026-01-15;2027-12-31;Laboratorio de catación
                 Alcaldía de Jericó;Público local;20000000;pesos;Pagado;2026;2027;Estudios
-                Universidad Ejemplo;Público regional;7;pesos;Firmado;2026-01-15;2027-12-31;Estudios
+                Universidad Ejemplo;Público regional;7000000;pesos;Firmado;2026-01-15;2027-12-31;Estudios
                 TOTAL;;70000000;;;;;
                 """;
         String initiative = "¿En qué punto está la iniciativa?;Nombre de la iniciativa\nen la luna;Cluster del Sur\n";

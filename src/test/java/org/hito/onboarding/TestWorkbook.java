@@ -25,7 +25,7 @@ public final class TestWorkbook {
     /** A number with an Excel format. */
     public record Formatted(Number number, String format) {}
 
-    record StruckOut(Number number) {}
+    public record StruckOut(Number number) {}
 
     private final Map<String, List<List<Object>>> sheets = new LinkedHashMap<>();
 

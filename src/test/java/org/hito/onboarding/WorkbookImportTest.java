@@ -332,14 +332,14 @@ class WorkbookImportTest {
                 .row("Aportes", "Fondo " + fixture.mark, "Cooperación", 45, past);
 
         assertThat(fixture.preview(stage, workbook).path("warnings"))
-                .filteredOn(it -> it.path("code").asString().equals("SCALE_ASSUMED"))
+                .filteredOn(it -> it.path("code").asString().equals("QUESTION_OPEN"))
                 .extracting(it -> it.path("question").asString())
                 .containsExactly("scale.1.C");
         JsonNode answered = workbook.upload(
                 fixture.api, fixture.director, "?initiative=" + stage.initiative() + "&answer=scale.1.C:" + answer);
         assertThat(answered.at("/totals/funders/0/pledged").asLong()).isEqualTo(expected);
         assertThat(answered.path("warnings").findValuesAsString("code"))
-                .doesNotContain("SCALE_ASSUMED", "UNKNOWN_ANSWER");
+                .doesNotContain("QUESTION_OPEN", "UNKNOWN_ANSWER");
     }
 
     @Test
@@ -385,7 +385,16 @@ class WorkbookImportTest {
                 .sheet("Aportes", "Aportante;Origen;Valor;Fecha del compromiso;Modalidad")
                 .row("Aportes", "Fondo " + fixture.mark, "Cooperación", 900, past, "Especie");
 
-        JsonNode preview = fixture.preview(fixture.importedInitiative(), workbook);
+        Stage stage = fixture.importedInitiative();
+
+        assertThat(fixture.preview(stage, workbook).path("warnings"))
+                .filteredOn(it -> it.hasNonNull("question"))
+                .extracting(it -> it.path("code").asString()
+                        + it.path("rows")
+                        + it.path("question").asString())
+                .containsExactly("OTHER_UNIT[3]unit.2.3");
+        JsonNode preview = workbook.upload(
+                fixture.api, fixture.director, "?initiative=" + stage.initiative() + "&answer=unit.2.3:ENTRY");
 
         assertThat(preview.path("faults"))
                 .extracting(
@@ -393,7 +402,7 @@ class WorkbookImportTest {
                 .containsExactlyInAnyOrder("Indicadores 3", "Mediciones 2", "Aportes 2");
         assertThat(preview.path("warnings"))
                 .extracting(it -> it.path("code").asString() + it.path("rows"))
-                .contains("OTHER_UNIT[3]", "UNUSUAL_MEASUREMENT[4]");
+                .contains("UNUSUAL_MEASUREMENT[4]");
     }
 
     private void theGateIsBlocked(Stage stage) {

@@ -3,6 +3,7 @@ package org.hito.onboarding;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.multipart;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
@@ -123,10 +124,10 @@ class WorkbookReviewTest {
     @Test
     void asksAboutAnAbbreviatedFunder() {
         TestWorkbook workbook = pledge(pledged(), "Corp. " + fixture.mark, 3_000_000, 2);
-        JsonNode open = preview(workbook, "");
-        JsonNode question = warnings(open, "ORGANISATION_ASSUMED").get(0);
+        JsonNode question = warnings(unanswered(workbook), "QUESTION_OPEN").get(0);
 
-        assertThat(open.at("/totals/funders")).hasSize(2);
+        assertThat(preview(workbook, option(question, "NEW")).at("/totals/funders"))
+                .hasSize(2);
         assertThat(preview(workbook, firstOption(question))
                         .at("/totals/funders")
                         .findValuesAsString("name"))
@@ -236,18 +237,35 @@ class WorkbookReviewTest {
     }
 
     private void asks(TestWorkbook workbook, String code, long withRow, long withoutRow) {
-        JsonNode open = preview(workbook, "");
-        assertThat(total(open)).isEqualTo(withRow);
+        JsonNode open = unanswered(workbook);
         assertThat(warnings(open, code)).hasSize(1);
         JsonNode question = warnings(open, code).get(0);
         assertThat(fixture.money.page("/imports/columns/" + open.path("id").asString()))
                 .contains(question.path("question").asString(), "¿Se importa?");
         assertThat(total(preview(workbook, firstOption(question)))).isEqualTo(withoutRow);
+        assertThat(total(preview(workbook, option(question, "ENTRY")))).isEqualTo(withRow);
+    }
+
+    private JsonNode unanswered(TestWorkbook workbook) {
+        JsonNode open = workbook.upload(fixture.api, fixture.director, "");
+        assertThat(open.path("faults").findValuesAsString("message"))
+                .singleElement()
+                .asString()
+                .startsWith("Responda primero");
+        Answer.of(
+                fixture.api.mvc(),
+                409,
+                post("/api/workbook-imports/" + open.path("id").asString() + "/confirm")
+                        .with(fixture.api.as().person(fixture.director)));
+        return open;
     }
 
     private static String firstOption(JsonNode question) {
-        return "?answer=" + question.path("question").asString() + ":"
-                + question.at("/options/0").asString();
+        return option(question, question.at("/options/0").asString());
+    }
+
+    private static String option(JsonNode question, String option) {
+        return "?answer=" + question.path("question").asString() + ":" + option;
     }
 
     private String funder() {

@@ -19,6 +19,7 @@ import org.hito.identity.Role;
 import org.hito.identity.SeatsToFill;
 import org.hito.identity.invitation.InvitationRules;
 import org.hito.identity.person.PersonRules;
+import org.hito.platform.InvalidData;
 import org.hito.platform.NameNormaliser;
 import org.hito.spreadsheet.mapping.ImportField;
 import org.hito.spreadsheet.mapping.ImportWarning;
@@ -55,7 +56,7 @@ class InvitationListValidator {
     PeopleList read(Upload upload) {
         MappedSheet sheet = upload.mapping().sheet();
         Map<String, Integer> seen = new HashMap<>();
-        List<ListedPerson> all = rows(sheet).map(it -> person(it, seen)).toList();
+        List<ListedPerson> all = rows(sheet).map(it -> person(sheet, it, seen)).toList();
         Set<String> here = invitations.usedAddresses(seen.keySet());
         Set<String> names = invitations.accountNames();
         Predicate<ListedPerson> known = it -> it.email().isEmpty()
@@ -91,7 +92,7 @@ class InvitationListValidator {
     }
 
     private static Stream<PersonRow> rows(MappedSheet sheet) {
-        return sheet.sheet().lines().stream().map(it -> new PersonRow(sheet, it));
+        return sheet.lines().stream().map(it -> new PersonRow(sheet, it));
     }
 
     private static Stream<ProblemGroup.Occurrence> occurrences(ListedPerson person) {
@@ -137,7 +138,7 @@ class InvitationListValidator {
     }
 
     /** @param seen the first row of each address so far */
-    private ListedPerson person(PersonRow row, Map<String, Integer> seen) {
+    private ListedPerson person(MappedSheet sheet, PersonRow row, Map<String, Integer> seen) {
         int number = row.line().number();
         String name = row.name();
         String email = row.addresses().stream().findFirst().orElse("");
@@ -148,7 +149,16 @@ class InvitationListValidator {
         if (before != null) {
             check.refuse("email", "twice", before);
         }
-        return new ListedPerson(number, name, email, roles, check.errors(), null);
+        Stream<InvalidData.Error> open = sheet.openQuestions(number)
+                .map(it -> new InvalidData.Error(
+                        "displayName", "required", it.problem().in(texts)));
+        return new ListedPerson(
+                number,
+                name,
+                email,
+                roles,
+                Stream.concat(open, check.errors().stream()).toList(),
+                null);
     }
 
     private ListedPerson withSeat(ListedPerson person, String named, VacantSeatMatcher seats) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param known people who already have an account
  * @param left total rows, which were skipped
  * @param problems the errors of {@code wrong}, each message once
- * @param warnings every assumption, and everything that was not used
+ * @param warnings every open question, and everything that was not used
  */
 public record PeopleList(
         UUID id,

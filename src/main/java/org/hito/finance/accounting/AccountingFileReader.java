@@ -88,12 +88,9 @@ final class AccountingFileReader {
     }
 
     private void read(FileRow row) {
-        sheet.selection()
-                .blocking()
-                .or(() -> cells.convertedDates().question().filter(Question::open))
-                .ifPresent(it -> {
-                    throw new AccountingRowException("accounting.problem.open-question", it.text());
-                });
+        cells.sheet().openQuestions(row.number()).findFirst().ifPresent(it -> {
+            throw new AccountingRowException("accounting.problem.open-question", it.text());
+        });
         Sheet.Line line = row.line();
         LocalDate day = cells.day(line);
         RowCells.Amount amount = cells.amount(line);

@@ -98,7 +98,7 @@ final class AccountingOutcome {
         List<ImportWarning> warnings = new ArrayList<>(upload.mapping().warnings(texts));
         Stream.of(
                         file.remarks().stream(),
-                        OddRows.among(
+                        SmallExpenses.among(
                                 file.rows(),
                                 written.added().stream().map(ReportedRow::row).collect(Collectors.toSet())),
                         UnusedContent.of(file.sheet()),

@@ -15,7 +15,6 @@ import org.hito.spreadsheet.mapping.ImportTarget;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Question;
-import org.hito.spreadsheet.mapping.Remark;
 import org.hito.spreadsheet.mapping.Vocabulary;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.Sheet;
@@ -165,21 +164,10 @@ final class AccountingSchema implements ImportSchema {
         return questions;
     }
 
-    /** Without an answer, the API reads a column that has negative numbers as signed. */
     private Question amounts(MappedSheet sheet) {
-        Question amountsQuestion =
-                Set.copyOf(sideSubtitles(sheet.sheet()).values()).size() > 1
-                        ? question(sheet, AMOUNTS, SUBTITLES, SIGNED, "RECEIVED", "SPENT")
-                        : question(sheet, AMOUNTS, SIGNED, "RECEIVED", "SPENT");
-        Remark assumption = Remark.of("SIGNS_ASSUMED", Message.of("accounting.warning.signs-assumed"));
-        return hasNegatives(sheet)
-                ? new Question(
-                        amountsQuestion.key(),
-                        amountsQuestion.text(),
-                        amountsQuestion.options(),
-                        amountsQuestion.answer(),
-                        assumption)
-                : amountsQuestion;
+        return Set.copyOf(sideSubtitles(sheet.sheet()).values()).size() > 1
+                ? question(sheet, AMOUNTS, SUBTITLES, SIGNED, "RECEIVED", "SPENT")
+                : question(sheet, AMOUNTS, SIGNED, "RECEIVED", "SPENT");
     }
 
     /** The subtitles that begin with a word such as "Ingresos" or "Gastos", by row number. */
@@ -228,6 +216,16 @@ final class AccountingSchema implements ImportSchema {
 
     @Override
     public boolean holdsAmounts(ImportTarget movements, String field) {
+        return true;
+    }
+
+    @Override
+    public boolean restoresDates(ImportTarget movements) {
+        return true;
+    }
+
+    @Override
+    public boolean reviewsStruckOutRows() {
         return true;
     }
 }

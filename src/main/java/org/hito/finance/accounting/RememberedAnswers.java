@@ -41,7 +41,7 @@ final class RememberedAnswers {
         MappedSheet mapped = mapping.sheet();
         AccountingSheet sheet = file.sheet();
         Map<String, String> kept = new HashMap<>(notation(mapped));
-        Stream.concat(mapping.questions(mapped).stream(), file.sourceQuestions().stream())
+        Stream.concat(mapped.questions().stream(), file.sourceQuestions().stream())
                 .filter(it -> it.choice() == Question.Choice.ONE)
                 .forEach(question -> question.chosen().ifPresent(it -> kept.put(question.key(), it.value())));
         for (FileRow row : sheet.rows().all()) {
@@ -59,10 +59,9 @@ final class RememberedAnswers {
             chosen.ifPresent(values -> groups.distinct()
                     .forEach(it -> kept.put(valueKey(groups, it), String.valueOf(values.contains(it)))));
         }
-        // Columns that the API only assumed are asked about again.
-        boolean assumed =
-                mapping.openQuestions().stream().anyMatch(it -> it.key().startsWith(ColumnChoice.key("")));
-        return assumed ? new Answers(kept) : new Answers(kept).with(columns(mapping));
+        // Columns that nobody has chosen are asked about again.
+        boolean open = mapping.openQuestions().stream().anyMatch(it -> it.key().startsWith(ColumnChoice.key("")));
+        return open ? new Answers(kept) : new Answers(kept).with(columns(mapping));
     }
 
     /** A column that Hito did not propose may only have been empty, so it is considered again in the next file. */

@@ -136,6 +136,12 @@ final class RowCells {
         return known != null || written.isEmpty() ? known : TypeWords.answered(written, sheet.answers());
     }
 
+    /** Whether a type of voucher is plainly a receipt or a payment, as RC and CE are. */
+    boolean isCashType(String written) {
+        EntrySide side = schema.side(written);
+        return side == EntrySide.INCOME || side == EntrySide.EXPENSE;
+    }
+
     /** A report that is grouped by third party names each only in its first row, and in its total. */
     String thirdParty(Sheet.Line line) {
         Map.Entry<Integer, String> above = thirdParties.floorEntry(line.number());

@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.platform.NameNormaliser;
 import org.hito.spreadsheet.mapping.Message;
@@ -21,7 +23,7 @@ import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.mapping.RowRanges;
 import org.hito.spreadsheet.table.Sheet;
 
-/** Finds the entries of an accounting file that may be no payment: totals without a label, merged amounts, struck-out rows and reversals. */
+/** Finds the entries of an accounting file that may be no payment: totals without a label, merged amounts, struck-out rows, reversals and repetitions. */
 final class RowDoubts {
 
     private static final Pattern REVERSAL = Pattern.compile(
@@ -55,6 +57,53 @@ final class RowDoubts {
         }
         findClosingBalance(chosen, proven);
         chosen.forEach(it -> checkReversal(it, chosen, file.hasReversedSign(it.line())));
+        chosen.stream()
+                .filter(it -> !it.cash().equals(CashTotal.ZERO))
+                .collect(Collectors.groupingBy(this::payment))
+                .values()
+                .forEach(alike -> {
+                    findRepeated(alike, it -> cells.voucher(it.line()));
+                    findRepeated(alike, it -> cells.text(it.line(), AccountingField.INVOICE));
+                    findTwoSeries(alike);
+                });
+    }
+
+    /** What two rows share if they may be one payment. A payment that is split between sources differs in them. */
+    private List<Object> payment(FileRow row) {
+        return List.of(
+                row.cash(),
+                cells.thirdParty(row.line()),
+                Stream.of(
+                                AccountingField.PAYEE,
+                                AccountingField.CONTRIBUTOR,
+                                AccountingField.PURPOSE,
+                                AccountingField.PROJECT)
+                        .map(it -> cells.text(row.line(), it))
+                        .toList());
+    }
+
+    /** One payment may be listed for each of its invoices, and one invoice when it is accrued and when it is paid. */
+    private void findRepeated(List<FileRow> alike, Function<FileRow, String> document) {
+        Map<String, Integer> firstRows = new HashMap<>();
+        for (FileRow row : alike) {
+            String number = document.apply(row);
+            Integer first = number.isEmpty() ? null : firstRows.putIfAbsent(number, row.number());
+            if (first != null) {
+                ask(row, "repeated", first.toString());
+            }
+        }
+    }
+
+    /** Such as the invoice FC-88 and its payment CE-1307, or an advance and its settlement. */
+    private void findTwoSeries(List<FileRow> alike) {
+        Map<String, List<FileRow>> series = alike.stream()
+                .filter(it -> !cells.voucher(it.line()).isEmpty())
+                .collect(Collectors.groupingBy(it -> cells.voucher(it.line()).replaceAll("\\P{L}", "")));
+        series.forEach((letters, rows) -> series.entrySet().stream()
+                .filter(it -> !it.getKey().equals(letters))
+                .findFirst()
+                .ifPresent(other -> rows.forEach(it -> ask(
+                        it, "two-series", String.valueOf(other.getValue().get(0).number())))));
     }
 
     /** A reversed entry has the question of its reversal. */

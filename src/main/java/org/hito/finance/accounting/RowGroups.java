@@ -43,7 +43,7 @@ record RowGroups(String key, Message name, Kind kind, Map<Integer, String> value
                 "((cod|codigo|nombre|nro|no|numero) (de (la )?)?)?(cuenta|cta)(?! de cobro| destino)\\b.*|codigo contable|puc|auxiliar|(gl |ledger )?account\\b.*"),
         COST_CENTRE(
                 ".*\\b(centros? (de )?costos?|c ?costos?|ceco|cost cent(re|er))\\b.*|(iniciativa|initiative|cluster)\\b.*"),
-        /** May divide the chamber or the initiative itself, so the API takes all its rows until it is answered. */
+        /** May divide the chamber or the initiative itself. */
         DIVISION("(unidad de negocio|dependencia|programa|area|fondo)\\b.*"),
         STATUS("(estado|status|situacion)\\b.*|(tipo|clase) (de )?(comprobante|doc|documento)|voucher type"),
         OTHER(".*");

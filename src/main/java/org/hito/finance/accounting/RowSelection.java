@@ -12,8 +12,6 @@ import java.util.stream.Stream;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Question;
-import org.hito.spreadsheet.mapping.Remark;
-import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /** Asks which entries of an accounting file belong to the initiative, and applies the answers. */
@@ -35,7 +33,6 @@ final class RowSelection {
     private final List<Question> questions = new ArrayList<>();
     private final Map<String, Set<String>> chosen = new HashMap<>();
     private final Map<Integer, Message> leftOut = new HashMap<>();
-    private final List<Question> blocking = new ArrayList<>();
 
     /** @param debits whether the file has debits and credits, and not receipts and expenses */
     RowSelection(RowCells cells, List<FileRow> rows, boolean debits) {
@@ -47,14 +44,14 @@ final class RowSelection {
         for (RowGroups it : groups) {
             if (isAnswered(it) || (it.canChoose() && asked.stream().noneMatch(it::mirrors))) {
                 asked.add(it);
-                ask(it);
+                ask(it, cells);
             }
         }
         // A closing entry makes the two sides equal, although each payment appears once.
         CashTotal sum = CashTotal.of(remaining().stream()
                 .filter(it -> !RowWording.isOfYearEnd(cells.text(it.line(), AccountingField.CONCEPT)))
                 .toList());
-        if (blocking.isEmpty()
+        if (blocking().isEmpty()
                 && sum.net().signum() == 0
                 && sum.gross().signum() > 0
                 && (debits || (!cells.has(AccountingField.TYPE) && eachDayBalances()))) {
@@ -82,7 +79,7 @@ final class RowSelection {
 
     /** An open question without whose answer no row can be trusted. */
     Optional<Question> blocking() {
-        return blocking.stream().findFirst();
+        return questions.stream().filter(Question::open).findFirst();
     }
 
     private boolean isAnswered(RowGroups among) {
@@ -90,7 +87,7 @@ final class RowSelection {
     }
 
     private void apply(RowGroups among) {
-        Set<String> values = question(among, Question.Choice.SEVERAL, null).allChosen().stream()
+        Set<String> values = question(among, Question.Choice.SEVERAL).allChosen().stream()
                 .map(Question.Option::value)
                 .collect(Collectors.toSet());
         if (!values.isEmpty()) {
@@ -103,24 +100,16 @@ final class RowSelection {
         }
     }
 
-    private void ask(RowGroups among) {
+    private void ask(RowGroups among, RowCells cells) {
+        List<String> values = remaining().stream().map(among::of).distinct().toList();
         boolean needed = isAnswered(among)
                 || (among.kind() != RowGroups.Kind.OTHER
-                        && remaining().stream().map(among::of).distinct().count() > 1);
-        boolean blocks = isAnswered(among)
-                || among.kind() == RowGroups.Kind.COST_CENTRE
-                || (among.kind() == RowGroups.Kind.ACCOUNT && hasBothLegs(among));
-        Question question = question(
-                among,
-                needed ? Question.Choice.SEVERAL : Question.Choice.OPTIONAL,
-                blocks ? null : Remark.of("ROWS_ASSUMED", Message.of("accounting.warning.rows-assumed", among.name())));
-        questions.add(question);
-        if (blocks && question.open()) {
-            blocking.add(question);
-        }
+                        && values.size() > 1
+                        && !values.stream().allMatch(cells::isCashType));
+        questions.add(question(among, needed ? Question.Choice.SEVERAL : Question.Choice.OPTIONAL));
     }
 
-    private Question question(RowGroups among, Question.Choice choice, @Nullable Remark assumption) {
+    private Question question(RowGroups among, Question.Choice choice) {
         List<RowGroups> alike = groups.stream()
                 .filter(it -> it.equals(among) || it.mirrors(among))
                 .toList();
@@ -152,23 +141,7 @@ final class RowSelection {
                 Message.of(UNDECIDED.equals(answer) ? "accounting.question.rows.new" : text, among.name()),
                 options,
                 answer,
-                assumption,
                 choice);
-    }
-
-    /** Whether the sides are equal, or two accounts have the same amount on one day. A column of voucher types puts both legs on one side. */
-    private boolean hasBothLegs(RowGroups accounts) {
-        List<FileRow> rows = remaining();
-        Map<List<Object>, String> seen = new HashMap<>();
-        rows.forEach(it ->
-                seen.put(List.of(String.valueOf(it.day()), it.cash().gross().stripTrailingZeros()), accounts.of(it)));
-        return CashTotal.of(rows).net().signum() == 0
-                || rows.stream().anyMatch(it -> !accounts.of(it)
-                        .equals(seen.getOrDefault(
-                                List.of(
-                                        String.valueOf(it.day()),
-                                        it.cash().gross().stripTrailingZeros()),
-                                accounts.of(it))));
     }
 
     private boolean eachDayBalances() {
@@ -185,9 +158,7 @@ final class RowSelection {
                         .toList(),
                 answers);
         questions.add(question);
-        if (question.open()) {
-            blocking.add(question);
-        } else if (!ALL.equals(question.answer())) {
+        if (!question.open() && !ALL.equals(question.answer())) {
             remaining().stream()
                     .filter(it -> (it.cash().net().signum() < 0) != "SPENT".equals(question.answer()))
                     .forEach(it -> leftOut.put(it.number(), Message.of("accounting.left-out.OTHER_LEG")));

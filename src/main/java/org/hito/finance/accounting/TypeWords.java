@@ -3,6 +3,8 @@ package org.hito.finance.accounting;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.hito.finance.ledger.Movement;
 import org.hito.platform.NameNormaliser;
 import org.hito.spreadsheet.mapping.Answers;
@@ -23,18 +25,19 @@ final class TypeWords {
     private TypeWords() {}
 
     static List<Question> questions(RowCells cells, List<FileRow> rows, AccountingSchema schema) {
-        Map<String, String> unknown = new LinkedHashMap<>();
-        if (cells.has(AccountingField.AMOUNT)) {
-            rows.stream()
-                    .filter(FileRow::isEntry)
-                    .map(it -> cells.text(it.line(), AccountingField.TYPE))
-                    .filter(it -> !it.isEmpty() && schema.side(it) == null)
-                    .forEach(it -> unknown.putIfAbsent(key(it), it));
-        }
+        Function<FileRow, String> word = it -> cells.text(it.line(), AccountingField.TYPE);
+        Map<String, List<FileRow>> unknown = rows.stream()
+                .filter(it -> cells.has(AccountingField.AMOUNT)
+                        && it.isEntry()
+                        && !word.apply(it).isEmpty()
+                        && schema.side(word.apply(it)) == null)
+                .collect(Collectors.groupingBy(word.andThen(TypeWords::key), LinkedHashMap::new, Collectors.toList()));
         return unknown.size() > MAX_ASKED
                 ? List.of()
                 : unknown.values().stream()
-                        .map(it -> question(it, cells.sheet().answers()))
+                        .map(same -> question(
+                                        word.apply(same.get(0)), cells.sheet().answers())
+                                .inRows(same.stream().map(FileRow::number).toList()))
                         .toList();
     }
 

@@ -27,6 +27,7 @@ import org.hito.platform.TaxId;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.ProblemGroup;
+import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.CellError;
 import org.hito.spreadsheet.table.Sheet;
@@ -136,7 +137,7 @@ public class AttendanceMatcher {
     private List<Row> rows(MappedSheet sheet, List<ProblemGroup.Occurrence> problems) {
         TaxIdCells taxIds = columns.taxIds(sheet);
         List<Row> rows = new ArrayList<>();
-        for (Sheet.Line line : sheet.sheet().lines()) {
+        for (Sheet.Line line : sheet.lines()) {
             Cell cell = sheet.cell(line, Column.NAME.name());
             String name = cell.blank() || NoValue.is(cell) || CellError.is(cell.text()) ? "" : cell.text();
             String number = taxIds.of(line);
@@ -145,7 +146,11 @@ public class AttendanceMatcher {
             Cell attended = sheet.cell(line, AttendanceSchema.ATTENDED);
             Boolean came =
                     attended.blank() ? Boolean.FALSE : YesNo.read(attended).value();
-            if (sheet.has(AttendanceSchema.ATTENDED) && came == null) {
+            Optional<Question> open = sheet.openQuestions(line.number()).findFirst();
+            if (open.isPresent()) {
+                problems.add(new ProblemGroup.Occurrence(
+                        line.number(), "", open.get().problem().in(texts), name));
+            } else if (sheet.has(AttendanceSchema.ATTENDED) && came == null) {
                 problems.add(problem(line.number(), "attendance.problem.yes-or-no", attended.text()));
             } else if (sheet.has(AttendanceSchema.ATTENDED) && Boolean.FALSE.equals(came)) {
                 problems.add(problem(line.number(), "attendance.problem.absent", name));

@@ -84,6 +84,18 @@ public final class QuantityParser {
         return words(unit).contains("%");
     }
 
+    /** Whether a number in the written unit needs no conversion. An empty one is the expected one. */
+    public static boolean isSameUnit(String written, String unit) {
+        return written.isEmpty()
+                || words(written).equals(words(unit))
+                || powerOfTen("", written, unit).equals(Optional.of(0));
+    }
+
+    /** The power of ten that a unit names: 6 for "millones de pesos". */
+    public static int scale(String unit) {
+        return zeros(words(unit));
+    }
+
     private static boolean isMoney(List<String> unit) {
         return unit.stream().anyMatch(CURRENCIES::contains);
     }

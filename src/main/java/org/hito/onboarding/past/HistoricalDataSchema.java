@@ -16,6 +16,7 @@ import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.mapping.Vocabulary;
 import org.hito.spreadsheet.table.Sheet;
+import org.hito.spreadsheet.value.LocalNotation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 
@@ -140,5 +141,19 @@ public final class HistoricalDataSchema implements ImportSchema {
     @Override
     public boolean holdsAmounts(ImportTarget target, String field) {
         return !field.equals("progress");
+    }
+
+    /** Only the values of indicators can. All other numbers are money or percentages of progress. */
+    @Override
+    public boolean mayHaveThreeDecimals(MappedSheet sheet, String field) {
+        return sheet.target().field("unit").isPresent()
+                && sheet.columns(field).stream()
+                        .anyMatch(it ->
+                                LocalNotation.mayHaveThreeDecimals(sheet.sheet().column(it)));
+    }
+
+    @Override
+    public boolean restoresDates(ImportTarget target) {
+        return !kinds.containsKey(target.key());
     }
 }

@@ -12,7 +12,6 @@ import java.util.stream.Collectors;
 import org.hito.form.typed.DateRange;
 import org.hito.form.typed.QuantityParser;
 import org.hito.platform.InvalidData;
-import org.hito.platform.NameNormaliser;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.table.Cell;
@@ -21,10 +20,8 @@ import org.hito.spreadsheet.table.NamedCurrency;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.value.NoValue;
 import org.hito.spreadsheet.value.Reading;
-import org.hito.spreadsheet.value.StatedScale;
 import org.hito.spreadsheet.value.ValueError;
 import org.hito.spreadsheet.value.YesNo;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the cells of one row of an initiative's historical data in a workbook. An unreadable cell is reported once, gives no
@@ -110,20 +107,12 @@ final class HistoricalSheetRow {
     /** A value of an indicator. A unit in the row must not name another scale or currency than the indicator's. */
     Optional<BigDecimal> quantity(String key, String unit) {
         String written = text("unit");
-        if (!StatedScale.in(written).equals(StatedScale.in(written.isEmpty() ? "" : unit))
-                || conflict(NamedCurrency.in(written), NamedCurrency.in(unit))) {
+        if (!written.isEmpty()
+                && (QuantityParser.scale(written) != QuantityParser.scale(unit)
+                        || NamedCurrency.differ(written, unit))) {
             return fault("unit", Message.of("past.problem.other-unit", written, unit));
         }
-        if (!written.isEmpty()
-                && !NameNormaliser.of(written).equals(NameNormaliser.of(unit))
-                && QuantityParser.powerOfTen("", written, unit).isEmpty()) {
-            warn("OTHER_UNIT", Message.of("past.warning.other-unit", written, unit));
-        }
         return number(key, unit);
-    }
-
-    private static boolean conflict(@Nullable NamedCurrency written, @Nullable NamedCurrency expected) {
-        return written != null && expected != null && written != expected;
     }
 
     /** Whether any cell, used or not, is just these words. */

@@ -15,6 +15,8 @@ import org.hito.onboarding.past.HistoricalDataRecorder;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.BadInput;
 import org.hito.platform.PlausibilityWarnings;
+import org.hito.results.indicator.Indicator;
+import org.hito.results.indicator.Indicators;
 import org.hito.spreadsheet.mapping.ImportSchema;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.hito.spreadsheet.upload.ImportProgress;
@@ -55,6 +57,7 @@ public class InitiativeImporter implements Importer {
     private final HistoricalDataAccess access;
     private final ParticipantRegister participants;
     private final HistoricalExamples historicalExamples;
+    private final Indicators indicators;
 
     InitiativeImporter(
             ImportInitiativeCommand importInitiativeCommand,
@@ -68,7 +71,8 @@ public class InitiativeImporter implements Importer {
             HistoricalDataRecorder historicalDataRecorder,
             HistoricalDataAccess access,
             ParticipantRegister participants,
-            HistoricalExamples historicalExamples) {
+            HistoricalExamples historicalExamples,
+            Indicators indicators) {
         this.importInitiativeCommand = importInitiativeCommand;
         this.importNameWarnings = importNameWarnings;
         this.example = example;
@@ -81,6 +85,7 @@ public class InitiativeImporter implements Importer {
         this.access = access;
         this.participants = participants;
         this.historicalExamples = historicalExamples;
+        this.indicators = indicators;
     }
 
     @Override
@@ -91,15 +96,16 @@ public class InitiativeImporter implements Importer {
     @Override
     public ImportSchema authorisedSchema(@Nullable UUID scope) {
         if (scope == null) {
-            return schema(WorkbookSchema.Scope.BOTH, List.of());
+            return schema(WorkbookSchema.Scope.BOTH, List.of(), List.of());
         }
         access.importable(scope);
         return schema(
                 WorkbookSchema.Scope.PAST,
-                participants.of(scope).stream().map(it -> it.actor().name()).toList());
+                participants.of(scope).stream().map(it -> it.actor().name()).toList(),
+                indicators.all(scope));
     }
 
-    private WorkbookSchema schema(WorkbookSchema.Scope scope, List<String> registered) {
+    private WorkbookSchema schema(WorkbookSchema.Scope scope, List<String> registered, List<Indicator> stored) {
         TaskForms.PreparedForm form = forms.form(ImportInitiativeCommand.class, null);
         FormSchema spanish = form.form().schema();
         FormSchema english = spanish.localised(formTexts.of(form.form(), Locale.ENGLISH));
@@ -108,6 +114,7 @@ public class InitiativeImporter implements Importer {
                 historicalDataRecorder.schema(),
                 scope,
                 registered,
+                stored,
                 historicalExamples);
     }
 

@@ -29,21 +29,18 @@ record RowDoubt(WorkbookRow row, String code, Message reason, boolean certain) {
     Question question() {
         String key = RowDecision.key(row.mapped(), row.line().number());
         return new Question(
-                key,
-                describe("past.review.question"),
-                List.of(
-                        new Question.Option(RowDecision.LEAVE_OUT.name(), Message.of("past.review.skip")),
-                        new Question.Option(RowDecision.ENTRY.name(), Message.of("past.review.import"))),
-                row.mapped().answers().get(key),
-                remark(code, "past.review.assumed"));
+                        key,
+                        describe("past.review.question"),
+                        List.of(
+                                new Question.Option(RowDecision.LEAVE_OUT.name(), Message.of("past.review.skip")),
+                                new Question.Option(RowDecision.ENTRY.name(), Message.of("past.review.import"))),
+                        row.mapped().answers().get(key))
+                .withCode(code)
+                .inRows(List.of(row.line().number()));
     }
 
     Remark leftOut() {
-        return remark("ROW_LEFT_OUT", "past.review.left-out");
-    }
-
-    private Remark remark(String warning, String key) {
-        return Remark.of(warning, describe(key))
+        return Remark.of("ROW_LEFT_OUT", describe("past.review.left-out"))
                 .inSheet(row.mapped().sheet().name())
                 .inRows(List.of(row.line().number()));
     }

@@ -11,6 +11,7 @@ import org.hito.spreadsheet.mapping.ImportWarning;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.ProblemGroup;
+import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.mapping.Remark;
 import org.hito.spreadsheet.mapping.RowRanges;
 import org.hito.spreadsheet.table.Sheet;
@@ -32,6 +33,14 @@ final class WorkbookReport implements HistoricalDataProblems {
         this.texts = texts;
         remarks = new ArrayList<>(mapping.remarks());
         mapping.problems().forEach(it -> fault("", 0, "", it, ""));
+        mapping.sheets().forEach(mapped -> mapped.questions().stream()
+                .filter(Question::open)
+                .forEach(it -> fault(
+                        mapped.sheet().name(),
+                        it.rows().stream().min(Integer::compare).orElse(0),
+                        "",
+                        it.problem(),
+                        "")));
     }
 
     @Override

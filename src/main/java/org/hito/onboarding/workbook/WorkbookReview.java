@@ -1,5 +1,6 @@
 package org.hito.onboarding.workbook;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -12,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.onboarding.past.RowDecisions;
 import org.hito.platform.NameNormaliser;
+import org.hito.results.indicator.Indicator;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.mapping.Remark;
@@ -22,18 +24,21 @@ final class WorkbookReview implements RowDecisions {
 
     private static final String NEW = "NEW";
 
-    /** The doubts of one sheet by row number, and its questions about contributors by the name as written. */
-    private record Findings(Map<Integer, RowDoubt> doubts, Map<String, Question> names) {}
+    /** The doubts of one sheet by row number, its questions about contributors by the name as written, and those about units. */
+    private record Findings(Map<Integer, RowDoubt> doubts, Map<String, Question> names, List<Question> units) {}
 
     private final IdentityHashMap<Sheet, Findings> findings = new IdentityHashMap<>();
     private final List<WorkbookRow> rows;
     private final Set<String> formContributors;
 
     /** @param registered the names of the organisations that the initiative already has */
-    WorkbookReview(List<WorkbookRow> rows, List<String> registered) {
+    WorkbookReview(List<WorkbookRow> rows, List<String> registered, List<Indicator> indicators) {
         this.rows = rows;
         rows.stream().filter(it -> it.line().struckOut()).forEach(it -> add(RowDoubt.of(it, "STRUCK_OUT_ROW")));
         askAboutNames(registered);
+        OtherUnits.in(kept().toList(), indicators)
+                .forEach((question, same) ->
+                        of(same.get(0).mapped().sheet()).units().add(question));
         formContributors = kept().filter(it -> it.isPledge() && !it.isIn(WorkbookRow.PLEDGES))
                 .map(this::contributorKey)
                 .collect(Collectors.toSet());
@@ -65,19 +70,16 @@ final class WorkbookReview implements RowDecisions {
     private static Question nameQuestion(WorkbookRow row, List<String> candidates) {
         String key = "organisation." + row.sheetNumber() + "." + row.line().number();
         return new Question(
-                key,
-                Message.of("past.review.name", row.contributor()),
-                Stream.concat(
-                                candidates.stream()
-                                        .map(it -> new Question.Option(
-                                                NameNormaliser.of(it).replace(' ', '-'), Message.text(it))),
-                                Stream.of(new Question.Option(NEW, Message.of("past.review.name.new"))))
-                        .toList(),
-                row.mapped().answers().get(key),
-                Remark.of(
-                                "ORGANISATION_ASSUMED",
-                                Message.of("past.warning.similar", row.contributor(), candidates.get(0)))
-                        .inRows(List.of(row.line().number())));
+                        key,
+                        Message.of("past.review.name", row.contributor()),
+                        Stream.concat(
+                                        candidates.stream()
+                                                .map(it -> new Question.Option(
+                                                        NameNormaliser.of(it).replace(' ', '-'), Message.text(it))),
+                                        Stream.of(new Question.Option(NEW, Message.of("past.review.name.new"))))
+                                .toList(),
+                        row.mapped().answers().get(key))
+                .inRows(List.of(row.line().number()));
     }
 
     private Collection<List<WorkbookRow>> pledgesByContributor() {
@@ -91,9 +93,13 @@ final class WorkbookReview implements RowDecisions {
     }
 
     Stream<Question> questions(Sheet sheet) {
-        return Stream.concat(
-                of(sheet).names().values().stream(),
-                of(sheet).doubts().values().stream().filter(it -> !it.certain()).map(RowDoubt::question));
+        return Stream.of(
+                        of(sheet).names().values().stream(),
+                        of(sheet).units().stream(),
+                        of(sheet).doubts().values().stream()
+                                .filter(it -> !it.certain())
+                                .map(RowDoubt::question))
+                .flatMap(it -> it);
     }
 
     Stream<Remark> leftOut(Sheet sheet) {
@@ -107,7 +113,8 @@ final class WorkbookReview implements RowDecisions {
     @Override
     public boolean leavesOut(Sheet sheet, Sheet.Line line) {
         RowDoubt doubt = of(sheet).doubts().get(line.number());
-        return doubt != null && doubt.leavesOut();
+        return (doubt != null && doubt.leavesOut())
+                || of(sheet).units().stream().anyMatch(it -> it.leavesOut(line.number()));
     }
 
     @Override
@@ -129,6 +136,7 @@ final class WorkbookReview implements RowDecisions {
     }
 
     private Findings of(Sheet sheet) {
-        return findings.computeIfAbsent(sheet, it -> new Findings(new TreeMap<>(), new LinkedHashMap<>()));
+        return findings.computeIfAbsent(
+                sheet, it -> new Findings(new TreeMap<>(), new LinkedHashMap<>(), new ArrayList<>()));
     }
 }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.hito.onboarding.past.HistoricalDataImportRun;
 import org.hito.onboarding.past.HistoricalDataSchema;
+import org.hito.results.indicator.Indicator;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.ColumnChoice;
 import org.hito.spreadsheet.mapping.ImportSchema;
@@ -40,6 +41,7 @@ final class WorkbookSchema implements ImportSchema {
     private final HistoricalDataSchema past;
     private final Scope scope;
     private final List<String> registered;
+    private final List<Indicator> indicators;
     private final HistoricalExamples examples;
     private final List<Workbook> workbooks = new ArrayList<>();
     private final IdentityHashMap<Workbook, List<Sheet>> tables = new IdentityHashMap<>();
@@ -50,11 +52,13 @@ final class WorkbookSchema implements ImportSchema {
             HistoricalDataSchema past,
             Scope scope,
             List<String> registered,
+            List<Indicator> indicators,
             HistoricalExamples examples) {
         this.form = form;
         this.past = past;
         this.scope = scope;
         this.registered = registered;
+        this.indicators = indicators;
         this.examples = examples;
     }
 
@@ -85,7 +89,8 @@ final class WorkbookSchema implements ImportSchema {
 
     WorkbookReview review(Answers answers) {
         return reviews.computeIfAbsent(
-                answers, it -> new WorkbookReview(reviewedRows(Mapping.of(this, workbooks, it)), registered));
+                answers,
+                it -> new WorkbookReview(reviewedRows(Mapping.of(this, workbooks, it)), registered, indicators));
     }
 
     /** The ledger reviews its own rows, and a sheet with too many rows is refused later. */
@@ -168,5 +173,20 @@ final class WorkbookSchema implements ImportSchema {
     @Override
     public boolean holdsAmounts(ImportTarget target, String field) {
         return owner(target).holdsAmounts(target, field);
+    }
+
+    @Override
+    public boolean mayHaveThreeDecimals(MappedSheet sheet, String field) {
+        return owner(sheet.target()).mayHaveThreeDecimals(sheet, field);
+    }
+
+    @Override
+    public boolean restoresDates(ImportTarget target) {
+        return owner(target).restoresDates(target);
+    }
+
+    @Override
+    public boolean reviewsStruckOutRows() {
+        return true;
     }
 }

@@ -15,7 +15,6 @@ import org.hito.organisation.activity.OrganisationActivity.CiiuRevision;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Question;
-import org.hito.spreadsheet.mapping.Remark;
 import org.hito.spreadsheet.table.Sheet;
 import org.jspecify.annotations.Nullable;
 
@@ -58,12 +57,13 @@ final class ActivityCells {
             return Optional.empty();
         }
         return Optional.of(new Question(
-                REVISION,
-                Message.of("actor.import.revision"),
-                Stream.of(CiiuRevision.values()).map(Question.Option::of).toList(),
-                mapped.answers().get(REVISION) == null ? null : revision.name(),
-                Remark.of("CIIU_REVISION_ASSUMED", Message.of("actor.import.revision.assumed"))
-                        .inColumns(columns)));
+                        REVISION,
+                        Message.of("actor.import.revision"),
+                        Stream.of(CiiuRevision.values())
+                                .map(Question.Option::of)
+                                .toList(),
+                        mapped.answers().get(REVISION) == null ? null : revision.name())
+                .inColumns(columns));
     }
 
     /** Null if the row has no valid code. Of several codes in the main column, the first is the main one. */

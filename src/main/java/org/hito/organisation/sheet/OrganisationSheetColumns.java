@@ -38,7 +38,7 @@ record OrganisationSheetColumns(MappedSheet mapped, @Nullable ActorKind kind, Ta
     }
 
     List<Sheet.Line> lines() {
-        return mapped.sheet().lines();
+        return mapped.lines();
     }
 
     /** From the left. */

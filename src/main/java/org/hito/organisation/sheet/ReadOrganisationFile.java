@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.form.FieldError;
 import org.hito.identity.People;
 import org.hito.organisation.contact.ImportedContacts;
 import org.hito.organisation.register.OrganisationBatches;
@@ -19,6 +20,7 @@ import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.hito.spreadsheet.mapping.MappingSummary;
 import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.mapping.Remark;
 import org.hito.spreadsheet.mapping.RowRanges;
 import org.hito.spreadsheet.table.Sheet;
@@ -26,6 +28,7 @@ import org.hito.spreadsheet.upload.ImportProgress;
 import org.hito.spreadsheet.upload.Upload;
 import org.hito.workflow.task.command.FormCommands;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -68,6 +71,7 @@ class ReadOrganisationFile {
     private final Clock clock;
     private final JsonMapper json;
     private final FormCommands commands;
+    private final MessageSource texts;
 
     ReadOrganisationFile(
             OrganisationSheetLabels sheetLabels,
@@ -82,7 +86,8 @@ class ReadOrganisationFile {
             People people,
             Clock clock,
             JsonMapper json,
-            FormCommands commands) {
+            FormCommands commands,
+            MessageSource texts) {
         this.sheetLabels = sheetLabels;
         this.headingKeywordMatcher = headingKeywordMatcher;
         this.organisationColumns = organisationColumns;
@@ -96,6 +101,7 @@ class ReadOrganisationFile {
         this.clock = clock;
         this.json = json;
         this.commands = commands;
+        this.texts = texts;
     }
 
     /** Replaces the user's previous preview, unless that was confirmed. A preview of the same upload passes on its enrolment. */
@@ -164,6 +170,7 @@ class ReadOrganisationFile {
 
         private final UUID id;
         private final UUID upload;
+        private final OrganisationSheetColumns columns;
         private final OrganisationRowValidator check;
         private final ActivityCells activities;
         private final ContactCells persons;
@@ -175,6 +182,7 @@ class ReadOrganisationFile {
         FileRows(UUID id, UUID upload, OrganisationSheetColumns organisationSheetColumns) {
             this.id = id;
             this.upload = upload;
+            columns = organisationSheetColumns;
             check = new OrganisationRowValidator(
                     commands.form(RegisterOrganisation.class, null).schema(),
                     organisationSheetColumns,
@@ -194,6 +202,33 @@ class ReadOrganisationFile {
         }
 
         void store(List<Sheet.Line> rows) {
+            List<ImportLine> waiting = new ArrayList<>();
+            List<Sheet.Line> settled = new ArrayList<>();
+            rows.forEach(row -> columns.mapped()
+                    .openQuestions(row.number())
+                    .findFirst()
+                    .ifPresentOrElse(it -> waiting.add(waiting(row, it)), () -> settled.add(row)));
+            if (!waiting.isEmpty()) {
+                table.add(id, waiting);
+            }
+            if (!settled.isEmpty()) {
+                storeSettled(settled);
+            }
+        }
+
+        private ImportLine waiting(Sheet.Line row, Question question) {
+            return check.check(row)
+                    .withError(new FieldError(
+                            Column.NAME.field(),
+                            "required",
+                            Map.of(
+                                    "kind",
+                                    "open-question",
+                                    "actual",
+                                    question.problem().in(texts))));
+        }
+
+        private void storeSettled(List<Sheet.Line> rows) {
             RowComparison.Batch batch = comparison.of(rows);
             table.add(id, batch.lines());
             unchanged += rows.size() - batch.lines().size();

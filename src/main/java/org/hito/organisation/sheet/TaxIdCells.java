@@ -12,7 +12,6 @@ import org.hito.platform.TaxIdColumn;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Question;
-import org.hito.spreadsheet.mapping.Remark;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.value.NoValue;
@@ -76,34 +75,29 @@ public final class TaxIdCells {
         String column = mapped.names(columns);
         if (ownerUnclear) {
             questions.add(new Question(
-                    OWNER,
-                    Message.of("actor.import.tax-id-owner", column),
-                    Stream.of(TaxIdOwner.values()).map(Question.Option::of).toList(),
-                    ofPeople && mapped.answers().get(OWNER) == null
-                            ? null
-                            : (ofPeople ? TaxIdOwner.PERSON : TaxIdOwner.ORGANISATION).name(),
-                    Remark.of("TAX_ID_OWNER_ASSUMED", Message.of("actor.import.tax-id-owner.assumed", column))
-                            .inColumns(columns)));
+                            OWNER,
+                            Message.of("actor.import.tax-id-owner", column),
+                            Stream.of(TaxIdOwner.values())
+                                    .map(Question.Option::of)
+                                    .toList(),
+                            ofPeople && mapped.answers().get(OWNER) == null
+                                    ? null
+                                    : (ofPeople ? TaxIdOwner.PERSON : TaxIdOwner.ORGANISATION).name())
+                    .inColumns(columns));
         }
         if (evidence.matching() > 0 && evidence.checkDigit() != TaxIdColumn.CheckDigit.ABSENT) {
             boolean open = evidence.checkDigit() == TaxIdColumn.CheckDigit.UNCERTAIN
                     && mapped.answers().get(CHECK_DIGIT) == null;
             questions.add(new Question(
-                    CHECK_DIGIT,
-                    Message.of("actor.import.check-digit", column, evidence.example()),
-                    List.of(
-                            new Question.Option(
-                                    INCLUDED, Message.of("actor.import.check-digit.included", example(true))),
-                            new Question.Option(ABSENT, Message.of("actor.import.check-digit.absent", example(false)))),
-                    open ? null : digitIncluded ? INCLUDED : ABSENT,
-                    Remark.of(
-                                    "CHECK_DIGIT_ASSUMED",
-                                    Message.of(
-                                            "actor.import.check-digit.assumed",
-                                            column,
-                                            evidence.example(),
-                                            example(false)))
-                            .inColumns(columns)));
+                            CHECK_DIGIT,
+                            Message.of("actor.import.check-digit", column, evidence.example()),
+                            List.of(
+                                    new Question.Option(
+                                            INCLUDED, Message.of("actor.import.check-digit.included", example(true))),
+                                    new Question.Option(
+                                            ABSENT, Message.of("actor.import.check-digit.absent", example(false)))),
+                            open ? null : digitIncluded ? INCLUDED : ABSENT)
+                    .inColumns(columns));
         }
         return questions;
     }

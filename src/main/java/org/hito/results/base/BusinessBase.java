@@ -7,7 +7,6 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.hito.spreadsheet.mapping.ImportWarning;
 import org.jspecify.annotations.Nullable;
 
@@ -62,7 +61,7 @@ public record BusinessBase(
     }
 
     /** The response to an upload. */
-    BusinessBase loaded(UUID id, List<ImportWarning> assumptions) {
+    BusinessBase loaded(UUID id) {
         return new BusinessBase(
                 firms,
                 participating,
@@ -78,7 +77,7 @@ public record BusinessBase(
                 notRenewed,
                 participantsNotRenewed,
                 ciiuRevision,
-                Stream.concat(assumptions.stream(), warnings.stream()).toList(),
+                warnings,
                 id);
     }
 

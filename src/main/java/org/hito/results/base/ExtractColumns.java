@@ -6,11 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Question;
-import org.hito.spreadsheet.mapping.Remark;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,25 +67,17 @@ final class ExtractColumns {
     private static Question question(
             ExtractColumn field, List<ExtractColumnCandidate> rivals, @Nullable String answer) {
         Message label = Message.of("base.field." + field.name());
-        String names = rivals.stream().map(ExtractColumnCandidate::name).collect(Collectors.joining(", "));
+
         return new Question(
-                KEY + field.name(),
-                Message.of("base.question.column", label),
-                rivals.stream()
-                        .map(it -> new Question.Option(
-                                it.letter(), Message.of("base.question.column.option", it.name(), it.example())))
-                        .toList(),
-                answer,
-                Remark.of(
-                                "COLUMN_ASSUMED",
-                                Message.of(
-                                        "base.warning.column",
-                                        label,
-                                        rivals.get(0).name(),
-                                        names))
-                        .inColumns(rivals.stream()
-                                .map(ExtractColumnCandidate::index)
-                                .toList()));
+                        KEY + field.name(),
+                        Message.of("base.question.column", label),
+                        rivals.stream()
+                                .map(it -> new Question.Option(
+                                        it.letter(),
+                                        Message.of("base.question.column.option", it.name(), it.example())))
+                                .toList(),
+                        answer)
+                .inColumns(rivals.stream().map(ExtractColumnCandidate::index).toList());
     }
 
     Optional<ExtractColumnCandidate> find(ExtractColumn field) {

@@ -14,12 +14,11 @@ import org.hito.platform.TaxIdColumn.CheckDigit;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Question;
-import org.hito.spreadsheet.mapping.Remark;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Interprets the columns and statuses of an uploaded mercantile register extract, using the user's answers to questions
- * about it. An unanswered question gets its default.
+ * about it.
  */
 final class ExtractInterpreter {
 
@@ -60,28 +59,19 @@ final class ExtractInterpreter {
     private Question checkDigitQuestion(ExtractColumnCandidate nit) {
         String example = nit.taxIds().example();
         return new Question(
-                CHECK_DIGIT,
-                Message.of("base.question.check-digit", nit.name(), example),
-                Stream.of(CheckDigit.INCLUDED, CheckDigit.ABSENT)
-                        .map(it -> new Question.Option(
-                                it.name(),
-                                Message.of(
-                                        "base.question.check-digit." + it.name(),
-                                        TaxIdColumn.read(example, it == CheckDigit.INCLUDED)
-                                                .orElseThrow()
-                                                .written())))
-                        .toList(),
-                checkDigit == null ? null : checkDigit.name(),
-                Remark.of("CHECK_DIGIT_ASSUMED", Message.of("base.warning.check-digit", nit.name(), example))
-                        .inColumns(List.of(nit.index())));
-    }
-
-    /** What was assumed for the open questions. */
-    List<Remark> assumptions() {
-        return questions().stream()
-                .filter(it -> it.answer() == null)
-                .map(Question::unanswered)
-                .toList();
+                        CHECK_DIGIT,
+                        Message.of("base.question.check-digit", nit.name(), example),
+                        Stream.of(CheckDigit.INCLUDED, CheckDigit.ABSENT)
+                                .map(it -> new Question.Option(
+                                        it.name(),
+                                        Message.of(
+                                                "base.question.check-digit." + it.name(),
+                                                TaxIdColumn.read(example, it == CheckDigit.INCLUDED)
+                                                        .orElseThrow()
+                                                        .written())))
+                                .toList(),
+                        checkDigit == null ? null : checkDigit.name())
+                .inColumns(List.of(nit.index()));
     }
 
     /** @param stated by the user; it must not contradict the heading of the codes */
@@ -107,7 +97,7 @@ final class ExtractInterpreter {
                 && columns.find(ExtractColumn.CHAMBER).isEmpty()) {
             throw new BadInput("problem.extract-no-chamber-column", scope.chambers());
         }
-        statuses.requireActive();
+
         FirmCounter counter = new FirmCounter(scope, participants, asOf);
         file.forEachRow(cells -> counter.accept(new RegisterRow(
                 nit(cells),

@@ -7,12 +7,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.hito.platform.BadInput;
 import org.hito.platform.NameNormaliser;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Question;
-import org.hito.spreadsheet.mapping.Remark;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,33 +63,16 @@ final class ExtractStatuses {
     List<Question> questions() {
         return unknown.entrySet().stream()
                 .map(it -> new Question(
-                        it.getKey(),
-                        Message.of("base.question.status", it.getValue().text, it.getValue().rows),
-                        CHOICES.stream().map(Question.Option::of).toList(),
-                        answer(it.getKey())
-                                .map(given -> CHOICES.contains(given) ? given : RegistrationStatus.OTHER)
-                                .map(Enum::name)
-                                .orElse(null),
-                        Remark.of(
-                                        "STATUS_UNKNOWN",
-                                        Message.of("base.warning.status", it.getValue().text, it.getValue().rows))
-                                .inColumns(List.of(column.index()))))
+                                it.getKey(),
+                                Message.of("base.question.status", it.getValue().text, it.getValue().rows),
+                                CHOICES.stream().map(Question.Option::of).toList(),
+                                answer(it.getKey())
+                                        .map(given -> CHOICES.contains(given) ? given : RegistrationStatus.OTHER)
+                                        .map(Enum::name)
+                                        .orElse(null))
+                        .withCode("STATUS_UNKNOWN")
+                        .inColumns(List.of(column.index())))
                 .toList();
-    }
-
-    /** Leaving out the unanswered statuses is no usable default if that leaves no active row. */
-    void requireActive() {
-        List<String> open =
-                unknown.keySet().stream().filter(it -> answer(it).isEmpty()).toList();
-        if (!open.isEmpty() && column.texts().keySet().stream().noneMatch(it -> of(it) == RegistrationStatus.ACTIVE)) {
-            throw new BadInput(
-                    "problem.extract-statuses",
-                    unknown.values().stream()
-                            .map(it -> it.text + " (" + it.rows + ")")
-                            .collect(Collectors.joining(", ")),
-                    open.get(0),
-                    String.join(", ", open));
-        }
     }
 
     /** The statuses that count as active because the user said so, or null. */

@@ -17,7 +17,8 @@ import org.hito.platform.file.FileNames;
 import org.hito.spreadsheet.file.SheetStreamer;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.Message;
-import org.hito.spreadsheet.mapping.Remark;
+import org.hito.spreadsheet.mapping.OpenQuestions;
+import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.upload.ImportProgress;
 import org.springframework.context.MessageSource;
@@ -66,7 +67,7 @@ public class LoadExtract {
         this.texts = texts;
     }
 
-    /** Returns the base by this extract, even if a newer one exists. Each open question becomes a warning. */
+    /** Returns the base by this extract, even if a newer one exists. An open question refuses the whole file. */
     public BusinessBase execute(Initiative initiative, Resource file, ExtractDetails details, Answers answers) {
         try (UploadedExtract upload = read(initiative, file, details)) {
             return count(initiative, upload, answers);
@@ -122,6 +123,11 @@ public class LoadExtract {
 
     BusinessBase count(Initiative initiative, UploadedExtract upload, Answers answers) {
         ExtractInterpreter reading = new ExtractInterpreter(upload.file(), answers);
+        List<Question> open =
+                reading.questions().stream().filter(Question::open).toList();
+        if (!open.isEmpty()) {
+            throw new OpenQuestions(open, texts);
+        }
         int revision = reading.revision(upload.ciiuRevision());
         ClusterScope scope = bases.scope(initiative);
         Set<Long> participants = BusinessBases.nits(bases.participants(initiative.id()));
@@ -132,18 +138,15 @@ public class LoadExtract {
                     LongStream.of(count.nits()).filter(participants::contains).count();
             CountedExtract counted = new CountedExtract(
                     scope, upload.asOf(), upload.source(), revision, reading.declaredActive(), count, participating);
-            return Objects.requireNonNull(
-                    transaction.execute(status -> store(initiative, upload, counted, reading.assumptions())));
+            return Objects.requireNonNull(transaction.execute(status -> store(initiative, upload, counted)));
         } finally {
             turn.release();
         }
     }
 
-    private BusinessBase store(
-            Initiative initiative, UploadedExtract upload, CountedExtract counted, List<Remark> assumptions) {
+    private BusinessBase store(Initiative initiative, UploadedExtract upload, CountedExtract counted) {
         team.permission(initiative.id()).require();
         UUID id = imports.add(upload.fileName(), upload.sha256(), counted);
-        return bases.by(initiative, it -> it.id().equals(id))
-                .loaded(id, assumptions.stream().map(it -> it.in(texts)).toList());
+        return bases.by(initiative, it -> it.id().equals(id)).loaded(id);
     }
 }

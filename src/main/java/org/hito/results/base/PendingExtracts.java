@@ -21,7 +21,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Holds an uploaded mercantile register extract while the user answers questions about it on the page, so that a large file
- * is sent only once. The REST API makes assumptions instead of asking. Each user can have one pending extract, on the
+ * is sent only once. The REST API refuses it, and names the questions. Each user can have one pending extract, on the
  * instance that received it.
  */
 @Component

@@ -20,6 +20,7 @@ import org.hito.results.measurement.Measurement;
 import org.hito.results.measurement.Measurements;
 import org.hito.results.measurement.RecordMeasurement;
 import org.hito.results.measurement.RecordMeasurementForm;
+import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.table.Cell;
@@ -74,7 +75,9 @@ class MeasurementCheck {
         MeasurementImportWarnings measurementImportWarnings = new MeasurementImportWarnings();
         List<CheckedValue> values = SeriesCheck.of(
                 table.values().stream()
-                        .map(it -> check(it, firms.find(it.cell()), schema.indicators(), bySlot, current))
+                        .filter(it -> !mapping.sheet().leavesOut(it.row()))
+                        .map(it ->
+                                check(mapping.sheet(), it, firms.find(it.cell()), schema.indicators(), bySlot, current))
                         .toList(),
                 stored,
                 measurementImportWarnings);
@@ -92,12 +95,18 @@ class MeasurementCheck {
     }
 
     private CheckedValue check(
+            MappedSheet sheet,
             SheetValue read,
             @Nullable Organisation firm,
             IndicatorNames names,
             Map<Slot, List<Measurement>> stored,
             Set<UUID> current) {
         List<FieldError> errors = cellErrors(read, firm, names);
+        read.openQuestion(sheet)
+                .ifPresent(it -> errors.add(new FieldError(
+                        "value",
+                        "required",
+                        Map.of("kind", "open-question", "actual", it.problem().in(texts)))));
         if (!errors.isEmpty()) {
             return new CheckedValue(read, firm, null, null, CheckedValue.Outcome.INVALID, false, false, errors);
         }

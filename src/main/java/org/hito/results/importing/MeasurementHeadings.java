@@ -71,6 +71,10 @@ final class MeasurementHeadings {
         return fields.map(Enum::name);
     }
 
+    boolean namesIndicator(String heading) {
+        return indicators.knows(heading);
+    }
+
     boolean suggestsDate(String heading) {
         return dateWords.matcher(plain(heading)).lookingAt();
     }

@@ -24,15 +24,13 @@ final class MeasurementImportWarnings {
         SERIES_SKIPPED,
         ROUNDED,
         MARKED,
-        OTHER_UNIT,
-        SPLIT_NUMBER,
+
         WITHOUT_FIRM,
         REPEATED,
         CONFLICTING,
         UNCHANGED,
         OUTLIER,
-        REPLACES,
-        OTHER_PERIOD
+        REPLACES
     }
 
     private final Map<Kind, List<Integer>> rows = new EnumMap<>(Kind.class);

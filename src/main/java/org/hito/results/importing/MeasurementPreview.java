@@ -17,6 +17,7 @@ import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.ProblemGroup;
+import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.mapping.Remark;
 import org.hito.spreadsheet.table.Sheet;
 import org.springframework.context.MessageSource;
@@ -69,7 +70,7 @@ public record MeasurementPreview(Mapping mapping, List<CheckedValue> values, Lis
             List<String> letters = (columns.isEmpty() ? sheet.unusedColumns() : columns)
                     .stream().map(Sheet::letter).toList();
             return Stream.of(new Remark(
-                    "QUESTION_OPEN",
+                    Question.OPEN,
                     Message.of("form.error.type.value-column"),
                     null,
                     letters,

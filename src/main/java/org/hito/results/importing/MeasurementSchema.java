@@ -139,6 +139,11 @@ public final class MeasurementSchema implements ImportSchema {
     }
 
     @Override
+    public boolean mayHaveThreeDecimals(MappedSheet sheet, String field) {
+        return read(sheet).mayHaveThreeDecimals(sheet.columns(field));
+    }
+
+    @Override
     public List<Message> problems(MappedSheet sheet) {
         List<Message> problems = new ArrayList<>();
         if (!sheet.has(DAY.name()) && !sheet.has(PERIOD_VALUES.name())) {

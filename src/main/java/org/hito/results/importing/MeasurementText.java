@@ -12,6 +12,7 @@ import org.hito.form.typed.DecimalSign;
 import org.hito.platform.web.Csv;
 import org.hito.results.indicator.Indicator;
 import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.table.Cell;
@@ -29,6 +30,9 @@ public final class MeasurementText {
     /** Keeps a cell invalid that might be readable in the new text, such as one that contradicted its column. */
     private static final String DOUBT = "?";
 
+    /** An exponent shows that a number does not go on in a source that consists of digits. */
+    private static final String UNSPLIT = "E+00";
+
     private static final Set<ValueError> NEVER_READABLE = EnumSet.of(
             ValueError.NOT_A_NUMBER,
             ValueError.NOT_A_DATE,
@@ -40,11 +44,13 @@ public final class MeasurementText {
     public record Numbered(String text, List<Integer> lines) {}
 
     private final MeasurementSchema schema;
+    private final MappedSheet sheet;
     private final Answers answers;
     private final String headings;
 
     public MeasurementText(Mapping mapping, MessageSource texts) {
         schema = (MeasurementSchema) mapping.schema();
+        sheet = mapping.sheet();
         answers = mapping.answers();
         headings = MeasurementField.DEFAULT_ORDER.stream()
                 .map(it -> Message.of(it).in(texts))
@@ -52,7 +58,11 @@ public final class MeasurementText {
     }
 
     public String of(List<SheetValue> values) {
-        return Stream.concat(Stream.of(headings), values.stream().map(this::line))
+        return of(sheet, values);
+    }
+
+    private String of(MappedSheet from, List<SheetValue> values) {
+        return Stream.concat(Stream.of(headings), values.stream().map(it -> line(from, it)))
                 .collect(Collectors.joining("\n"));
     }
 
@@ -64,7 +74,7 @@ public final class MeasurementText {
             while (lines.size() < value.read().row() - 1) {
                 lines.add("");
             }
-            lines.add(value.superseded() ? "" : line(value.read()));
+            lines.add(value.superseded() ? "" : line(sheet, value.read()));
             numbers.add(lines.size());
         }
         return new Numbered(String.join("\n", lines), numbers);
@@ -72,22 +82,24 @@ public final class MeasurementText {
 
     /** Whether a text, read with the same answers, has exactly these values. */
     boolean isEquivalent(Workbook text, List<SheetValue> values) {
-        return of(schema.read(Mapping.of(schema, List.of(text), answers).sheet())
-                        .values())
-                .equals(of(values));
+        MappedSheet other = Mapping.of(schema, List.of(text), answers).sheet();
+        return of(other, schema.read(other).values()).equals(of(values));
     }
 
-    private String line(SheetValue value) {
+    private String line(MappedSheet from, SheetValue value) {
         ValueCell cell = value.cell();
         Indicator indicator = value.indicator();
         String name = indicator == null ? cell.series() : schema.indicators().uniqueName(indicator);
         LocalDate date = value.date();
-        BigDecimal amount = value.amount().value();
+        BigDecimal amount =
+                value.openQuestion(from).isPresent() ? null : value.amount().value();
         return String.join(
                         "\t",
                         name.isEmpty() ? DOUBT : quoted(name),
                         date == null ? unread(cell.period(), value.day().error()) : date.toString(),
-                        amount == null ? unread(cell.amount(), value.amount().error()) : number(amount),
+                        amount == null
+                                ? unreadAmount(value)
+                                : number(amount) + (SplitNumbers.mayContinue(cell.source()) ? UNSPLIT : ""),
                         quoted(cell.source()),
                         quoted(cell.firm()),
                         quoted(cell.taxId()))
@@ -98,6 +110,14 @@ public final class MeasurementText {
     private String number(BigDecimal amount) {
         boolean comma = answers.get(Answers.DECIMAL, DecimalSign.class) == DecimalSign.COMMA;
         return comma ? amount.toPlainString().replace('.', ',') : amount.toPlainString();
+    }
+
+    /** The unit stays in sight, so that nobody takes the bare number for the right one. */
+    private static String unreadAmount(SheetValue value) {
+        String text = unread(value.cell().amount(), value.amount().error());
+        return text.startsWith(DOUBT) && !value.cell().amount().blank()
+                ? (text + " " + value.cell().unit()).strip()
+                : text;
     }
 
     private static String unread(Cell cell, @Nullable ValueError error) {

@@ -9,6 +9,7 @@ import org.hito.command.Target;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeLoader;
 import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.upload.ImportOptions;
 import org.springframework.stereotype.Component;
 
 /**
@@ -28,6 +29,7 @@ public record MeasurementTextImport(Initiative initiative, Answers answers, Stri
     @Component
     @LocksInitiative
     static class Loader implements SubjectLoader<MeasurementTextImport> {
+        private static final String ANSWER = "answer";
         private static final List<String> PARAMETERS = List.of(
                 RecordMeasurementLines.class.getAnnotation(CommandRoute.class).query());
 
@@ -39,9 +41,11 @@ public record MeasurementTextImport(Initiative initiative, Answers answers, Stri
 
         @Override
         public MeasurementTextImport find(Target target) {
-            Answers answers = Answers.NONE;
+            Answers answers = new ImportOptions(
+                            null, null, null, null, null, target.parameters().get(ANSWER))
+                    .toAnswers();
             for (String name : PARAMETERS) {
-                answers = answers.with(name, target.parameter(name));
+                answers = answers.with(name, name.equals(ANSWER) ? null : target.parameter(name));
             }
             return new MeasurementTextImport(
                     initiatives.find(target), answers, target.text(FILE_NAME), target.text(SHA256));

@@ -2,7 +2,6 @@ package org.hito.results.importing;
 
 import static org.hito.results.importing.MeasurementField.DAY;
 import static org.hito.results.importing.MeasurementField.PERIOD_VALUES;
-import static org.hito.results.importing.MeasurementField.VALUE;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -10,13 +9,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.hito.form.typed.DateRange;
-import org.hito.form.typed.QuantityParser;
 import org.hito.results.indicator.Indicator;
+import org.hito.results.measurement.UsualRange;
 import org.hito.spreadsheet.mapping.MappedSheet;
+import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.mapping.Remark;
 import org.hito.spreadsheet.table.Cell;
@@ -30,11 +29,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ParsedMeasurementSheet {
     private final MappedSheet mapped;
+    private final UnitChoice units;
     private final MeasurementImportWarnings measurementImportWarnings = new MeasurementImportWarnings();
     private final List<SheetValue> values = new ArrayList<>();
     private final List<Question> questions = new ArrayList<>();
 
     ParsedMeasurementSheet(MappedSheet mapped, MeasurementHeadings headings, IndicatorNames indicators) {
+
         this.mapped = mapped;
         ValueCells table = new ValueCells(mapped, headings, measurementImportWarnings);
         List<ValueCell> cells = table.read();
@@ -45,8 +46,8 @@ public final class ParsedMeasurementSheet {
         SeriesChoice series = new SeriesChoice(cells, indicators, mapped.answers());
         questions.addAll(series.questions());
         questions.addAll(mapped.dateQuestions(dateColumns, dates));
-        SplitNumbers.rows(mapped)
-                .forEach(it -> measurementImportWarnings.add(MeasurementImportWarnings.Kind.SPLIT_NUMBER, it));
+        units = new UnitChoice(mapped, cells, series);
+        questions.addAll(units.questions());
         Map<Cell, Reading<DateRange>> days = new HashMap<>();
         Function<Cell, Reading<DateRange>> periods = it -> days.computeIfAbsent(it, dates::read);
         boolean inherits = cells.stream().anyMatch(it -> it.period().copy());
@@ -54,12 +55,21 @@ public final class ParsedMeasurementSheet {
         for (ValueCell cell : cells) {
             if (series.skips(cell)) {
                 measurementImportWarnings.add(MeasurementImportWarnings.Kind.SERIES_SKIPPED, cell.row());
-            } else {
+            } else if (!units.leavesOut(cell, series.indicator(cell))) {
                 add(cell, series.indicator(cell), periods.apply(years.isDoubtful(cell) ? Cell.EMPTY : cell.period()));
             }
         }
-        AlternativeDateColumns.outsideTheirMonth(mapped, headings, values)
-                .forEach(it -> measurementImportWarnings.add(MeasurementImportWarnings.Kind.OTHER_PERIOD, it));
+        ask("splitNumbers", "SPLIT_NUMBER", SplitNumbers.rows(mapped));
+        ask(
+                "otherPeriod",
+                "OTHER_PERIOD",
+                AlternativeDateColumns.outsideTheirMonth(mapped, headings, values)
+                        .toList());
+    }
+
+    private void ask(String key, String code, List<Integer> rows) {
+        Question.aboutRows(key, Message.of("measurement.import.doubt." + code), rows, mapped.answers())
+                .ifPresent(it -> questions.add(it.withCode(code)));
     }
 
     /** Periods without a value also show how the others are written. */
@@ -76,12 +86,7 @@ public final class ParsedMeasurementSheet {
     }
 
     private void add(ValueCell cell, @Nullable Indicator indicator, Reading<DateRange> day) {
-        Integer column = cell.column();
-        String field = column == null
-                ? VALUE.name()
-                : Objects.requireNonNull(mapped.field(column)).key();
-        Reading<BigDecimal> amount = mapped.numbers(field)
-                .read(cell.amount().copy() ? Cell.EMPTY : cell.amount(), indicator == null ? "" : indicator.unit());
+        Reading<BigDecimal> amount = units.read(cell, indicator);
         values.add(new SheetValue(cell, indicator, day, amount));
         if (amount.rounded()) {
             measurementImportWarnings.add(MeasurementImportWarnings.Kind.ROUNDED, cell.row());
@@ -89,17 +94,19 @@ public final class ParsedMeasurementSheet {
         if (amount.marked() || day.marked()) {
             measurementImportWarnings.add(MeasurementImportWarnings.Kind.MARKED, cell.row());
         }
-        if (indicator != null
-                && (!isSameUnit(cell.unit(), indicator.unit())
-                        || QuantityParser.hasOtherSymbol(cell.amount().text(), indicator.unit()))) {
-            measurementImportWarnings.add(MeasurementImportWarnings.Kind.OTHER_UNIT, cell.row());
-        }
     }
 
-    private static boolean isSameUnit(String written, String unit) {
-        return written.isEmpty()
-                || written.equals(unit)
-                || QuantityParser.powerOfTen("", written, unit).equals(Optional.of(0));
+    /** Whether {@code 6.164} is not shown to be over a thousand by the baseline or the targets of its indicator. */
+    boolean mayHaveThreeDecimals(List<Integer> columns) {
+        return values.stream()
+                .filter(it ->
+                        columns.contains(Objects.requireNonNullElse(it.cell().column(), -1))
+                                && it.cell().amount().text().contains("."))
+                .anyMatch(it -> {
+                    Indicator indicator = it.indicator();
+                    BigDecimal value = it.amount().value();
+                    return indicator == null || (value != null && !UsualRange.reaches(indicator, value));
+                });
     }
 
     /** In the order of the file, row by row. */

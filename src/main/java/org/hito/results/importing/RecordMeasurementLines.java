@@ -27,7 +27,7 @@ import org.springframework.context.MessageSource;
         summary = "Record several measurements, or none if one is invalid",
         page = "/initiatives/{id}/results/lines",
         api = "POST /api/initiatives/{id}/measurements",
-        query = {"decimal", "dateOrder", "periodKind", "indicator", "series", "valueColumn"},
+        query = {"decimal", "dateOrder", "periodKind", "indicator", "series", "valueColumn", "answer"},
         operation = "indicator_lines",
         customPage = true)
 public class RecordMeasurementLines

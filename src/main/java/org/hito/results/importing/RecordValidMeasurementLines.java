@@ -30,7 +30,7 @@ import org.springframework.context.MessageSource;
         summary = "Record the valid lines of measurements and return the others",
         page = "/initiatives/{id}/results/lines/right",
         api = "POST /api/initiatives/{id}/measurements/right",
-        query = {"decimal", "dateOrder", "periodKind", "indicator", "series", "valueColumn"},
+        query = {"decimal", "dateOrder", "periodKind", "indicator", "series", "valueColumn", "answer"},
         operation = "lines_right",
         customPage = true)
 public class RecordValidMeasurementLines

@@ -74,11 +74,18 @@ final class SeriesChoice {
                 .limit(MAX_OPTIONS)
                 .map(it -> new Question.Option(it, Message.text(it)));
         Question which = Question.of(
-                "group",
-                Message.of("measurement.import.which-group"),
-                Stream.concat(groups, Stream.of(new Question.Option(ALL, Message.of("measurement.import.all-groups"))))
-                        .toList(),
-                answers);
+                        "group",
+                        Message.of("measurement.import.which-group"),
+                        Stream.concat(
+                                        groups,
+                                        Stream.of(
+                                                new Question.Option(ALL, Message.of("measurement.import.all-groups"))))
+                                .toList(),
+                        answers)
+                .inRows(cells.stream()
+                        .filter(it -> divided.contains(it.series()))
+                        .map(ValueCell::row)
+                        .toList());
         questions.add(which);
         group = which.chosen().map(Question.Option::value).orElse(ALL);
     }
@@ -125,6 +132,12 @@ final class SeriesChoice {
                 text,
                 options,
                 answers.with(key, indicator.map(Indicator::id).orElse(null))));
+    }
+
+    /** Such a question needs no error of its own, because its values have no indicator while it is open. */
+    static boolean isAboutIndicator(Question question) {
+        return question.key().startsWith(MeasurementSchema.INDICATOR_ANSWER)
+                || question.key().equals(MeasurementSchema.SERIES_ANSWER);
     }
 
     List<Question> questions() {

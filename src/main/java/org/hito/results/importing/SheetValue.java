@@ -2,8 +2,11 @@ package org.hito.results.importing;
 
 import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.util.Optional;
 import org.hito.form.typed.DateRange;
 import org.hito.results.indicator.Indicator;
+import org.hito.spreadsheet.mapping.MappedSheet;
+import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.value.Reading;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +20,13 @@ public record SheetValue(
 
     public int row() {
         return cell.row();
+    }
+
+    /** The question that keeps this value from being recorded. */
+    Optional<Question> openQuestion(MappedSheet sheet) {
+        return sheet.openQuestions(row())
+                .filter(it -> cell.column() != null && !SeriesChoice.isAboutIndicator(it))
+                .findFirst();
     }
 
     /** A period is recorded on its last day. */

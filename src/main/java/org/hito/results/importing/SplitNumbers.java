@@ -38,6 +38,10 @@ final class SplitNumbers {
     private static boolean looksSplit(Sheet.Line line, int column) {
         return line.typed(column).type() == Cell.Type.TEXT
                 && HEAD.matcher(line.cell(column)).matches()
-                && TAIL.matcher(line.cell(column + 1)).matches();
+                && mayContinue(line.cell(column + 1));
+    }
+
+    static boolean mayContinue(String next) {
+        return TAIL.matcher(next).matches();
     }
 }

@@ -17,16 +17,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.hito.form.typed.QuantityParser;
 import org.hito.platform.TooLarge;
 import org.hito.spreadsheet.mapping.ImportField;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.table.Cell;
-import org.hito.spreadsheet.table.IgnoredPart;
+import org.hito.spreadsheet.table.NamedCurrency;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.value.NoValue;
 import org.hito.spreadsheet.value.PeriodParts;
@@ -38,9 +40,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class ValueCells {
     static final int MAX_VALUES = Sheet.MAX_LINES;
-    private static final Pattern SCALE =
-            Pattern.compile("(?iu)\\b(miles de millones|miles|millones|thousands|millions)\\b( (de|of) \\p{L}+)?");
-    private static final Pattern UNIT_NAME = Pattern.compile("(?iu)%|\\b(usd|cop|eur|pesos|d[oó]lares|euros)\\b");
+    private static final Pattern SCALE = Pattern.compile(
+            "(?iu)\\b(?<!por |per |cada )(miles de millones|mil millones|miles|millones|thousands|millions|billions|mm ?(cop|usd|eur))\\b( (de|of) \\p{L}+)?");
+    private static final Pattern IN_CURRENCY =
+            Pattern.compile("(?iu)\\b(en|in) (pesos|d[oó]lares|dollars|euros|cop|usd|eur)\\b");
+    private static final Pattern IN_BRACKETS = Pattern.compile("\\((?:en |in )?(\\p{L}{2,}(?:[ /]\\p{L}+)*)\\)$");
 
     /** What a column says about all its values. */
     private record Source(
@@ -161,21 +165,61 @@ final class ValueCells {
             Cell period = inherited ? heading.period().asCopy() : heading.period();
             return new Source(column, heading.indicator(), heading.caption(), period, unit(heading.caption()));
         }
-        return field.equals(VALUE.name())
-                ? new Source(column, "", "", null, unit(mapped.sheet().header().get(column)))
-                : new Source(column, field, "", null, unit(""));
+        String heading = mapped.sheet().header().get(column);
+        // The name of an indicator may itself mention a scale.
+        String besideName = mapped.sheet().headingParts(column).stream()
+                .map(Cell::text)
+                .filter(it -> !headings.namesIndicator(it))
+                .collect(Collectors.joining(" "));
+        return new Source(
+                column,
+                field.equals(VALUE.name()) ? "" : field,
+                "",
+                null,
+                unit(headings.namesIndicator(heading) ? "" : besideName));
     }
 
-    /** The unit that a heading mentions, or else the scale that a title mentions. */
+    /** The unit that a heading mentions. What it leaves open, a title or a footnote may say. */
     private String unit(String heading) {
-        Stream<Matcher> titles = mapped.sheet().left().stream()
-                .filter(it -> it.kind() == IgnoredPart.Kind.TITLE)
-                .map(it -> SCALE.matcher(it.words()));
-        return Stream.concat(Stream.of(SCALE.matcher(heading), UNIT_NAME.matcher(heading)), titles)
-                .filter(Matcher::find)
-                .map(it -> it.group())
+        List<String> texts =
+                Stream.concat(Stream.of(heading), mapped.sheet().notes()).toList();
+        String scale = texts.stream()
+                .flatMap(it -> SCALE.matcher(it).results())
+                .map(MatchResult::group)
                 .findFirst()
                 .orElse("");
+        Matcher brackets = IN_BRACKETS.matcher(heading);
+        String named = Stream.concat(
+                        Stream.of(heading),
+                        mapped.sheet()
+                                .notes()
+                                .flatMap(it -> IN_CURRENCY.matcher(it).results())
+                                .map(MatchResult::group))
+                .flatMap(it -> Stream.ofNullable(NamedCurrency.in(it)))
+                .map(Enum::name)
+                .findFirst()
+                .orElse("");
+        if (heading.contains("%")) {
+            named = "%";
+        } else if (brackets.find() && !SCALE.matcher(brackets.group(1)).matches()) {
+            named = brackets.group(1);
+        }
+        return withScale(scale, named);
+    }
+
+    /** "millones" and "USD" give "millones USD". A unit with a scale of its own stays as it is. */
+    private static String withScale(String scale, String unit) {
+        if (QuantityParser.scale(unit) > 0 || scale.isEmpty()) {
+            return unit;
+        }
+        boolean said = NamedCurrency.in(scale) != null && NamedCurrency.in(scale) == NamedCurrency.in(unit);
+        return said ? scale : (scale + " " + unit).strip();
+    }
+
+    /** The unit of a row comes before that of its column, but does not cancel the scale of the column. */
+    private static String unit(String ofRow, String ofColumn) {
+        Matcher scale = SCALE.matcher(ofColumn);
+        return ofRow.isEmpty() ? ofColumn : withScale(scale.find() ? scale.group(1) : "", ofRow);
     }
 
     private ValueCell cell(int index, Source source, Cell amount) {
@@ -196,7 +240,7 @@ final class ValueCells {
                 (group + " " + source.caption()).strip(),
                 period(index, source.period()),
                 amount,
-                mapped.has(UNIT.name()) ? text.apply(UNIT) : source.unit(),
+                unit(text.apply(UNIT), source.unit()),
                 text.apply(SOURCE),
                 text.apply(FIRM),
                 text.apply(TAX_ID));

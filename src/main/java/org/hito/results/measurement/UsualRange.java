@@ -46,6 +46,12 @@ public record UsualRange(double low, double high, boolean upToHundred) {
         return new UsualRange(median / FACTOR, median * FACTOR, false);
     }
 
+    /** Whether the baseline, or else the targets, show that values as large as this one are usual. */
+    public static boolean reaches(Indicator indicator, BigDecimal value) {
+        UsualRange range = of(indicator, List.of(), targets(indicator));
+        return Double.isFinite(range.high) && value.abs().doubleValue() < range.high && !range.exceedsPercentage(value);
+    }
+
     /** Zero has no magnitude, so it is never excluded. */
     public boolean excludes(BigDecimal value) {
         double magnitude = value.abs().doubleValue();

@@ -8,10 +8,7 @@ import java.util.Optional;
 import org.hito.spreadsheet.table.Block;
 import org.hito.spreadsheet.table.Sheet;
 
-/**
- * Asks the user which table to import if a sheet has several, one below the other. Without an answer, all that have the
- * first one's headings are read.
- */
+/** Asks the user which table to import if a sheet has several, one below the other. */
 final class BlockChoice {
 
     private static final String ALL = "ALL";
@@ -33,15 +30,7 @@ final class BlockChoice {
             options.add(new Question.Option(ALL, Message.of("import.block.all")));
         }
         String answer = answers.values().getOrDefault(Answers.BLOCK, "");
-        Message assumed = Message.of(
-                whole.stopsAtOtherTable() ? "import.warning.blocks.first" : "import.warning.blocks.all", found.size());
-        question = new Question(
-                Answers.BLOCK,
-                Message.of("import.question.block"),
-                options,
-                answer,
-                Remark.of("BLOCKS_ASSUMED", assumed)
-                        .inRows(found.stream().map(Block::row).toList()));
+        question = new Question(Answers.BLOCK, Message.of("import.question.block"), options, answer);
         if (!answer.isEmpty() && question.open()) {
             throw Answers.invalid(Answers.BLOCK, answer, options.stream().map(Question.Option::value));
         }

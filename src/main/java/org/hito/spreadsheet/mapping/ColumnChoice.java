@@ -3,8 +3,7 @@ package org.hito.spreadsheet.mapping;
 import java.util.List;
 
 /**
- * Several columns of an uploaded sheet that could each hold the same import field. Pages ask the user to choose; the API
- * uses the proposed one and warns.
+ * Several columns of an uploaded sheet that could each hold the same import field. The user has to choose.
  *
  * @param candidates each is one column, or several that hold the field together, such as year and month
  */

@@ -74,18 +74,15 @@ final class ColumnQuestion {
         Message label = mapped.target().field(field).orElseThrow().label();
         List<Integer> all =
                 candidates.values().stream().flatMap(List::stream).distinct().toList();
-        Remark assumption = Remark.of(
-                        "COLUMN_ASSUMED",
-                        Message.of("import.warning.COLUMN_ASSUMED", label, mapped.names(all), mapped.names(proposed)))
-                .inColumns(all);
+
         return new Question(
-                key,
-                Message.of("import.question.column", label),
-                candidates.entrySet().stream()
-                        .map(it -> new Question.Option(it.getKey(), describe(mapped, it.getValue())))
-                        .toList(),
-                null,
-                candidates.containsValue(proposed) ? assumption : null);
+                        key,
+                        Message.of("import.question.column", label),
+                        candidates.entrySet().stream()
+                                .map(it -> new Question.Option(it.getKey(), describe(mapped, it.getValue())))
+                                .toList(),
+                        null)
+                .inColumns(all);
     }
 
     private Message describe(MappedSheet mapped, List<Integer> columns) {

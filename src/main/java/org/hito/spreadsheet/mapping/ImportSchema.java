@@ -74,6 +74,21 @@ public interface ImportSchema {
         return false;
     }
 
+    /** Whether {@code 6.164} in this field may be about six, although the file is in the community's own notation. */
+    default boolean mayHaveThreeDecimals(MappedSheet sheet, String field) {
+        return false;
+    }
+
+    /** Whether the importer asks its own question about dates whose day and month were swapped. */
+    default boolean restoresDates(ImportTarget target) {
+        return false;
+    }
+
+    /** Whether the importer asks about each struck-out row itself. Otherwise one question covers them all. */
+    default boolean reviewsStruckOutRows() {
+        return false;
+    }
+
     /** The keys of the questions whose answers also apply to the user's next file with the same headings. */
     default Set<String> rememberedQuestions() {
         return Set.of();

@@ -5,13 +5,13 @@ import org.hito.platform.ApiWarning;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A warning from a spreadsheet import: an assumption that was made about the file, or a part of it that was not used.
+ * A warning from a spreadsheet import: an open question about the file, or a part of it that was not used.
  *
  * @param code a stable constant; more may be added
  * @param sheet its name, if the warning is about one sheet
  * @param columns their letters
- * @param rows their numbers, counted from 1
- * @param question the key under which a client can replace the assumption, in the request parameter {@code answer}
+ * @param rows their numbers, counted from 1. A question without any concerns all rows
+ * @param question the key of an open question, for the request parameter {@code answer}. Its rows are invalid until then
  * @param options the possible answers
  */
 public record ImportWarning(

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -16,18 +15,19 @@ import org.hito.form.typed.DecimalSign;
 import org.hito.form.typed.PeriodKind;
 import org.hito.platform.NameNormaliser;
 import org.hito.platform.Sha256;
+import org.hito.platform.TooLarge;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.IgnoredPart;
 import org.hito.spreadsheet.table.NamedCurrency;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.value.ColumnFormat;
 import org.hito.spreadsheet.value.DateColumn;
+import org.hito.spreadsheet.value.LocalNotation;
 import org.hito.spreadsheet.value.NoValue;
 import org.hito.spreadsheet.value.NumberColumn;
 import org.hito.spreadsheet.value.StatedScale;
 import org.hito.spreadsheet.value.SwappedDates;
 import org.jspecify.annotations.Nullable;
-import org.springframework.context.i18n.LocaleContextHolder;
 
 /**
  * An uploaded sheet whose columns have been mapped to the fields of an {@link ImportTarget}. Importers read its cells
@@ -36,8 +36,6 @@ import org.springframework.context.i18n.LocaleContextHolder;
 public final class MappedSheet {
 
     private static final String COLUMN = "column";
-    private static final String SCALE = "scale";
-    private static final String AS_WRITTEN = "AS_WRITTEN";
 
     /** The cells from which a notation is decided. No importer accepts more values for one field. */
     private static final int MAX_SAMPLE = 2 * Sheet.MAX_LINES;
@@ -53,8 +51,19 @@ public final class MappedSheet {
     private final Map<String, NumberColumn> numbers = new HashMap<>();
     private final Map<String, DateColumn> dates = new HashMap<>();
 
+    private final @Nullable Question blockQuestion;
+    private @Nullable List<Question> questions;
+    private @Nullable List<Question> openQuestions;
+
     /** @param keyPrefix what precedes the column letter in the key of an answer */
-    MappedSheet(Sheet sheet, ImportTarget target, ImportSchema schema, Answers answers, String keyPrefix) {
+    MappedSheet(
+            Sheet sheet,
+            ImportTarget target,
+            ImportSchema schema,
+            Answers answers,
+            String keyPrefix,
+            @Nullable Question blockQuestion) {
+        this.blockQuestion = blockQuestion;
         this.sheet = sheet;
         this.target = target;
         this.schema = schema;
@@ -147,41 +156,20 @@ public final class MappedSheet {
         return numbers.computeIfAbsent(field, it -> {
             NumberColumn column =
                     NumberColumn.of(cells(columns(it)), answer(Answers.DECIMAL, columns(it), DecimalSign.class));
-            int zeros = statedScale(it)
+            Integer zeros = statedScale(it)
                     .filter(scale -> scale.name()
-                            .equals(answers.get(key(SCALE, columns(it).get(0)))))
+                            .equals(answers.get(
+                                    key(NotationQuestions.SCALE, columns(it).get(0)))))
                     .map(StatedScale::zeros)
-                    .orElse(0);
+                    .orElse(null);
             return schema.holdsAmounts(target, it) ? column.stated(zeros, NamedCurrency.in(heading(it))) : column;
         });
     }
 
-    /** What the heading of a column of amounts, or else a title or a footnote, says about their scale. */
     private Optional<StatedScale> statedScale(String field) {
-        if (!schema.holdsAmounts(target, field) || cells(columns(field)).isEmpty()) {
-            return Optional.empty();
-        }
-        Stream<String> notes = sheet.left().stream()
-                .filter(it -> it.kind() == IgnoredPart.Kind.TITLE || it.kind() == IgnoredPart.Kind.FOOTNOTE)
-                .map(IgnoredPart::words);
-        return Stream.concat(Stream.of(heading(field)), notes)
-                .flatMap(it -> StatedScale.in(it).stream())
-                .findFirst();
-    }
-
-    private Question scaleQuestion(String field, StatedScale scale) {
-        List<Integer> columns = columns(field);
-        String example = cells(columns).get(0).text();
-        String key = key(SCALE, columns.get(0));
-        return new Question(
-                key,
-                Message.of("import.question", span(columns), example),
-                List.of(
-                        new Question.Option(scale.name(), Message.of("StatedScale." + scale, example)),
-                        new Question.Option(AS_WRITTEN, Message.of("StatedScale.AS_WRITTEN", example))),
-                answers.get(key),
-                Remark.of("SCALE_ASSUMED", Message.of("import.warning.SCALE_ASSUMED", span(columns), example))
-                        .inColumns(columns));
+        return schema.holdsAmounts(target, field) && !cells(columns(field)).isEmpty()
+                ? StatedScale.in(heading(field), sheet)
+                : Optional.empty();
     }
 
     /** The reader for the dates of a field. */
@@ -203,7 +191,7 @@ public final class MappedSheet {
 
     /** The reader for dates that an importer assembles from several columns or from their headings. */
     public DateColumn dates(List<Integer> columns, String heading, List<Cell> cells) {
-        return DateColumn.of(
+        DateColumn reader = DateColumn.of(
                 heading,
                 Stream.concat(
                                 sheet.header().stream(),
@@ -214,13 +202,84 @@ public final class MappedSheet {
                 cells,
                 answer(Answers.DATE_ORDER, columns, DateOrder.class),
                 answer(Answers.PERIOD_KIND, columns, PeriodKind.class));
+        boolean swapped = columns.stream()
+                .anyMatch(it ->
+                        NotationQuestions.SWAPPED.equals(answers.get(key(NotationQuestions.CONVERTED_DATES, it))));
+        return swapped ? reader.restoringSwapped() : reader;
     }
 
     public List<Question> dateQuestions(List<Integer> columns, DateColumn reader) {
-        return Stream.concat(
-                        question(Answers.DATE_ORDER, "DATE_ORDER_ASSUMED", columns, reader.order()),
-                        question(Answers.PERIOD_KIND, "PERIOD_KIND_ASSUMED", columns, reader.periodKind()))
+        return Stream.of(
+                        question(Answers.DATE_ORDER, columns, reader.order(), reader.looksLocal() && looksLocal()),
+                        question(Answers.PERIOD_KIND, columns, reader.periodKind(), false),
+                        columns.stream()
+                                .filter(it -> !schema.restoresDates(target))
+                                .flatMap(this::swappedDates)
+                                .limit(1))
+                .flatMap(it -> it)
                 .toList();
+    }
+
+    /** Whether neither the headings nor any column of numbers or dates points to a foreign notation. */
+    private boolean looksLocal() {
+        return LocalNotation.fitsHeadings(sheet.header())
+                && target.fields().stream().filter(it -> has(it.key())).allMatch(it -> switch (it.type()) {
+                    case TEXT -> true;
+                    case NUMBER -> numbers(it.key()).looksLocal();
+                    case DATE -> dates(it.key()).order().value() == DateOrder.DMY;
+                });
+    }
+
+    /** All questions, answered or not. */
+    public List<Question> questions() {
+        if (questions == null) {
+            questions = Stream.concat(Stream.ofNullable(blockQuestion), questionsAboutContent())
+                    .toList();
+        }
+        return questions;
+    }
+
+    /** The size limits of an importer apply to the chosen block, so they must not prevent that choice. */
+    private Stream<Question> questionsAboutContent() {
+        try {
+            return Stream.of(
+                            columnQuestions(),
+                            schema.questions(this).stream(),
+                            conventionQuestions(),
+                            struckOut().stream())
+                    .flatMap(it -> it);
+        } catch (TooLarge limit) {
+            if (blockQuestion != null && blockQuestion.open()) {
+                return Stream.empty();
+            }
+            throw limit;
+        }
+    }
+
+    private Optional<Question> struckOut() {
+        List<Integer> rows = sheet.lines().stream()
+                .filter(it -> it.struckOut() && !schema.reviewsStruckOutRows())
+                .map(Sheet.Line::number)
+                .toList();
+        return Question.aboutRows("struckOut", Message.of("import.doubt.struck-out"), rows, answers)
+                .map(it -> it.withCode("STRUCK_OUT_ROW"));
+    }
+
+    /** The questions that make a row invalid. Every importer checks them before it reads the row. */
+    public Stream<Question> openQuestions(int row) {
+        if (openQuestions == null) {
+            openQuestions = questions().stream().filter(Question::open).toList();
+        }
+        return openQuestions.stream().filter(it -> it.concerns(row));
+    }
+
+    public boolean leavesOut(int row) {
+        return questions().stream().anyMatch(it -> it.leavesOut(row));
+    }
+
+    /** The rows that no answer leaves out. */
+    public List<Sheet.Line> lines() {
+        return sheet.lines().stream().filter(it -> !leavesOut(it.number())).toList();
     }
 
     /** The columns that have data but no field. */
@@ -249,7 +308,7 @@ public final class MappedSheet {
     }
 
     /** The open questions about which column holds a field. Once answered, the field of each column shows the choice. */
-    Stream<Question> columnQuestions() {
+    private Stream<Question> columnQuestions() {
         return columnQuestions.stream().filter(ColumnQuestion::open).map(it -> it.question(this));
     }
 
@@ -278,38 +337,40 @@ public final class MappedSheet {
         return heading.isEmpty() ? Sheet.letter(column) : heading + " (" + Sheet.letter(column) + ")";
     }
 
-    Stream<Question> conventionQuestions() {
+    private Stream<Question> conventionQuestions() {
         return target.fields().stream()
                 .filter(it -> has(it.key()))
                 .flatMap(it -> switch (it.type()) {
                     case TEXT -> Stream.empty();
-                    case NUMBER ->
-                        Stream.concat(
-                                question(
-                                        Answers.DECIMAL,
-                                        "DECIMAL_ASSUMED",
-                                        columns(it.key()),
-                                        numbers(it.key()).decimal()),
-                                statedScale(it.key()).map(scale -> scaleQuestion(it.key(), scale)).stream());
+                    case NUMBER -> numberQuestions(it.key());
                     case DATE -> dateQuestions(dateColumns(it.key()), dates(it.key())).stream();
                 })
                 .distinct();
     }
 
-    /** The columns in which a spreadsheet program may have swapped day and month. */
-    Stream<Remark> swappedDates() {
-        return IntStream.range(0, fields.size()).boxed().flatMap(column -> {
-            ImportField field = field(column);
-            List<Integer> rows = field == null || field.type() == ImportField.Type.NUMBER
-                    ? List.of()
-                    : SwappedDates.rows(sheet, column);
-            Message text = Message.of("import.warning.DATES_SWAPPED", name(column), RowRanges.of(rows));
-            return rows.isEmpty()
-                    ? Stream.empty()
-                    : Stream.of(Remark.of("DATES_SWAPPED", text)
-                            .inColumns(List.of(column))
-                            .inRows(rows));
-        });
+    private Stream<Question> numberQuestions(String field) {
+        List<Integer> columns = columns(field);
+        ColumnFormat<DecimalSign> decimal = numbers(field).decimal();
+        boolean local = decimal.assumed() && looksLocal() && !schema.mayHaveThreeDecimals(this, field);
+        return Stream.concat(
+                question(Answers.DECIMAL, columns, decimal, local),
+                statedScale(field).stream().map(it -> NotationQuestions.scale(
+                                key(NotationQuestions.SCALE, columns.get(0)),
+                                span(columns),
+                                it,
+                                cells(columns).get(0).text(),
+                                answers)
+                        .inColumns(columns)));
+    }
+
+    private Stream<Question> swappedDates(int column) {
+        List<Integer> rows = SwappedDates.rows(sheet, column);
+        return sheet.lines().stream()
+                .filter(it -> !rows.isEmpty() && it.number() == rows.get(0))
+                .map(it -> NotationQuestions.swappedDates(
+                                key(NotationQuestions.CONVERTED_DATES, column), name(column), it.typed(column), answers)
+                        .inColumns(List.of(column))
+                        .inRows(rows));
     }
 
     /** Required fields without a column, and single fields with several. */
@@ -327,30 +388,11 @@ public final class MappedSheet {
     }
 
     private <C extends Enum<C>> Stream<Question> question(
-            String name, String code, List<Integer> columns, ColumnFormat<C> columnFormat) {
-        if (columnFormat.example().isEmpty() || columnFormat.basis() == ColumnFormat.Basis.SETTLED) {
-            return Stream.empty();
-        }
-        Map<C, String> readings = columnFormat.readings(LocaleContextHolder.getLocale());
-        Function<C, Message> label =
-                it -> reading(it, columnFormat.example(), readings.getOrDefault(it, columnFormat.example()));
-        Message assumption = Message.of(
-                "import.warning.assumed", span(columns), columnFormat.example(), label.apply(columnFormat.value()));
-        return Stream.of(new Question(
-                key(name, columns.get(0)),
-                Message.of("import.question", span(columns), columnFormat.example()),
-                readings.keySet().stream()
-                        .sorted()
-                        .map(it -> new Question.Option(it.name(), label.apply(it)))
-                        .toList(),
-                columnFormat.assumed() ? null : columnFormat.value().name(),
-                Remark.of(code, assumption).inColumns(columns)));
-    }
-
-    private static Message reading(Enum<?> option, String example, String exact) {
-        return option instanceof DecimalSign sign
-                ? DecimalWording.of(sign, example, exact)
-                : Message.of("import.reading." + option.name(), exact);
+            String name, List<Integer> columns, ColumnFormat<C> format, boolean local) {
+        return columns.stream()
+                .limit(1)
+                .flatMap(it -> NotationQuestions.format(key(name, it), span(columns), format, local).stream())
+                .map(it -> it.inColumns(columns));
     }
 
     /** The answer for one of the columns, or else the one for the whole file. */

@@ -1,15 +1,12 @@
 package org.hito.spreadsheet.mapping;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.platform.BadInput;
-import org.hito.platform.TooLarge;
 import org.hito.spreadsheet.table.Block;
 import org.hito.spreadsheet.table.IgnoredPart;
 import org.hito.spreadsheet.table.Sheet;
@@ -33,7 +30,7 @@ public final class Mapping {
     private final Answers answers;
     private final List<MappedSheet> sheets = new ArrayList<>();
     private final List<SheetChoice> choices = new ArrayList<>();
-    private final Map<MappedSheet, List<Question>> questions = new HashMap<>();
+
     private @Nullable Question blockQuestion;
 
     private Mapping(ImportSchema schema, List<Workbook> workbooks, Answers answers) {
@@ -46,7 +43,8 @@ public final class Mapping {
         Mapping mapping = new Mapping(schema, workbooks, answers);
         if (mapping.singleSheet()) {
             Sheet sheet = mapping.chooseSheet(workbooks.get(0));
-            mapping.sheets.add(new MappedSheet(sheet, schema.targets().get(0), schema, answers, ""));
+            mapping.sheets.add(
+                    new MappedSheet(sheet, schema.targets().get(0), schema, answers, "", mapping.blockQuestion));
         } else {
             workbooks.forEach(it -> schema.sheets(it).forEach(mapping::assignTarget));
         }
@@ -88,7 +86,7 @@ public final class Mapping {
                     .findFirst()
                     .orElseThrow(() -> Answers.invalid(
                             key, chosen, schema.targets().stream().map(ImportTarget::key)));
-            sheets.add(new MappedSheet(sheet, target, schema, answers, number + "."));
+            sheets.add(new MappedSheet(sheet, target, schema, answers, number + ".", null));
         }
     }
 
@@ -131,28 +129,9 @@ public final class Mapping {
         return List.copyOf(choices);
     }
 
-    public List<Question> questions(MappedSheet sheet) {
-        return questions.computeIfAbsent(
-                sheet, it -> Stream.concat(Stream.ofNullable(blockQuestion), questionsAboutContent(it))
-                        .toList());
-    }
-
-    /** The size limits of an importer apply to the chosen block, so they must not prevent that choice. */
-    private Stream<Question> questionsAboutContent(MappedSheet sheet) {
-        try {
-            return Stream.of(sheet.columnQuestions(), schema.questions(sheet).stream(), sheet.conventionQuestions())
-                    .flatMap(it -> it);
-        } catch (TooLarge limit) {
-            if (awaitsBlock()) {
-                return Stream.empty();
-            }
-            throw limit;
-        }
-    }
-
     public List<Question> openQuestions() {
         return sheets.stream()
-                .flatMap(it -> questions(it).stream())
+                .flatMap(it -> it.questions().stream())
                 .filter(Question::open)
                 .toList();
     }
@@ -173,7 +152,7 @@ public final class Mapping {
                 .toList();
     }
 
-    /** Whether the file can be read without any assumption. */
+    /** Whether the file can be read without a further answer. */
     public boolean settled() {
         return problems().isEmpty() && openQuestions().isEmpty();
     }
@@ -208,13 +187,12 @@ public final class Mapping {
         return remarks;
     }
 
-    /** Every assumption, every open question and everything that is not used. */
+    /** Every open question, and everything that is not used. */
     public List<Remark> remarks() {
         List<Remark> remarks = new ArrayList<>();
         for (MappedSheet mapped : sheets) {
             Stream.of(
-                            questions(mapped).stream().filter(Question::open).map(Question::unanswered),
-                            mapped.swappedDates(),
+                            mapped.questions().stream().filter(Question::open).map(Question::unanswered),
                             unusedColumns(mapped))
                     .flatMap(it -> it)
                     .forEach(it -> remarks.add(it.inSheet(mapped.sheet().name())));
@@ -234,7 +212,7 @@ public final class Mapping {
         choices.forEach(it -> keys.remove(it.key()));
         for (MappedSheet mapped : sheets) {
             mapped.answerKeys().forEach(keys::remove);
-            questions(mapped).forEach(it -> keys.remove(it.key()));
+            mapped.questions().forEach(it -> keys.remove(it.key()));
         }
         return keys;
     }

@@ -19,7 +19,7 @@ public record MappingSummary(List<SheetSummary> sheets, List<Remark> remarks) {
     public static MappingSummary of(Mapping mapping) {
         return new MappingSummary(
                 mapping.sheets().stream()
-                        .map(it -> new SheetSummary(it.sheet().name(), entries(it, mapping.questions(it))))
+                        .map(it -> new SheetSummary(it.sheet().name(), entries(it, it.questions())))
                         .toList(),
                 mapping.remarks());
     }

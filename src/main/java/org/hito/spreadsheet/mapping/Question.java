@@ -1,26 +1,40 @@
 package org.hito.spreadsheet.mapping;
 
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.hito.spreadsheet.table.Sheet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A question to the user about something ambiguous in a file. It stays in the list once it is answered, so that the answer
- * can be changed.
+ * A question to the user about something that a file does not settle. It has no default: the rows that it concerns are invalid
+ * while it is open. It stays in the list once it is answered, so that the answer can be changed.
  *
  * @param key of the answer in {@link Answers}
- * @param assumption the answer that the API assumes if none is given; null if there is none
+ * @param code of the warning that reports it while it is open
+ * @param columns counted from 0
+ * @param rows the numbers of those that it concerns; empty if it concerns all
  */
 public record Question(
         String key,
         Message text,
         List<Option> options,
         @Nullable String answer,
-        @Nullable Remark assumption,
-        Choice choice) {
+        Choice choice,
+        String code,
+        List<Integer> columns,
+        Set<Integer> rows) {
+
+    public static final String OPEN = "QUESTION_OPEN";
+
+    /** The answer that imports doubtful rows as they are. */
+    public static final String ENTRY = "ENTRY";
+
+    public static final String LEAVE_OUT = "LEAVE_OUT";
 
     /** Separates the values of an answer with several. */
     public static final String SEPARATOR = "|";
@@ -32,9 +46,12 @@ public record Question(
         OPTIONAL
     }
 
-    public Question(
-            String key, Message text, List<Option> options, @Nullable String answer, @Nullable Remark assumption) {
-        this(key, text, options, answer, assumption, Choice.ONE);
+    public Question(String key, Message text, List<Option> options, @Nullable String answer, Choice choice) {
+        this(key, text, options, answer, choice, OPEN, List.of(), Set.of());
+    }
+
+    public Question(String key, Message text, List<Option> options, @Nullable String answer) {
+        this(key, text, options, answer, Choice.ONE);
     }
 
     public record Option(String value, Message label) {
@@ -45,7 +62,37 @@ public record Question(
     }
 
     public static Question of(String key, Message text, List<Option> options, Answers answers) {
-        return new Question(key, text, options, answers.get(key), null);
+        return new Question(key, text, options, answers.get(key));
+    }
+
+    /** Asks whether some rows are imported as they are, or left out. Empty without rows. */
+    public static Optional<Question> aboutRows(String key, Message doubt, List<Integer> rows, Answers answers) {
+        List<Option> options = List.of(
+                new Option(LEAVE_OUT, Message.of("import.question.rows.leave-out")),
+                new Option(ENTRY, Message.of("import.question.rows.import")));
+        return Remark.rowsName(rows).map(it -> of(key, Message.of("import.question.rows", it, doubt), options, answers)
+                .inRows(rows));
+    }
+
+    public Question withCode(String warning) {
+        return new Question(key, text, options, answer, choice, warning, columns, rows);
+    }
+
+    public Question inColumns(List<Integer> indexes) {
+        return new Question(key, text, options, answer, choice, code, indexes, rows);
+    }
+
+    public Question inRows(Collection<Integer> numbers) {
+        return new Question(key, text, options, answer, choice, code, columns, Set.copyOf(numbers));
+    }
+
+    public boolean concerns(int row) {
+        return rows.isEmpty() || rows.contains(row);
+    }
+
+    /** A question about some columns never leaves out a whole row. */
+    public boolean leavesOut(int row) {
+        return LEAVE_OUT.equals(answer) && columns.isEmpty() && rows.contains(row);
     }
 
     public Optional<Option> chosen() {
@@ -78,8 +125,20 @@ public record Question(
                 .anyMatch(key::startsWith);
     }
 
-    /** The warning for a caller who has not answered. */
+    /** Tells a client how to answer. */
     public Remark unanswered() {
-        return (assumption == null ? Remark.of("QUESTION_OPEN", text) : assumption).answeredBy(this);
+        return new Remark(
+                code,
+                text,
+                null,
+                columns.stream().map(Sheet::letter).toList(),
+                rows.stream().sorted().toList(),
+                key,
+                options.stream().map(Option::value).toList());
+    }
+
+    /** The error of a row that waits for the answer. */
+    public Message problem() {
+        return Message.of("import.problem.open-question", text, key);
     }
 }

@@ -31,16 +31,12 @@ public record Remark(
 
     /** Empty without rows. The text gets their name, such as "Rows 6–8". */
     public static Optional<Remark> aboutRows(String code, String key, List<Integer> numbers) {
-        return numbers.isEmpty()
-                ? Optional.empty()
-                : Optional.of(of(
-                                code,
-                                Message.of(
-                                        key,
-                                        Message.of(
-                                                numbers.size() == 1 ? "import.warning.row" : "import.warning.rows",
-                                                RowRanges.of(numbers))))
-                        .inRows(numbers));
+        return rowsName(numbers).map(it -> of(code, Message.of(key, it)).inRows(numbers));
+    }
+
+    static Optional<Message> rowsName(List<Integer> numbers) {
+        String key = numbers.size() == 1 ? "import.warning.row" : "import.warning.rows";
+        return numbers.isEmpty() ? Optional.empty() : Optional.of(Message.of(key, RowRanges.of(numbers)));
     }
 
     /** Lists what the reader left out or repaired. Many rows of one kind become one remark. */
@@ -78,17 +74,6 @@ public record Remark(
 
     public Remark inRows(List<Integer> numbers) {
         return new Remark(code, text, sheet, columns, numbers, question, options);
-    }
-
-    Remark answeredBy(Question answeredQuestion) {
-        return new Remark(
-                code,
-                text,
-                sheet,
-                columns,
-                rows,
-                answeredQuestion.key(),
-                answeredQuestion.options().stream().map(Question.Option::value).toList());
     }
 
     public ImportWarning in(MessageSource texts) {

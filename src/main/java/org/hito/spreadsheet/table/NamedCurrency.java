@@ -1,7 +1,11 @@
 package org.hito.spreadsheet.table;
 
+import java.util.Currency;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +17,10 @@ public enum NamedCurrency {
     COP("\\b(cop|pesos?)\\b|col\\$"),
     USD("\\b(usd|d[oó]lar(es)?|dollars?)\\b|us ?\\$|u\\$s"),
     EUR("\\b(eur|euros?)\\b|€");
+
+    private static final Set<String> CODES = Currency.getAvailableCurrencies().stream()
+            .map(Currency::getCurrencyCode)
+            .collect(Collectors.toSet());
 
     private final Pattern pattern;
 
@@ -26,5 +34,18 @@ public enum NamedCurrency {
                 .filter(it -> it.pattern.matcher(text).find())
                 .toList();
         return found.size() == 1 ? found.get(0) : null;
+    }
+
+    /** Whether both units are money, in different currencies. Any ISO code counts, such as MXN. */
+    public static boolean differ(String unit, String other) {
+        return code(unit)
+                .flatMap(it -> code(other).map(second -> !it.equals(second)))
+                .orElse(false);
+    }
+
+    private static Optional<String> code(String unit) {
+        return Optional.ofNullable(in(unit)).map(Enum::name).or(() -> Stream.of(unit.split("\\P{L}+"))
+                .filter(CODES::contains)
+                .findFirst());
     }
 }

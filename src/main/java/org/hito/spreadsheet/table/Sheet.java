@@ -253,6 +253,13 @@ public record Sheet(
         return left.stream().anyMatch(it -> it.kind() == IgnoredPart.Kind.OTHER_TABLE);
     }
 
+    /** The texts of the titles and footnotes. */
+    public Stream<String> notes() {
+        return left.stream()
+                .filter(it -> it.kind() == IgnoredPart.Kind.TITLE || it.kind() == IgnoredPart.Kind.FOOTNOTE)
+                .map(IgnoredPart::words);
+    }
+
     public void mustHaveLines() {
         if (lines.isEmpty()) {
             throw new BadInput("problem.sheet-no-lines");

@@ -25,7 +25,7 @@ public final class ColumnFormat<C> {
         /** The cells or the heading show which one applies. */
         SETTLED,
         ANSWERED,
-        /** The column is ambiguous. Pages ask, and the API warns. */
+        /** The cells of the column leave it open. */
         ASSUMED
     }
 

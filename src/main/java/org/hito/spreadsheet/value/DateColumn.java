@@ -33,8 +33,17 @@ public final class DateColumn {
     private final ColumnFormat<DateOrder> order;
     private final ColumnFormat<PeriodKind> periodKind;
     private final boolean weeks;
+    private final boolean local;
+    private final boolean swapped;
 
-    private DateColumn(ColumnFormat<DateOrder> order, ColumnFormat<PeriodKind> periodKind, boolean weeks) {
+    private DateColumn(
+            ColumnFormat<DateOrder> order,
+            ColumnFormat<PeriodKind> periodKind,
+            boolean weeks,
+            boolean local,
+            boolean swapped) {
+        this.local = local;
+        this.swapped = swapped;
         this.weeks = weeks;
         this.order = order;
         this.periodKind = periodKind;
@@ -68,7 +77,19 @@ public final class DateColumn {
                         (text, it) -> DayParser.read(text, it, PeriodKind.MONTH).map(DateRange::last),
                         ValueText::date),
                 new PeriodKindDetector(texts).decide(heading, context, kind),
-                PeriodParts.namesWeeks(heading));
+                PeriodParts.namesWeeks(heading),
+                LocalNotation.fitsDates(texts),
+                false);
+    }
+
+    /** The same reader for a column whose stored dates have {@link SwappedDates day and month swapped}. */
+    public DateColumn restoringSwapped() {
+        return new DateColumn(order, periodKind, weeks, local, true);
+    }
+
+    /** Whether the dates look like the {@link LocalNotation}. */
+    public boolean looksLocal() {
+        return local && order.value() == DateOrder.DMY;
     }
 
     /** Whether the cell is a date or a period under any convention. */
@@ -93,7 +114,8 @@ public final class DateColumn {
         return periodKind;
     }
 
-    public Reading<DateRange> read(Cell written) {
+    public Reading<DateRange> read(Cell given) {
+        Cell written = swapped ? SwappedDates.restored(given) : given;
         Cell cell = new Cell(TIME_OF_SERIAL.matcher(written.text()).replaceFirst(""), written.type(), written.copy());
         LocalDate stored = cell.type() == Cell.Type.NUMBER_1904 && DayParser.isSerial(cell.text())
                 ? START_OF_1904.plusDays(Long.parseLong(cell.text()))

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.hito.form.typed.DecimalSign;
 import org.hito.form.typed.FootnoteMarks;
+import org.hito.form.typed.QuantityParser;
 import org.hito.form.typed.TypedNumberParser;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.NamedCurrency;
@@ -29,14 +30,17 @@ public final class NumberColumn {
     /** Without an answer or any cell that shows a decimal sign, both signs separate thousands. */
     private final boolean onlyThousands;
 
-    /** The power of ten by which a bare number is multiplied. */
-    private final int zeros;
+    /** The scale of a bare number, as a power of ten. Null if it is that of the expected unit. */
+    private final @Nullable Integer zeros;
 
     /** That of a cell which names none, or null. */
     private final @Nullable NamedCurrency currency;
 
     private NumberColumn(
-            ColumnFormat<DecimalSign> decimal, boolean onlyThousands, int zeros, @Nullable NamedCurrency currency) {
+            ColumnFormat<DecimalSign> decimal,
+            boolean onlyThousands,
+            @Nullable Integer zeros,
+            @Nullable NamedCurrency currency) {
         this.zeros = zeros;
         this.currency = currency;
         this.onlyThousands = onlyThousands;
@@ -67,12 +71,12 @@ public final class NumberColumn {
                 decimal,
                 decimal.assumed()
                         && numbers(texts).noneMatch(it -> it.readings().count() == 1),
-                0,
+                null,
                 null);
     }
 
     /** The same reader for a column whose heading or title says how its numbers are meant. */
-    public NumberColumn stated(int powerOfTen, @Nullable NamedCurrency named) {
+    public NumberColumn stated(@Nullable Integer powerOfTen, @Nullable NamedCurrency named) {
         return new NumberColumn(decimal, onlyThousands, powerOfTen, named);
     }
 
@@ -94,6 +98,11 @@ public final class NumberColumn {
                         .filter(NumberText::isValid)
                         .flatMap(it -> it.powerOfTen(COMMON_UNITS))
                         .isPresent();
+    }
+
+    /** Whether the numbers look like the {@link LocalNotation}. */
+    public boolean looksLocal() {
+        return decimal.basis() == ColumnFormat.Basis.IRRELEVANT || decimal.value() == DecimalSign.COMMA;
     }
 
     public ColumnFormat<DecimalSign> decimal() {
@@ -129,9 +138,11 @@ public final class NumberColumn {
             return Reading.unread(cell, ValueError.OTHER_CURRENCY);
         }
         boolean hasOwnScale = cell.percent() || StatedScale.in(cell.text()).isPresent();
-        return zeros == 0 || hasOwnScale
+        return zeros == null || hasOwnScale
                 ? reading
-                : Reading.of(TypedNumberParser.plain(value.scaleByPowerOfTen(zeros)), reading.marked());
+                : Reading.of(
+                        TypedNumberParser.plain(value.scaleByPowerOfTen(zeros - QuantityParser.scale(unit))),
+                        reading.marked());
     }
 
     private Reading<BigDecimal> exact(Cell cell, String unit) {

@@ -3,6 +3,7 @@ package org.hito.spreadsheet.value;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.hito.spreadsheet.table.Sheet;
 
 /** The scale (thousands or millions) that a heading or title states for its numbers. Its label takes a number as its argument. */
 public enum StatedScale {
@@ -21,6 +22,13 @@ public enum StatedScale {
 
     public static Optional<StatedScale> in(String text) {
         return Stream.of(values()).filter(it -> it.pattern.matcher(text).find()).findFirst();
+    }
+
+    /** What a heading, or else a title or a footnote of its sheet, says about the scale. */
+    public static Optional<StatedScale> in(String heading, Sheet sheet) {
+        return Stream.concat(Stream.of(heading), sheet.notes())
+                .flatMap(it -> in(it).stream())
+                .findFirst();
     }
 
     public int zeros() {

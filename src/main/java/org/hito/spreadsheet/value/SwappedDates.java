@@ -1,6 +1,7 @@
 package org.hito.spreadsheet.value;
 
 import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -14,6 +15,8 @@ import org.hito.spreadsheet.table.Sheet;
 public final class SwappedDates {
 
     private static final Pattern NUMERIC_DATE = Pattern.compile("\\d{1,2}[/.-]\\d{1,2}[/.-]\\d{2}");
+    private static final Pattern ISO_DATE = Pattern.compile("\\d{4}-(0[1-9]|1[0-2])-(0[1-9]|1[0-2])");
+    private static final DateTimeFormatter SWAPPED = DateTimeFormatter.ofPattern("uuuu-dd-MM");
     private static final int MONTHS = 12;
 
     private SwappedDates() {}
@@ -34,5 +37,10 @@ public final class SwappedDates {
             }
         }
         return texts ? rows : List.of();
+    }
+
+    /** The date with day and month exchanged. Any other cell stays as it is. */
+    public static Cell restored(Cell cell) {
+        return ISO_DATE.matcher(cell.text()).matches() ? Cell.of(LocalDate.parse(cell.text(), SWAPPED)) : cell;
     }
 }

@@ -2,14 +2,17 @@ package org.hito.workflow.list;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.hito.form.FormField;
 import org.hito.form.HtmlFormDecoder;
 import org.hito.form.RowRule;
 import org.hito.platform.BadInput;
+import org.hito.spreadsheet.mapping.Answers;
 import org.hito.workflow.paste.PastedRows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.MultiValueMap;
@@ -80,8 +83,17 @@ record ListRequest(FormField list, MultiValueMap<String, String> params, @Nullab
                 ? new PastedRows.Reading(
                         all("_column."),
                         !all("_headed.").isEmpty(),
-                        !all("_replace.").isEmpty())
+                        !all("_replace.").isEmpty(),
+                        answers())
                 : PastedRows.Reading.AUTOMATIC;
+    }
+
+    private Answers answers() {
+        String prefix = "_answer." + list.path() + ".";
+        return new Answers(params.keySet().stream()
+                .filter(it -> it.startsWith(prefix))
+                .collect(Collectors.toMap(
+                        it -> it.substring(prefix.length()), it -> Objects.toString(params.getFirst(it), ""))));
     }
 
     /** The rows before the last addition, if the user wants to undo it or to have it read again. */

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.hito.platform.BadInput;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.Sheet;
+import org.hito.spreadsheet.value.StatedScale;
 
 /**
  * Rewrites text from the clipboard as strictly quoted, tab-separated values. Unlike a CSV file, such text may have stray quotes,
@@ -120,9 +121,13 @@ final class ClipboardText {
     /** The headings and rows of a sheet, as a spreadsheet would copy them. */
     static String of(Sheet sheet) {
         Stream<Stream<String>> headings = Stream.of(sheet.header().stream()).filter(it -> sheet.headingRow() > 0);
+        Stream<Stream<String>> titles = sheet.notes()
+                .filter(it -> sheet.headingRow() > 0 && StatedScale.in(it).isPresent())
+                .map(Stream::of);
         Stream<Stream<String>> rows = sheet.lines().stream()
                 .map(line -> IntStream.range(0, sheet.header().size()).mapToObj(it -> written(line, it)));
-        return Stream.concat(headings, rows)
+        return Stream.of(titles, headings, rows)
+                .flatMap(it -> it)
                 .map(cells -> cells.map(ClipboardText::quoted).collect(Collectors.joining("\t")))
                 .collect(Collectors.joining("\n"));
     }

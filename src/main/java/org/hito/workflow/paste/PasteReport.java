@@ -1,16 +1,20 @@
 package org.hito.workflow.paste;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.hito.form.FormField;
+import org.hito.form.PasteSource;
 import org.hito.spreadsheet.mapping.ProblemGroup;
+import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.mapping.Remark;
 import org.hito.spreadsheet.table.IgnoredPart;
 import org.hito.spreadsheet.table.Sheet;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 
-/** Collects what a paste left out or assumed. Equal remarks about one column become one message. */
+/** Collects what a paste left out, changed or has to ask. Equal remarks about one column become one message. */
 final class PasteReport {
 
     private static final int LONGEST_QUOTE = 80;
@@ -19,12 +23,37 @@ final class PasteReport {
     private final List<String> general = new ArrayList<>();
     private final List<ProblemGroup.Occurrence> inRows = new ArrayList<>();
 
+    private final List<Question> questions = new ArrayList<>();
+
     PasteReport(MessageSource texts) {
         this.texts = texts;
     }
 
     void add(String key, Object... arguments) {
         general.add(text(key, arguments));
+    }
+
+    void ask(Question question) {
+        questions.add(question);
+    }
+
+    boolean hasOpenQuestions() {
+        return questions.stream().anyMatch(Question::open);
+    }
+
+    List<PasteSource.PasteQuestion> questions() {
+        return questions.stream()
+                .map(question -> {
+                    Map<String, String> options = new LinkedHashMap<>();
+                    question.options()
+                            .forEach(it -> options.put(it.value(), it.label().in(texts)));
+                    return new PasteSource.PasteQuestion(
+                            question.key(),
+                            question.text().in(texts),
+                            options,
+                            question.chosen().map(Question.Option::value).orElse(""));
+                })
+                .toList();
     }
 
     void addLeftOut(List<IgnoredPart> parts) {
@@ -64,7 +93,7 @@ final class PasteReport {
                 + text(group.message(), String.join(", ", group.examples()), group.place());
     }
 
-    private String text(String key, Object... arguments) {
+    String text(String key, Object... arguments) {
         return texts.getMessage(key, arguments, LocaleContextHolder.getLocale());
     }
 }

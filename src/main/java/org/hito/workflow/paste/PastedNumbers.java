@@ -1,14 +1,19 @@
 package org.hito.workflow.paste;
 
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Optional;
 import org.hito.form.FormField;
 import org.hito.form.typed.DecimalSign;
+import org.hito.form.typed.QuantityParser;
 import org.hito.form.typed.TypedNumberParser;
+import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.NotationQuestions;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.NamedCurrency;
 import org.hito.spreadsheet.table.Sheet;
-import org.hito.spreadsheet.value.ColumnFormat;
+import org.hito.spreadsheet.value.LocalNotation;
+import org.hito.spreadsheet.value.NoValue;
 import org.hito.spreadsheet.value.NumberColumn;
 import org.hito.spreadsheet.value.Reading;
 import org.hito.spreadsheet.value.StatedScale;
@@ -22,24 +27,48 @@ final class PastedNumbers {
     private final @Nullable FormField currencyField;
     private final int column;
     private final NumberColumn numbers;
+    private final boolean scaled;
     private final PasteReport report;
 
-    PastedNumbers(FormField list, FormField field, Sheet sheet, int column, PasteReport report) {
+    PastedNumbers(FormField list, FormField field, Sheet sheet, int column, Answers answers, PasteReport report) {
         this.field = field;
         this.currencyField = currencyField(list, field).orElse(null);
         this.column = column;
         this.report = report;
         String heading = sheet.header().get(column);
-        numbers =
-                NumberColumn.of(sheet.column(column), null).stated(0, field.money() ? NamedCurrency.in(heading) : null);
-        ColumnFormat<DecimalSign> decimal = numbers.decimal();
+        List<Cell> cells = sheet.column(column);
+        String name = report.quote(heading.isEmpty() ? field.label() : heading);
+        String decimalKey = Answers.DECIMAL + "." + Sheet.letter(column);
+        NumberColumn written = NumberColumn.of(cells, answers.get(decimalKey, DecimalSign.class));
+        Optional<StatedScale> scale = StatedScale.in(heading, sheet).filter(it -> it.zeros() != fieldScale());
         // An amount or a count cannot have three decimals, so its separator is not in doubt.
-        if (decimal.assumed() && !field.money() && field.validation().decimalDigits() > 0) {
-            report.add("paste.thousands", decimal.example(), field.label());
+        if (scale.isPresent() || (!field.money() && field.validation().decimalDigits() > 0)) {
+            boolean local = written.looksLocal()
+                    && LocalNotation.fitsHeadings(sheet.header())
+                    && (field.money() || !LocalNotation.mayHaveThreeDecimals(cells));
+            NotationQuestions.format(decimalKey, name, written.decimal(), local).ifPresent(report::ask);
         }
-        if (StatedScale.in(heading).isPresent() && !StatedScale.in(heading).equals(StatedScale.in(field.label()))) {
-            report.add("paste.scale", heading);
-        }
+        String scaleKey = NotationQuestions.SCALE + "." + Sheet.letter(column);
+        scale.ifPresent(stated -> cells.stream()
+                .filter(it -> !NoValue.is(it))
+                .findFirst()
+                .ifPresent(it -> report.ask(NotationQuestions.scale(scaleKey, name, stated, it.text(), answers))));
+        Integer zeros = scale.filter(it -> it.name().equals(answers.get(scaleKey)))
+                .map(it -> it.zeros() - fieldScale() + QuantityParser.scale(fieldUnit()))
+                .orElse(null);
+        scaled = zeros != null;
+        numbers = written.stated(zeros, field.money() ? NamedCurrency.in(heading) : null);
+    }
+
+    private String fieldUnit() {
+        return field.money() ? "$" : field.properties().getOrDefault("unit", "");
+    }
+
+    /** The power of ten that the field's unit or its label names. */
+    private int fieldScale() {
+        return Math.max(
+                QuantityParser.scale(fieldUnit()),
+                StatedScale.in(field.label()).map(StatedScale::zeros).orElse(0));
     }
 
     /** The field of the same row that selects the currency of an amount. */
@@ -65,9 +94,7 @@ final class PastedNumbers {
             report.addCell("paste.other-currency", line, field, text);
             return;
         }
-        String unit = named != null
-                ? named.name()
-                : field.money() ? "$" : field.properties().getOrDefault("unit", "");
+        String unit = named != null ? named.name() : fieldUnit();
         Reading<BigDecimal> reading = numbers.read(cell, unit);
         BigDecimal value = reading.value();
         if (value == null) {
@@ -89,7 +116,9 @@ final class PastedNumbers {
     private Optional<BigDecimal> unrounded(Cell cell) {
         return Optional.ofNullable(cell.number())
                 .or(() -> TypedNumberParser.read(cell.text(), numbers.decimal().value()))
-                .filter(it -> !field.money() && it.scale() <= field.validation().decimalDigits());
+                .filter(it -> !scaled
+                        && !field.money()
+                        && it.scale() <= field.validation().decimalDigits());
     }
 
     /** Whether the amount can be in this currency. If the row has not chosen one, this does. */

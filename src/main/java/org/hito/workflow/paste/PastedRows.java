@@ -10,6 +10,7 @@ import org.hito.form.PasteSource;
 import org.hito.form.RowRule;
 import org.hito.platform.BadInput;
 import org.hito.spreadsheet.file.SheetReader;
+import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.table.Workbook;
 import org.hito.spreadsheet.upload.UploadedFile;
@@ -42,10 +43,11 @@ public class PastedRows {
      * @param keys of the field for each column; none to let Hito choose
      * @param headed whether the first row has headings; null to let Hito decide
      * @param replaces whether pasted values replace those that the list has
+     * @param answers to the questions of the previous reading
      */
-    public record Reading(List<String> keys, @Nullable Boolean headed, boolean replaces) {
+    public record Reading(List<String> keys, @Nullable Boolean headed, boolean replaces, Answers answers) {
 
-        public static final Reading AUTOMATIC = new Reading(List.of(), null, false);
+        public static final Reading AUTOMATIC = new Reading(List.of(), null, false, Answers.NONE);
     }
 
     /** The key under which a row may list other names by which a paste finds it. */
@@ -110,15 +112,22 @@ public class PastedRows {
         }
         PastedColumns found = new PastedColumns(rows, sheet, report);
         Map<FormField, Integer> columns = found.assign(headings, order, reading.keys());
-        PasteSource source = sheet.header().size() > MAX_COLUMNS
+        PastedValues values = new PastedValues(list, sheet, columns, choices, reading.answers(), report);
+        boolean open = report.hasOpenQuestions();
+        PasteSource source = sheet.header().size() > MAX_COLUMNS && !open
                 ? null
                 : new PasteSource(
-                        text == null ? ClipboardText.of(sheet) : text, sheet.headingRow() > 0, found.describe(columns));
+                        text == null ? ClipboardText.of(sheet) : text,
+                        sheet.headingRow() > 0,
+                        found.describe(columns),
+                        report.questions());
+        if (open) {
+            return new Result(rows.before(), List.of(report.text("paste.open-questions")), source);
+        }
         if (columns.isEmpty()) {
             report.add("paste.no-columns");
             return new Result(rows.before(), report.messages(0, 0), source);
         }
-        PastedValues values = new PastedValues(list, sheet, columns, choices, report);
         RowMerger merger = new RowMerger(rows, columns, defaults(rows, vocabulary, ticked), reading.replaces(), report);
         boolean byName = columns.keySet().stream().anyMatch(rows::isName);
         int firstRow = anchor == null

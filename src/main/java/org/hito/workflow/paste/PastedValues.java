@@ -4,21 +4,25 @@ import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.hito.form.FieldType;
 import org.hito.form.FormField;
 import org.hito.form.RowNames;
+import org.hito.form.typed.DateOrder;
 import org.hito.form.typed.DateRange;
-import org.hito.spreadsheet.mapping.RowRanges;
+import org.hito.form.typed.PeriodKind;
+import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.NotationQuestions;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.CellError;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.value.DateColumn;
+import org.hito.spreadsheet.value.LocalNotation;
 import org.hito.spreadsheet.value.NoValue;
 import org.hito.spreadsheet.value.SwappedDates;
 import org.hito.spreadsheet.value.YesNo;
@@ -40,9 +44,16 @@ final class PastedValues {
     private final Choices choices;
     private final PasteReport report;
     private final DateColumn dates;
+    private final Set<FormField> swapped = new HashSet<>();
     private final List<PastedNumbers> numbers = new ArrayList<>();
 
-    PastedValues(FormField list, Sheet sheet, Map<FormField, Integer> columns, Choices choices, PasteReport report) {
+    PastedValues(
+            FormField list,
+            Sheet sheet,
+            Map<FormField, Integer> columns,
+            Choices choices,
+            Answers answers,
+            PasteReport report) {
         this.list = list;
         this.sheet = sheet;
         this.columns = columns;
@@ -51,21 +62,36 @@ final class PastedValues {
         List<Cell> dateCells = new ArrayList<>();
         columns.forEach((field, column) -> {
             if (field.type() == FieldType.NUMBER) {
-                numbers.add(new PastedNumbers(list, field, sheet, column, report));
+                numbers.add(new PastedNumbers(list, field, sheet, column, answers, report));
             } else if (field.type() == FieldType.DATE) {
                 dateCells.addAll(sheet.column(column));
-                List<Integer> swapped = SwappedDates.rows(sheet, column);
-                if (!swapped.isEmpty()) {
-                    report.add("import.warning.DATES_SWAPPED", report.quote(field.label()), RowRanges.of(swapped));
-                }
+                askAboutSwappedDates(field, column, answers);
             }
         });
-        dates = DateColumn.of("", dateCells, null, null);
-        if (dates.order().assumed()) {
-            String reading = dates.order()
-                    .readings(LocaleContextHolder.getLocale())
-                    .get(dates.order().value());
-            report.add("paste.date-order", dates.order().example(), Objects.toString(reading, ""));
+        dates = DateColumn.of(
+                "",
+                dateCells,
+                answers.get(Answers.DATE_ORDER, DateOrder.class),
+                answers.get(Answers.PERIOD_KIND, PeriodKind.class));
+        String name = report.text("paste.dates");
+        boolean local = dates.looksLocal() && LocalNotation.fitsHeadings(sheet.header());
+        NotationQuestions.format(Answers.DATE_ORDER, name, dates.order(), local).ifPresent(report::ask);
+        NotationQuestions.format(Answers.PERIOD_KIND, name, dates.periodKind(), false)
+                .ifPresent(report::ask);
+    }
+
+    /** A file is read again as text, in which only the answer's key shows that its dates were in doubt. */
+    private void askAboutSwappedDates(FormField field, int column, Answers answers) {
+        String key = NotationQuestions.CONVERTED_DATES + "." + Sheet.letter(column);
+        if (answers.get(key) != null || !SwappedDates.rows(sheet, column).isEmpty()) {
+            sheet.column(column).stream()
+                    .filter(it -> !SwappedDates.restored(it).text().equals(it.text()))
+                    .findFirst()
+                    .ifPresent(it ->
+                            report.ask(NotationQuestions.swappedDates(key, report.quote(field.label()), it, answers)));
+        }
+        if (NotationQuestions.SWAPPED.equals(answers.get(key))) {
+            swapped.add(field);
         }
     }
 
@@ -117,7 +143,8 @@ final class PastedValues {
     }
 
     private String date(FormField field, Sheet.Line line, Cell cell) {
-        DateRange range = dates.read(cell).value();
+        DateRange range = dates.read(swapped.contains(field) ? SwappedDates.restored(cell) : cell)
+                .value();
         if (range == null) {
             return cell.text();
         }

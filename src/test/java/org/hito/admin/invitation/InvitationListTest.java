@@ -262,7 +262,7 @@ class InvitationListTest {
                 .getBytes(StandardCharsets.UTF_8);
 
         upload("personas.csv", file, "")
-                .andExpect(jsonPath("$.ready[0].email").value("buzon.eva@example.org"))
+                .andExpect(jsonPath("$.ready").isEmpty())
                 .andExpect(jsonPath("$.warnings[0].question").value("columnFor.EMAIL"));
         upload("personas.csv", file, "?answer=columnFor.EMAIL:C")
                 .andExpect(jsonPath("$.ready[0].email").value("eva.rey@example.org"));

@@ -51,7 +51,9 @@ class AccountingFileReaderTest {
                         2026-03-20,Alcaldía,Print,-,"(250,000.50)"
                         """)))
                 .containsExactly(RECEIPT, EXPENSE);
-        assertThat(outcomes(read("Fecha;Fuente;Valor\n13/03/2026;Alcaldía;1500000\n20/03/2026;Alcaldía;-250000,5")))
+        assertThat(outcomes(read(
+                        "Fecha;Fuente;Valor\n13/03/2026;Alcaldía;1500000\n20/03/2026;Alcaldía;-250000,5",
+                        Map.of("amounts", "SIGNED"))))
                 .containsExactly(RECEIPT, EXPENSE);
     }
 
@@ -91,7 +93,7 @@ class AccountingFileReaderTest {
             Gasto;5;;;Otro;                   | unknown-project
             Gasto;5;Alcaldía;;Marca;          | no-pledge
             Ingreso;-5;Alcaldía;;;            | RECEIVED 2026-03-13 -5 Alcaldía · Estudios
-            Traslado;5;Alcaldía;;;            | unknown-type
+            Traslado;5;Alcaldía;;;            | open-question
             Gasto;0;Alcaldía;;;               | no-amount
             """)
     void aRowNamesItsSourceOrHasAProblem(String row, String expected) {

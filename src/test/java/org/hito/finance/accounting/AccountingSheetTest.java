@@ -43,14 +43,14 @@ class AccountingSheetTest {
     Fecha;Debe;Haber / Cuenta: Banco;; / 13/03/2026;;50 / Cuenta: Viajes;; / 13/03/2026;50;             | 0/0    | rows.ACCOUNT     | Cuenta: Banco | 0/50
     Fecha;Debe;Haber / 13/03/2026;50; / 13/03/2026;;50                                                  | 0/0    | legs             | SPENT     | 0/50
     Fecha;C. Costo;Valor / 13/03/2026;Cacao;-5 / 14/03/2026;Turismo;-7                                  | 0/0    | rows.B           | Cacao     | 0/5
-    Fecha;Estado;Valor / 13/03/2026;Pagado;-5 / 14/03/2026;Borrador;-7                                  | 0/12   | rows.B           | Pagado    | 0/5
+    Fecha;Estado;Valor / 13/03/2026;Pagado;-5 / 14/03/2026;Borrador;-7                                  | 0/0    | rows.B           | Pagado    | 0/5
     Fecha;Concepto;Valor / 13/03/2026;Taxi;-5 / 14/03/2026;Hotel;-7 / 31/03/2026;Marzo;-12              | 0/12   | row.4            | ENTRY     | 0/24
     Fecha;Concepto;Valor / 13/03/2026;Giro;50 / 14/03/2026;Hotel;-7 / 31/03/2026;Queda;43               | 50/7   | row.4            | LEAVE_OUT | 50/7
     Fecha;Concepto;Valor / 13/03/2026;Pago;-8 / 14/03/2026;Reversión;8 / 15/03/2026;Pago;-8             | 0/8    | row.3            | LEAVE_OUT | 0/8
     Fecha;Tipo;Valor / 13/03/2026;Gasto;8 / 14/03/2026;Gasto;-8 / 15/03/2026;Gasto;3                    | 0/3    | row.3            | LEAVE_OUT | 0/3
-    Fecha;Tipo;Valor;Neto a pagar / 13/03/2026;Gasto;100;89                                             | 0/100  | columnFor.AMOUNT | D         | 0/89
-    Fecha;Valor;Resultado / 13/03/2026;-5;Exitoso / 14/03/2026;-7;Rechazado                             | 0/12   | rows.C           | Exitoso   | 0/5
-    Fecha;Tipo;Planeado;Ejecutado / 13/03/2026;Gasto;100;89                                             | 0/89   | columnFor.AMOUNT | D         | 0/89
+    Fecha;Tipo;Valor;Neto a pagar / 13/03/2026;Gasto;100;89                                             | 0/0    | columnFor.AMOUNT | D         | 0/89
+    Fecha;Valor;Resultado / 13/03/2026;-5;Exitoso / 14/03/2026;-7;Rechazado                             | 0/0    | rows.C           | Exitoso   | 0/5
+    Fecha;Tipo;Planeado;Ejecutado / 13/03/2026;Gasto;100;89                                             | 0/0    | columnFor.AMOUNT | D         | 0/89
     Cifras en dólares; / Fecha;Valor / 13/03/2026;50                                                    | 0/0    | currency         | COP       | 50/0
     """)
     void aDoubtIsAskedAbout(String file, String unanswered, String key, String answer, String answered) {
@@ -150,12 +150,43 @@ class AccountingSheetTest {
     }
 
     @Test
-    void aRepeatedVoucherAndATinyExpenseAreNamed() {
-        AccountingFileReader file = read(
+    void aRepeatedVoucherWaitsForAnAnswerAndATinyExpenseIsNamed() {
+        Mapping mapping = map(
                 "Fecha;Comprobante;Gasto\n13/03/2026;CE-5;410000\n13/03/2026;CE-5;410000\n14/03/2026;CE-6;85,5", BANK);
 
-        assertThat(OddRows.among(file.rows(), Set.of(2, 3, 4)).map(it -> it.code() + it.rows()))
-                .containsExactly("REPEATED_VOUCHER[3]", "SMALL_EXPENSE[4]");
+        assertThat(openQuestions(mapping)).extracting(Question::key).containsExactly("row.3");
+        assertThat(booked(mapping)).isEqualTo("0/410085.5");
+        assertThat(booked(mapping.with(Answers.NONE.with("row.3", "ENTRY")))).isEqualTo("0/820085.5");
+        assertThat(SmallExpenses.among(read(mapping).rows(), Set.of(2, 3, 4)).map(it -> it.code() + it.rows()))
+                .containsExactly("SMALL_EXPENSE[4]");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+        Fecha;Área;Gasto\\n13/03/2026;Cacao;70\\n14/03/2026;Turismo;9        | rows.B           | Cacao  | 0/70
+        Fecha;Cuenta;Gasto\\n13/03/2026;111005;70\\n14/03/2026;111010;9      | rows.B           | 111010 | 0/9
+        Fecha;Valor;Valor neto\\n13/03/2026;-100;-89                       | columnFor.AMOUNT | C      | 0/89
+        """)
+    void nothingIsBookedUntilTheQuestionAboutTheWholeFileIsAnswered(
+            String text, String key, String answer, String booked) {
+        Mapping mapping = map(text.translateEscapes(), BANK);
+
+        assertThat(openQuestions(mapping)).extracting(Question::key).containsExactly(key);
+        assertThat(booked(mapping)).isEqualTo("0/0");
+        assertThat(booked(mapping.with(Answers.NONE.with(key, answer)))).isEqualTo(booked);
+    }
+
+    @Test
+    void aFileInTheCommunitysNotationRaisesNoQuestion() {
+        Mapping mapping = map("Fecha;Aportante;Gasto\n05/03/2026;Alcaldía;850.000", Map.of());
+
+        assertThat(openQuestions(mapping)).isEmpty();
+        assertThat(read(mapping).rows())
+                .extracting(it -> it.values().day() + " " + it.values().amount().toPlainString())
+                .containsExactly("2026-03-05 850000");
     }
 
     @Test
@@ -222,13 +253,12 @@ class AccountingSheetTest {
     }
 
     @Test
-    void onePaymentThatIsListedForTwoInvoicesIsNamed() {
-        AccountingFileReader file = read(
+    void onePaymentThatIsListedForTwoInvoicesIsAskedAbout() {
+        Mapping mapping = map(
                 "Fecha;Comprobante;Factura;Gasto\n13/03/2026;CE-5;F-1;4100\n13/03/2026;CE-5;F-2;4100\n14/03/2026;CE-6;F-3;4100",
                 BANK);
 
-        assertThat(OddRows.among(file.rows(), Set.of(2, 3, 4)).map(it -> it.code() + it.rows()))
-                .containsExactly("REPEATED_VOUCHER[3]");
+        assertThat(openQuestions(mapping)).extracting(Question::key).containsExactly("row.3");
     }
 
     @Test
@@ -250,14 +280,6 @@ class AccountingSheetTest {
                 .extracting(ConceptTotal::concept, ConceptTotal::rows, it -> it.amount()
                         .intValue())
                 .containsExactly(tuple("Traslado", 1, 7), tuple("Taxi 1", 2, 110));
-    }
-
-    @Test
-    void severalAreasAreAskedAboutAndStayValid() {
-        Mapping mapping = map("Fecha;Área;Gasto\n13/03/2026;Comercial;50\n14/03/2026;Técnica;7", BANK);
-
-        assertThat(openQuestions(mapping)).extracting(Question::key).containsExactly("rows.B");
-        assertThat(booked(mapping)).isEqualTo("0/57");
     }
 
     @Test
@@ -306,12 +328,12 @@ class AccountingSheetTest {
     }
 
     @Test
-    void anInvoiceAndItsPaymentAreNamed() {
-        AccountingFileReader file =
-                read("Fecha;Comprobante;Gasto\n15/03/2026;FC-88;308000\n21/03/2026;CE-1307;308000", BANK);
+    void anInvoiceAndItsPaymentCountOnce() {
+        Mapping mapping = map("Fecha;Comprobante;Gasto\n15/03/2026;FC-88;308000\n21/03/2026;CE-1307;308000", BANK);
 
-        assertThat(OddRows.among(file.rows(), Set.of(2, 3)).map(it -> it.code() + it.rows()))
-                .containsExactly("TWO_VOUCHER_SERIES[2, 3]");
+        assertThat(booked(mapping)).isEqualTo("0/0");
+        assertThat(booked(mapping.with(new Answers(Map.of("row.2", "LEAVE_OUT", "row.3", "ENTRY")))))
+                .isEqualTo("0/308000");
     }
 
     @ParameterizedTest

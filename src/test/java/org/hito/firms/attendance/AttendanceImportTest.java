@@ -12,7 +12,7 @@ import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
 import tools.jackson.databind.JsonNode;
@@ -87,12 +87,21 @@ class AttendanceImportTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"google-forms-id-and-nit.csv", "microsoft-forms-anonymous.csv"})
-    void aFormsExportNamesItsFirms(String file) throws IOException {
-        JsonNode firms = upload(OrganisationSheetFixture.sample(file)).path("firms");
+    @CsvSource({"google-forms-id-and-nit.csv, ?answer=columnFor.TAX_ID:F", "microsoft-forms-anonymous.csv, ''"})
+    void aFormsExportNamesItsFirms(String file, String query) throws IOException {
+        JsonNode firms = list.upload(uploads() + query, OrganisationSheetFixture.sample(file))
+                .path("firms");
 
         assertThat(firms.findValuesAsString("name")).containsExactly("Redes del Nevado SAS", "Cables Andinos Ltda");
         assertThat(firms.findValuesAsString("taxId")).first().isEqualTo("901.555.003-2");
+    }
+
+    @Test
+    void nobodyIsCheckedInWhileAQuestionIsOpen() throws IOException {
+        JsonNode open = upload(OrganisationSheetFixture.sample("google-forms-id-and-nit.csv"));
+
+        assertThat(open.path("firms")).isEmpty();
+        confirm(409, open);
     }
 
     @Test

@@ -12,6 +12,7 @@ import org.hito.audit.AuditLogVerifier;
 import org.hito.audit.AuditStream;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.finance.MoneyFixture;
+import org.hito.onboarding.TestWorkbook;
 import org.hito.organisation.register.ActorKind;
 import org.hito.platform.TaxId;
 import org.hito.testing.AtDepth;
@@ -120,8 +121,10 @@ class ListImportTest {
     @Test
     void theNitOfAFormIsTheFirmsAndItsPersonNeedsAStatedConsent() throws Exception {
         byte[] file = OrganisationSheetFixture.sample("google-forms-id-and-nit.csv");
-        JsonNode read = list.upload(FIRMS, file);
-        assertThat(read.path("warnings").findValuesAsString("question")).contains("columnFor.TAX_ID");
+        assertThat(list.upload(FIRMS, file).path("warnings").findValuesAsString("question"))
+                .contains("columnFor.TAX_ID");
+        String answered = FIRMS + "&answer=columnFor.TAX_ID:F";
+        JsonNode read = list.upload(answered, file);
         enrol(read);
         confirm(422, read, Map.of("consented", true));
         confirm(422, read, consent("consentedOn", fixture.today.plusDays(2)));
@@ -130,9 +133,9 @@ class ListImportTest {
         assertThat(fixture.get("/api/actors/" + firm).path("taxId").asString()).isEqualTo("901.555.003-2");
         assertThat(contacts(firm)).doesNotContain("Inés");
 
-        JsonNode people = confirm(200, list.upload(FIRMS, file), consent());
+        JsonNode people = confirm(200, list.upload(answered, file), consent());
         assertThat(contacts(firm)).contains("Inés Quiroga", "ines@example.org", "Gerente");
-        confirm(409, list.upload(FIRMS, file), consent());
+        confirm(409, list.upload(answered, file), consent());
         annul(people);
         assertThat(annul(firms).has("kept")).isFalse();
         assertThat(fixture.page(list.uploadOnPage("/actors/imports", file)))
@@ -143,8 +146,12 @@ class ListImportTest {
     void aPersonsNumberAloneIsNotTakenForTheNit() {
         byte[] file = list.csv("Nombre completo;Número de identificación;Empresa\nAna Roa;43555111;Alfa #\n");
         JsonNode read = list.upload(FIRMS, file);
-        assertThat(read.path("warnings").findValuesAsString("code")).contains("TAX_ID_OWNER_ASSUMED");
-        assertThat(ready(read)).extracting(ImportLine::taxId).containsOnlyNulls();
+        assertThat(read.path("warnings").findValuesAsString("code")).contains("QUESTION_OPEN");
+        assertThat(ready(read)).isEmpty();
+        confirm(409, read, Map.of());
+        assertThat(ready(list.upload(FIRMS + "&answer=taxIdOwner:PERSON", file)))
+                .extracting(ImportLine::taxId)
+                .containsOnlyNulls();
         assertThat(ready(list.upload(FIRMS + "&answer=taxIdOwner:ORGANISATION", file)))
                 .extracting(ImportLine::taxId)
                 .containsExactly(new TaxId("43555111").toString());
@@ -152,7 +159,8 @@ class ListImportTest {
 
     @Test
     void theCheckDigitsOfAChambersExtractAreDecidedForTheColumn() throws IOException {
-        List<ImportLine> lines = ready(list.upload(FIRMS, OrganisationSheetFixture.sample("chamber-extract.csv")));
+        List<ImportLine> lines = ready(list.upload(
+                FIRMS + "&answer=columnFor.NAME:F", OrganisationSheetFixture.sample("chamber-extract.csv")));
 
         assertThat(lines)
                 .extracting(ImportLine::taxId)
@@ -162,10 +170,30 @@ class ListImportTest {
     }
 
     @Test
+    void aStruckOutRowWaitsForAnAnswer() throws IOException {
+        byte[] file = new TestWorkbook()
+                .sheet("Lista", "Nombre;NIT")
+                .row("Lista", "Alfa Vigente", "")
+                .row("Lista", "Beta Retirada", new TestWorkbook.StruckOut(901_555_871))
+                .file()
+                .getBytes();
+
+        assertThat(ready(list.upload(FIRMS, file)))
+                .extracting(ImportLine::number)
+                .containsExactly(2);
+        assertThat(ready(list.upload(FIRMS + "&answer=struckOut:LEAVE_OUT", file)))
+                .extracting(ImportLine::number)
+                .containsExactly(2);
+        assertThat(ready(list.upload(FIRMS + "&answer=struckOut:ENTRY", file)))
+                .extracting(ImportLine::number)
+                .containsExactly(2, 3);
+    }
+
+    @Test
     void checkDigitsThatMayFitByChanceAreAskedAbout() {
         byte[] file = list.csv("Nombre;NIT\nAlfa #;59991068\nBeta #;11109998880\n");
         JsonNode read = list.upload(FIRMS, file);
-        assertThat(read.path("warnings").findValuesAsString("code")).containsExactly("CHECK_DIGIT_ASSUMED");
+        assertThat(read.path("warnings").findValuesAsString("code")).containsExactly("QUESTION_OPEN");
         assertThat(ready(list.upload(FIRMS + "&answer=checkDigit:INCLUDED", file)))
                 .extracting(ImportLine::taxId)
                 .containsExactly("5.999.106-8", "1.110.999.888-0");

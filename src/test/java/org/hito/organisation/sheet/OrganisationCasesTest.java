@@ -83,11 +83,18 @@ class OrganisationCasesTest {
         "double-encoded-accents.csv, Trapiche La Cañada",
         "line-break-in-name.xlsx, Cooperativa de Paneleros Garza Azul",
         "outlook-contacts-spanish.csv, Mieles Peñalisa",
-        "two-name-columns.csv, Mieles Peñalisa",
         "google-contacts.csv, Mieles Peñalisa"
     })
     void readsOnlyTheNamesOfOrganisations(String file, String names) throws IOException {
         assertThat(ready(sample(201, file))).extracting(RegisterActorForm::name).containsExactly(names.split("\\|"));
+    }
+
+    @Test
+    void noRowIsReadyWhileTwoColumnsCouldBeTheName() throws IOException {
+        JsonNode read = sample(201, "two-name-columns.csv");
+
+        assertThat(read.path("warnings").findValuesAsString("question")).contains("columnFor.NAME");
+        assertThat(ready(read)).isEmpty();
     }
 
     @Test

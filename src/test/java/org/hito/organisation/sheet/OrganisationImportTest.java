@@ -350,7 +350,7 @@ class OrganisationImportTest {
                         "director",
                         "a.csv",
                         "Nombre;Tipo;Razón social\nUna;FIRM;Otra\n".getBytes(StandardCharsets.UTF_8)))
-                .contains("COLUMN_ASSUMED", "Nombre (A), Razón social (C)");
+                .contains("QUESTION_OPEN", "columnFor.NAME");
         bring(400, "director", "a.csv", new byte[0]);
         bring(415, "director", "a.xls", new byte[] {1});
         bring(415, "director", "a.xlsx", new byte[] {1, 2, 3});

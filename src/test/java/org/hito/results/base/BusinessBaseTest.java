@@ -150,10 +150,13 @@ class BusinessBaseTest {
         submit(200, base + "/codes", "'codes':'351, 4321'");
         MockMultipartFile file = sample("chamber-extract.csv");
 
-        assertThat(upload(400, file).path("detail").asString()).contains("MA (3), IA (1)", "answer=status.MA:ACTIVE");
-        JsonNode partly = upload(201, file, "answer", "status.MA:ACTIVE");
-        assertThat(partly.path("firms").asInt()).isEqualTo(3);
-        assertThat(partly.path("warnings").findValuesAsString("question")).containsExactly("status.IA");
+        assertThat(upload(422, file).path("questions").findValuesAsString("question"))
+                .containsExactly("status.MA", "status.IA");
+        assertThat(upload(422, file, "answer", "status.MA:ACTIVE")
+                        .path("questions")
+                        .findValuesAsString("question"))
+                .containsExactly("status.IA");
+        assertThat(read(base).path("extracts")).isEmpty();
         JsonNode whole = upload(201, file, "answer", "status.MA:ACTIVE", "answer", "status.IA:ACTIVE");
         assertThat(whole.path("firms").asInt()).isEqualTo(4);
         assertThat(whole.path("warnings")).isEmpty();

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.hito.onboarding.TestWorkbook;
 import org.hito.platform.ProblemException;
 import org.hito.spreadsheet.mapping.Question;
-import org.hito.spreadsheet.mapping.Remark;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -84,10 +83,10 @@ class ExtractInterpreterTest {
     void uncertainCheckDigitsAreAskedAbout() {
         String csv = HEADINGS + "59991068;ACTIVA;3511\n9015550032;ACTIVA;3511\n";
 
-        assertThat(TestExtracts.read(csv, Map.of(), ExtractInterpreter::assumptions))
-                .extracting(Remark::question)
+        assertThat(TestExtracts.read(csv, Map.of(), ExtractInterpreter::questions))
+                .extracting(Question::key)
                 .containsExactly("checkDigit");
-        assertThat(count(csv, Map.of(), "").nits()).containsExactly(59_991_068, 901_555_003);
+        assertThat(count(csv, Map.of("checkDigit", "ABSENT"), "").nits()).containsExactly(59_991_068, 901_555_003);
         assertThat(count(csv, Map.of("checkDigit", "INCLUDED"), "").nits()).containsExactly(5_999_106, 901_555_003);
     }
 

@@ -152,7 +152,7 @@ class MeasurementFileTest {
     @Test
     void importsYearColumnsAndReadsPercentCellsAsPercentages() throws IOException {
         Stage stage = fixture.registered();
-        String share = indicator(stage, "Empresas que exportan");
+        String share = indicator(stage, "Empresas que exportan", "%");
         indicator(stage, "Ventas");
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         try (Workbook workbook = new Workbook(file, "prueba", "1.0")) {
@@ -235,7 +235,7 @@ class MeasurementFileTest {
     void previewTextIncludesTheAnswersToImportQuestions() {
         Stage stage = fixture.registered();
         String sales = indicator(stage, "Ventas");
-        byte[] file = "Fecha;Bruto;Neto\n03/04/2024;9;6.164".getBytes(StandardCharsets.UTF_8);
+        byte[] file = "Fecha;Bruto;Neto\n3/4/2024;9;6.164".getBytes(StandardCharsets.UTF_8);
 
         String open = preview("", file, stage);
         assertThat(list(open, "warnings[*].question")).contains("valueColumn", "indicator", "dateOrder.A");
@@ -245,12 +245,59 @@ class MeasurementFileTest {
         assertThat(list(answered, "warnings[*].code")).containsExactly("VALUE_COLUMN", "UNUSED_COLUMN", "ROUNDED");
         send(200, "", JsonPath.read(answered, "$.text"), stage);
         send(200, "?decimal=POINT", "Ventas;2024;7.125", stage);
+        send(422, "", "Ventas;2025;7,125", stage);
         assertThat(list(send(200, "", "Ventas;2025;7.125", stage), "warnings[*].code"))
-                .containsExactly("DECIMAL_ASSUMED", "OUTLIER");
+                .containsExactly("OUTLIER");
 
         String stored = api("/api/indicators/" + sales + "/measurements", stage.director());
         assertThat(list(stored, "items[*].value")).containsExactly(6.16, 7.13, 7125);
         assertThat(stored).contains("2024-03-04");
+    }
+
+    @Test
+    void aValueInAnotherCurrencyIsInvalid() throws IOException {
+        Stage stage = fixture.registered();
+        String stored = "/api/indicators/" + indicator(stage, "Exportaciones", "USD") + "/measurements";
+
+        String read = preview("", sample("measurements-doubtful.csv"), stage);
+        String partly = send(200, "/right", JsonPath.read(read, "$.text"), stage);
+
+        assertThat(list(read, "lines[*].outcome")).containsExactly("INVALID", "READY");
+        assertThat(JsonPath.<String>read(partly, "$.left")).endsWith("?4800000 COP");
+        assertThat(list(api(stored, stage.director()), "items[*].value")).containsExactly(4_900_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"file", "text", "page"})
+    void aScaleInAHeadingIsAskedAboutAndThenApplied(String way) throws IOException {
+        Stage stage = fixture.registered();
+        String stored = "/api/indicators/" + indicator(stage, "Exportaciones", "USD") + "/measurements";
+        byte[] file = sample("measurements-in-millions.csv");
+        String text = new String(file, StandardCharsets.UTF_8);
+
+        switch (way) {
+            case "file" -> {
+                String open = preview("", file, stage);
+                assertThat(list(open, "warnings[*].question")).contains("scale.C");
+                send(422, "", JsonPath.read(open, "$.text"), stage);
+                send(200, "", JsonPath.read(preview("?answer=scale.C:MILLIONS", file, stage), "$.text"), stage);
+            }
+            case "text" -> {
+                assertThat(send(422, "", text, stage)).contains("scale.C");
+                send(200, "?answer=scale.C:MILLIONS", text, stage);
+            }
+            default -> {
+                String path = "/initiatives/" + stage.initiative() + "/results/lines";
+                String columns = next(post(path + "/look").param("text", text), stage);
+                assertThat(page(422, post(columns), stage)).contains("el archivo dice «millones»");
+                next(
+                        confirmation(
+                                path, page(200, get(next(post(columns).param("scale.C", "MILLIONS"), stage)), stage)),
+                        stage);
+            }
+        }
+
+        assertThat(list(api(stored, stage.director()), "items[*].value")).containsExactly(4_800_000);
     }
 
     @Test
@@ -330,7 +377,7 @@ class MeasurementFileTest {
     void mergedHeadingsSavedByLibreofficeAreImportedUnedited() throws IOException {
         Stage stage = fixture.registered();
         indicator(stage, "Exportaciones");
-        indicator(stage, "Ahorro en compras");
+        indicator(stage, "Ahorro en compras", "%");
         String name = "spreadsheets/libreoffice-merged-quarters.";
 
         String workbook = preview("", new ClassPathResource(name + "xlsx").getContentAsByteArray(), stage);
@@ -435,7 +482,15 @@ class MeasurementFileTest {
         return file.toByteArray();
     }
 
+    private static byte[] sample(String name) throws IOException {
+        return new ClassPathResource("spreadsheets/" + name).getContentAsByteArray();
+    }
+
     private String indicator(Stage stage, String name) {
+        return indicator(stage, name, "unidades");
+    }
+
+    private String indicator(Stage stage, String name, String unit) {
         String forms = api("/api/forms/define-indicator?initiative=" + stage.initiative(), stage.director());
         String made = Answer.of(
                 mvc,
@@ -444,11 +499,11 @@ class MeasurementFileTest {
                         .contentType("application/json")
                         .content(
                                 """
-                                {"data":{"subject":"CLUSTER","name":"%s","unit":"unidades","direction":"UP","area":"SALES",
+                                {"data":{"subject":"CLUSTER","name":"%s","unit":"%s","direction":"UP","area":"SALES",
                                 "level":"FINAL","source":"Encuesta","responsible":"%s","frequency":"YEARLY","known":"NO",
                                 "targets":[{"value":9000,"by":"2199-01-01"}]}}
                                 """
-                                        .formatted(name, JsonPath.<String>read(forms, "$.data.responsible")))
+                                        .formatted(name, unit, JsonPath.<String>read(forms, "$.data.responsible")))
                         .with(as.person(stage.director())));
         return JsonPath.read(made, "$.id");
     }

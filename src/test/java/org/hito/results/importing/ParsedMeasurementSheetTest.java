@@ -223,10 +223,11 @@ class ParsedMeasurementSheetTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Miles de dólares FOB\nIndicador;2024;2025\nExportaciones;7;8", "Exportaciones;2024;80%"})
-    void warnsAboutAnotherUnitInATitleOrACell(String rows) {
-        assertThat(schema.read(text(rows).sheet()).remarks())
-                .extracting(Remark::code)
-                .containsExactly("OTHER_UNIT");
+    void asksAboutAnotherUnitInATitleOrACell(String rows) {
+        assertThat(text(rows).openQuestions())
+                .extracting(Question::key)
+                .singleElement()
+                .isIn("scale.B", "unit.C");
     }
 
     @Test
@@ -254,9 +255,9 @@ class ParsedMeasurementSheetTest {
         assertThat(values(mapping)).containsExactly("? 2026-11-03 410.5", "? 2026-11-04 412.25");
         assertThat(values(answered(mapping, "indicator", "exportaciones")))
                 .containsExactly("Exp 2026-11-03 410.5", "Exp 2026-11-04 412.25");
-        assertThat(schema.read(answered(mapping, "indicator", "Ventas").sheet()).remarks())
+        assertThat(answered(mapping, "indicator", "Ventas").remarks())
                 .extracting(Remark::code)
-                .containsExactly("OTHER_UNIT");
+                .contains("OTHER_UNIT");
     }
 
     @Test
@@ -313,7 +314,7 @@ class ParsedMeasurementSheetTest {
                 "Ahorro en compras");
 
         assertThat(mapping.remarks()).first().satisfies(it -> {
-            assertThat(it.code()).isEqualTo("BLOCKS_ASSUMED");
+            assertThat(it.code()).isEqualTo("QUESTION_OPEN");
             assertThat(it.options()).containsExactly("Medellín A.M.", "Cali A.M.", "ALL");
         });
         assertThat(values(answered(mapping, "block", "Medellín A.M.")))
@@ -399,10 +400,10 @@ class ParsedMeasurementSheetTest {
     }
 
     @Test
-    void warnsAboutADateOutsideTheMonthOfItsRow() {
+    void asksAboutADateOutsideTheMonthOfItsRow() {
         Mapping mapping = text("Fecha;Mes;Ventas\n15/10/2025;Septiembre;5\n30/11/2025;Noviembre;6");
 
-        assertThat(schema.read(mapping.sheet()).remarks())
+        assertThat(mapping.openQuestions())
                 .extracting(it -> it.code() + it.rows())
                 .containsExactly("OTHER_PERIOD[2]");
     }
@@ -487,9 +488,14 @@ class ParsedMeasurementSheetTest {
                 .map(it -> new CheckedValue(it, null, null, null, CheckedValue.Outcome.READY, false, false, List.of()))
                 .toList();
         String returned = new MeasurementText(mapping, TEXTS).aligned(checked).text();
+        // A value that waits for an answer stays unreadable in the text.
         assertThat(printed(schema.read(text(returned).sheet()).values()))
                 .as(returned)
-                .isEqualTo(printed(values));
+                .isEqualTo(values.stream()
+                        .map(it -> it.openQuestion(mapping.sheet()).isPresent()
+                                ? printed(List.of(it)).get(0).replaceFirst("\\S+$", "?")
+                                : printed(List.of(it)).get(0))
+                        .toList());
         return printed(values);
     }
 

@@ -38,7 +38,7 @@ class MappingTest {
         assertThat(first(mapping, "weight")).isEqualByComparingTo("6164");
         assertThat(mapping.settled()).isFalse();
         assertThat(mapping.remarks()).singleElement().satisfies(it -> {
-            assertThat(it.code()).isEqualTo("DECIMAL_ASSUMED");
+            assertThat(it.code()).isEqualTo("QUESTION_OPEN");
             assertThat(it.question()).isEqualTo("decimal.C");
             assertThat(it.options()).containsExactly("COMMA", "POINT");
         });
@@ -53,9 +53,7 @@ class MappingTest {
         assertThat(first(mapping, "price")).isEqualByComparingTo("6164");
         assertThat(first(mapping, "weight")).isEqualByComparingTo("6.16");
         assertThat(mapping.remarks()).isEmpty();
-        assertThat(mapping.questions(mapping.sheet()))
-                .extracting(Question::answer)
-                .containsExactly("COMMA", "POINT");
+        assertThat(mapping.sheet().questions()).extracting(Question::answer).containsExactly("COMMA", "POINT");
     }
 
     @Test
@@ -85,7 +83,7 @@ class MappingTest {
 
         assertThat(mapping.sheet().columns("name")).containsExactly(0);
         assertThat(mapping.remarks()).first().satisfies(it -> {
-            assertThat(it.code()).isEqualTo("COLUMN_ASSUMED");
+            assertThat(it.code()).isEqualTo("QUESTION_OPEN");
             assertThat(it.question()).isEqualTo("columnFor.name");
             assertThat(it.options()).containsExactly("A", "B");
         });
@@ -153,7 +151,7 @@ class MappingTest {
                 Answers.NONE);
 
         assertThat(mapping.openQuestions()).extracting(Question::key).containsExactly("dateOrder.2.A");
-        assertThat(mapping.remarks()).extracting(Remark::code).containsExactly("DATE_ORDER_ASSUMED", "SHEET");
+        assertThat(mapping.remarks()).extracting(Remark::code).containsExactly("QUESTION_OPEN", "SHEET");
 
         Mapping corrected =
                 mapping.with(new Answers(Map.of("sheet.1", "sales", "column.1.A", "name", "dateOrder.2.A", "MDY")));

@@ -109,7 +109,7 @@ class ImportsTest {
         String sameHeadings = upload("Item;Cost\nb;7");
         assertThat(sameHeadings).isEqualTo(Upload.columnsPath(id(sameHeadings)));
         assertThat(open(id(sameHeadings)).mapping().sheet().columns("price")).containsExactly(1);
-        String ambiguous = upload("item;cost\nb;2.500");
+        String ambiguous = upload("item;cost\nb;2,500");
         assertThat(ambiguous).isEqualTo(Upload.columnsPath(id(ambiguous)));
         assertThat(open(id(ambiguous)).mapping().openQuestions())
                 .extracting(Question::key)

@@ -7,6 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -23,10 +24,12 @@ import org.hito.form.FormField;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
 import org.hito.form.PasteSource;
+import org.hito.onboarding.TestWorkbook;
 import org.hito.organisation.sheet.TestVocabularies;
 import org.hito.platform.BadInput;
 import org.hito.platform.MessageBundles;
 import org.hito.spreadsheet.file.SheetReader;
+import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.upload.UploadedFile;
 import org.hito.testing.Mutator;
 import org.hito.workflow.paste.PastedRows.Anchor;
@@ -36,6 +39,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -82,7 +86,7 @@ class PastedRowsTest {
     }
 
     @Test
-    void assumedDatesAreNamedAndUnreadableValuesStay() {
+    void aMonthIsNamedWithItsDayAndUnreadableValuesStay() {
         Result result = paste(
                 SCHEDULE,
                 "[]",
@@ -95,7 +99,7 @@ class PastedRowsTest {
                 [{'activity':'A','start':'2027-02-01','end':'pronto','target':'mucho','area':'zzz'},
                  {'activity':'B','start':'2027-03-01','target':12.5}]"""));
         assertThat(report(result))
-                .contains("«01/02/2027»", "«marzo 2027» se leyó como «1 de marzo de 2027»")
+                .contains("«marzo 2027» se leyó como «1 de marzo de 2027»")
                 .doesNotContain("zzz");
     }
 
@@ -398,8 +402,8 @@ class PastedRowsTest {
                 .map(it -> it.key().replace("start", "end"))
                 .toList();
 
-        Result again =
-                pasted.paste(SCHEDULE, before, first.source().text(), null, Set.of(), new Reading(keys, true, true));
+        Result again = pasted.paste(
+                SCHEDULE, before, first.source().text(), null, Set.of(), new Reading(keys, true, true, Answers.NONE));
 
         assertThat(again.rows()).isEqualTo(rows("[{'activity':'Taller','end':'2027-02-01'}]"));
     }
@@ -421,6 +425,58 @@ class PastedRowsTest {
             book.write(bytes);
             return bytes.toByteArray();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+        Aportante\\tMonto (millones)\\nAlcaldía\\t4,8                     | scale.B   | MILLIONS   | amount | 4800000
+        Aportante\\tMonto (millones)\\nAlcaldía\\t48                      | scale.B   | AS_WRITTEN | amount | 48
+        Cifras en miles\\nAportante\\tMonto\\nAlcaldía\\t900               | scale.B   | THOUSANDS  | amount | 900000
+        Aportante\\tDisponible desde\\nAlcaldía\\t3/4/2026                | dateOrder | MDY        | from   | 2026-03-04
+        """)
+    void noRowIsTakenUntilItsQuestionIsAnswered(String text, String key, String answer, String field, String value) {
+        UploadedFile file =
+                new UploadedFile("aportes.tsv", text.translateEscapes().getBytes(StandardCharsets.UTF_8));
+
+        for (Result open : List.of(
+                paste(CASH, "[]", text.translateEscapes()), pasted.importFile(CASH, rows("[]"), file, Set.of()))) {
+            assertThat(open.rows()).isEmpty();
+            assertThat(open.source().openQuestions())
+                    .extracting(PasteSource.PasteQuestion::key)
+                    .containsExactly(key);
+            assertThat(values(answered(open, key, answer), field)).containsExactly(value);
+        }
+    }
+
+    @Test
+    void swappedDatesOfAFileAreRestoredOnRequest() {
+        TestWorkbook workbook = new TestWorkbook()
+                .sheet("Aportes", "Aportante;Disponible desde")
+                .row("Aportes", "Alcaldía", LocalDate.of(2026, 5, 3))
+                .row("Aportes", "Cámara", "25/03/2026");
+
+        Result open = pasted.importFile(CASH, rows("[]"), UploadedFile.of(workbook.file()), Set.of());
+
+        assertThat(open.rows()).isEmpty();
+        assertThat(answered(open, "convertedDates.B", "").rows()).isEmpty();
+        assertThat(values(answered(open, "convertedDates.B", "SWAPPED"), "from"))
+                .containsExactly("2026-03-05", "2026-03-25");
+    }
+
+    @Test
+    void theCommunitysNotationRaisesNoQuestion() {
+        Result result = paste(CASH, "[]", "Aportante\tMonto\tDisponible desde\nAlcaldía\t850.000\t05/03/2026");
+
+        assertThat(values(result, "amount")).containsExactly("850000");
+        assertThat(values(result, "from")).containsExactly("2026-03-05");
+    }
+
+    private Result answered(Result open, String key, String answer) {
+        Reading reading = new Reading(List.of(), open.source().headed(), false, Answers.NONE.with(key, answer));
+        return pasted.paste(CASH, rows("[]"), open.source().text(), null, Set.of(), reading);
     }
 
     private Result paste(FormField list, String rows, String text) {

@@ -64,7 +64,7 @@ class BusinessBaseApi {
                     @RequestParam(required = false)
                     @Nullable
                     Integer ciiuRevision,
-            @Parameter(description = "Answers as key:value, such as status.MA:ACTIVE. Warnings name the keys")
+            @Parameter(description = "Answers as key:value, such as status.MA:ACTIVE. A 422 lists the open questions")
                     @RequestParam(required = false)
                     @Nullable
                     List<String> answer) {

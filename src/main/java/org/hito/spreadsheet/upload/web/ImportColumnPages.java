@@ -119,7 +119,7 @@ class ImportColumnPages {
         model.addAttribute(
                 "sheets",
                 mapping.sheets().stream()
-                        .map(it -> new SheetView(it, aboutColumns(mapping.questions(it)), ColumnGroup.of(it)))
+                        .map(it -> new SheetView(it, aboutColumns(it.questions()), ColumnGroup.of(it)))
                         .toList());
         model.addAttribute("problems", mapping.awaitsBlock() ? List.of() : mapping.problems());
         model.addAttribute("unanswered", submitted && !mapping.awaitsBlock() ? mapping.openQuestions() : List.of());
