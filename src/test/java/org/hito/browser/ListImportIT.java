@@ -109,7 +109,19 @@ class ListImportIT {
         assertThat(values("title")).doesNotContain("Censo");
     }
 
-    private List<String> values(String key) {
+    @Test
+void theRowsOfAFileWaitForTheAnswerToItsQuestion() {
+ director.choose(FILE, "estudios.csv", "Título;Fecha\nCenso;3/4/2025\n");
+ director.press(IMPORT).assertNoPageProblems();
+ assertThat(values("title")).doesNotContain("Censo");
+
+ director.page.selectOption("[name='_answer.analyses.dateOrder']", "MDY");
+ director.press(".hf-questions button");
+
+ assertThat(values("published")).containsExactly("2025-03-04");
+}
+
+private List<String> values(String key) {
         return director.page.locator("[name^='analyses['][name$='." + key + "']").all().stream()
                 .map(Locator::inputValue)
                 .toList();
