@@ -110,18 +110,18 @@ class ListImportIT {
     }
 
     @Test
-void theRowsOfAFileWaitForTheAnswerToItsQuestion() {
- director.choose(FILE, "estudios.csv", "Título;Fecha\nCenso;3/4/2025\n");
- director.press(IMPORT).assertNoPageProblems();
- assertThat(values("title")).doesNotContain("Censo");
+    void theRowsOfAFileWaitForTheAnswerToItsQuestion() {
+        director.choose(FILE, "estudios.csv", "Título;Fecha\nCenso;3/4/2025\n");
+        director.press(IMPORT).assertNoPageProblems();
+        assertThat(values("title")).doesNotContain("Censo");
 
- director.page.selectOption("[name='_answer.analyses.dateOrder']", "MDY");
- director.press(".hf-questions button");
+        director.page.selectOption("[name='_answer.analyses.dateOrder']", "MDY");
+        director.press(".hf-questions button");
 
- assertThat(values("published")).containsExactly("2025-03-04");
-}
+        assertThat(values("published")).containsExactly("2025-03-04");
+    }
 
-private List<String> values(String key) {
+    private List<String> values(String key) {
         return director.page.locator("[name^='analyses['][name$='." + key + "']").all().stream()
                 .map(Locator::inputValue)
                 .toList();

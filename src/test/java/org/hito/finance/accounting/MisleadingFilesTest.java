@@ -113,7 +113,7 @@ class MisleadingFilesTest {
 
     @Test
     void bothLegsOfAVoucherWaitForTheAccount() {
-        Mapping asked = map("ledger-both-legs-voucher-type.csv", "debit", "RECEIVED");
+        Mapping asked = map("ledger-both-legs-voucher-type.csv", "debit", "RECEIVED", "columnFor.TYPE", "H");
         assertThat(booked(asked)).isEqualTo("0/0");
         Question accounts = AccountingFiles.openQuestions(asked).stream()
                 .filter(it -> it.choice() != Question.Choice.ONE)

@@ -135,11 +135,13 @@ class InitiativeImporterTest {
                     """
             Monto | amount | 6.164 | 7.25 | '' | 6.16 | ROUNDED
             Monto | amount | 6.164 | 7,25 | '' | 6164 | ''
-            Monto | amount | 6.164 | 7 | '' | 6164 | DECIMAL_ASSUMED
+            Monto | amount | 6.164 | 7 | '' | 6164 | ''
+            Monto | amount | 6,164 | 7 | '' | 6164 | QUESTION_OPEN
             Monto | amount | 6.160 | 7 | ?decimal=POINT | 6.16 | ''
             Monto | amount | USD 1,5 millones | 7 | '' | 1500000 | ''
             Disponible desde | from | 03/04/2026 | 11/30/2026 | '' | 2026-03-04 | ''
-            Disponible desde | from | 03/04/2026 | 05/06/2026 | '' | 2026-04-03 | DATE_ORDER_ASSUMED
+            Disponible desde | from | 03/04/2026 | 05/06/2026 | '' | 2026-04-03 | ''
+            Disponible desde | from | 3/4/2026 | 5/6/2026 | '' | 2026-04-03 | QUESTION_OPEN
             Disponible desde | from | 03/04/2026 | 05/06/2026 | ?dateOrder=MDY | 2026-03-04 | ''
             Disponible desde | from | 2026 | 2027 | '' | 2026-01-01 | PERIOD_START
             """)

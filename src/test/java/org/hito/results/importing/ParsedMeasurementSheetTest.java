@@ -20,7 +20,6 @@ import org.hito.spreadsheet.file.SheetReader;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.hito.spreadsheet.mapping.Question;
-import org.hito.spreadsheet.mapping.Remark;
 import org.hito.spreadsheet.table.Workbook;
 import org.hito.spreadsheet.upload.ImportOptions;
 import org.hito.spreadsheet.value.ValueError;
@@ -255,9 +254,9 @@ class ParsedMeasurementSheetTest {
         assertThat(values(mapping)).containsExactly("? 2026-11-03 410.5", "? 2026-11-04 412.25");
         assertThat(values(answered(mapping, "indicator", "exportaciones")))
                 .containsExactly("Exp 2026-11-03 410.5", "Exp 2026-11-04 412.25");
-        assertThat(answered(mapping, "indicator", "Ventas").remarks())
-                .extracting(Remark::code)
-                .contains("OTHER_UNIT");
+        assertThat(schema.read(answered(mapping, "indicator", "Ventas").sheet()).values())
+                .extracting(it -> it.amount().error())
+                .containsOnly(ValueError.OTHER_CURRENCY);
     }
 
     @Test
