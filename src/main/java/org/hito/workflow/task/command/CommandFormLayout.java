@@ -16,8 +16,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param branching whether answers determine which fields are shown; the fields are then re-rendered at {@code /fields}
  * @param back the link to the previous page
  * @param initiative the initiative that receives uploads, or null if the form takes none
- * @param warnings the warnings for the entered data, which the user confirms with a separate button
- * @param anyway the message key of that button
+ * @param warnings shows early what the command will ask about the entered data. Only the command decides whether to ask
+ * @param anyway the message key of the button that confirms the warnings
  * @param drafts the path to which the page autosaves, or null for the default of all start forms
  */
 public record CommandFormLayout(

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.hito.command.Confirmation;
 import org.hito.workflow.task.form.TaskBrowserForm;
 import org.hito.workflow.task.form.TaskForms.PreparedForm;
@@ -44,11 +43,9 @@ class CommandFormRunner {
         PreparedForm form = sent.form();
         MultiValueMap<String, String> typed = sent.typed();
         ObjectNode data = browser.decode(form.schema(), typed, form.initial());
-        List<CommandFormLayout.Warning> expected = layout.warnings().apply(data);
         // The ordinary submit button does not confirm warnings.
         List<String> confirmed = "anyway".equals(sent.action()) ? typed.getOrDefault(WARNED, List.of()) : List.of();
-        BooleanSupplier asks = () ->
-                Stream.concat(expected.stream(), StartFormView.doubts()).anyMatch(it -> !confirmed.contains(it.text()));
+        BooleanSupplier asks = () -> StartFormView.doubts().anyMatch(it -> !confirmed.contains(it.text()));
         String next = Objects.requireNonNull(transaction.execute(status -> {
             String destination = act.apply(data);
             if (asks.getAsBoolean() || question != null) {
