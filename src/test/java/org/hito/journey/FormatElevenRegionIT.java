@@ -22,9 +22,4 @@ class FormatElevenRegionIT extends ReleasedRegion {
     String commit() {
         return FormatElevenIT.COMMIT;
     }
-
-    @Override
-    int fileCount() {
-        return 174;
-    }
 }

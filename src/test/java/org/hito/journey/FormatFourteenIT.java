@@ -238,7 +238,7 @@ class FormatFourteenIT extends ReleasedScenario {
     void anApprovalBySilenceKeepsItsBallots() {
         JsonNode round = round(named("voteBySilence"));
 
-        assertThat(round.path("outcome").asString()).isEqualTo("APPROVED");
+        assertThat(texts(round, "/outcome", "/endedBy")).isEqualTo(tuple("APPROVED", "CONSENT"));
         assertThat(rows(round.path("roll"), "/ballot/way")).hasSize(7).containsOnly(tuple("SILENCE"));
         assertThat(round.at("/roll/3/ballot/by").asString()).isEqualTo("Elena Cadavid Toro");
     }

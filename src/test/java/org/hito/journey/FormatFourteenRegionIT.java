@@ -20,9 +20,4 @@ class FormatFourteenRegionIT extends ReleasedRegion {
     String commit() {
         return FormatFourteenIT.COMMIT;
     }
-
-    @Override
-    int fileCount() {
-        return 181;
-    }
 }

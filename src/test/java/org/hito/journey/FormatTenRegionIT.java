@@ -23,9 +23,4 @@ class FormatTenRegionIT extends ReleasedRegion {
     String commit() {
         return FormatTenIT.COMMIT;
     }
-
-    @Override
-    int fileCount() {
-        return 153;
-    }
 }

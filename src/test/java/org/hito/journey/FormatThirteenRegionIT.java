@@ -20,9 +20,4 @@ class FormatThirteenRegionIT extends ReleasedRegion {
     String commit() {
         return FormatThirteenIT.COMMIT;
     }
-
-    @Override
-    int fileCount() {
-        return 181;
-    }
 }

@@ -20,9 +20,4 @@ class FormatTwelveRegionIT extends ReleasedRegion {
     String commit() {
         return FormatTwelveIT.COMMIT;
     }
-
-    @Override
-    int fileCount() {
-        return 179;
-    }
 }

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.Map;
+import java.util.Set;
 import org.camunda.bpm.engine.RepositoryService;
 import org.hito.platform.MovableClock;
 import org.hito.testing.As;
@@ -31,6 +32,12 @@ import tools.jackson.databind.JsonNode;
 @OwnContext("starts with released data and a regional folder")
 abstract class ReleasedRegion {
 
+    /** Hito no longer ships these, and ignores a chamber's copies. */
+    private static final Set<String> RETIRED_FORMS = Set.of(
+            "forms/business/correct-deal.form",
+            "forms/business/correct-direct-deal.form",
+            "forms/operation/correct-letter.form");
+
     @LocalServerPort
     int port;
 
@@ -53,9 +60,6 @@ abstract class ReleasedRegion {
     /** The folder of the release below {@code src/test/resources/released}. */
     abstract String commit();
 
-    /** How many models and forms the release has. */
-    abstract int fileCount();
-
     static void open(DynamicPropertyRegistry settings, String commit, String written) throws IOException, SQLException {
         ReleasedFolder.of(commit).open(settings, written);
         settings.add("hito.models-dir", RegionArchive.unpack(commit)::toString);
@@ -72,6 +76,7 @@ abstract class ReleasedRegion {
     @Test
     void deployedModelsEqualTheFilesInTheRegionFolder() throws IOException {
         Map<String, byte[]> released = RegionArchive.files(commit());
+        released.keySet().removeAll(RETIRED_FORMS);
         String deployment = repository
                 .createProcessDefinitionQuery()
                 .processDefinitionKey("initiative-lifecycle")
@@ -81,7 +86,8 @@ abstract class ReleasedRegion {
 
         try (InputStream list = repository.getResourceAsStream(deployment, "region.txt")) {
             assertThat(new String(list.readAllBytes(), StandardCharsets.UTF_8).lines())
-                    .hasSize(fileCount())
+                    .isNotEmpty()
+                    .containsExactlyInAnyOrderElementsOf(released.keySet())
                     .allSatisfy(file -> assertThat(repository.getResourceAsStream(deployment, file))
                             .as(file)
                             .hasBinaryContent(released.get(file)));
