@@ -23,6 +23,7 @@ import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.mapping.Remark;
 import org.hito.spreadsheet.mapping.RowRanges;
+import org.hito.spreadsheet.table.IgnoredPart;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.upload.ImportProgress;
 import org.hito.spreadsheet.upload.Upload;
@@ -142,7 +143,7 @@ class ReadOrganisationFile {
                 organisationSheetColumns.unused(),
                 organisationSheetColumns.kind(),
                 organisationSheetColumns.mapped().sheet().left().stream()
-                        .filter(it -> SkippedPart.of(it).isPresent())
+                        .filter(IgnoredPart::skipped)
                         .toList(),
                 null,
                 organisationSheetColumns.lines().size(),

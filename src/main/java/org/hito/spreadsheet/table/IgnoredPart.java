@@ -41,6 +41,14 @@ public record IgnoredPart(Kind kind, int line, String words) {
         words = words.length() > LONGEST ? words.substring(0, LONGEST) : words;
     }
 
+    /** False for a part that was read, such as a hidden row. */
+    public boolean skipped() {
+        return switch (kind) {
+            case TITLE, REPEATED_HEADING, TOTAL, FOOTNOTE, SHEET, OTHER_TABLE, HIDDEN_SHEET -> true;
+            default -> false;
+        };
+    }
+
     public static IgnoredPart line(Kind kind, Sheet.Line line) {
         return new IgnoredPart(kind, line.number(), line.words());
     }

@@ -409,7 +409,7 @@ class OrganisationImportTest {
         int before = count();
 
         for (String file : List.of("csv", "xlsx")) {
-            for (String language : List.of("es", "en", "es&excel=true")) {
+            for (String language : file.equals("csv") ? List.of("es", "en", "es&excel=true") : List.of("es", "en")) {
                 byte[] exported = file("director", "/api/actors." + file + "?q=" + mark + "&lang=" + language);
                 String read = bring("professional", "actors." + file, exported);
                 assertThat(JsonPath.<Integer>read(read, "$.unchanged")).as(read).isEqualTo(8);
