@@ -17,7 +17,7 @@ import org.springframework.web.bind.annotation.RequestMethod;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
-/** Documents {@code If-Match}, {@code ETag} and status 412 on every PUT and PATCH, and the ETag on the GET that supplies it. */
+/** Documents {@code If-Match}, {@code ETag} and status 412 on every conditional write, and the ETag on the GET that supplies it. */
 @Component
 class EntityTagOperations implements GlobalOpenApiCustomizer {
 
@@ -31,11 +31,18 @@ class EntityTagOperations implements GlobalOpenApiCustomizer {
     public void customise(OpenAPI document) {
         mapping.getHandlerMethods().forEach((route, handler) -> {
             Set<RequestMethod> methods = route.getMethodsCondition().getMethods();
-            if (methods.contains(RequestMethod.PUT) || methods.contains(RequestMethod.PATCH)) {
+            boolean replaces = methods.contains(RequestMethod.PUT) || methods.contains(RequestMethod.PATCH);
+            if (replaces || handler.hasMethodAnnotation(ETagSource.class)) {
                 for (String path : route.getPatternValues()) {
                     PathItem item = Objects.requireNonNull(document.getPaths().get(path), path);
                     String source = source(path, handler);
-                    describe(methods.contains(RequestMethod.PUT) ? item.getPut() : item.getPatch(), source);
+                    Operation write = Objects.requireNonNull(item.readOperationsMap()
+                            .get(PathItem.HttpMethod.valueOf(
+                                    methods.iterator().next().name())));
+                    describe(write, source);
+                    if (replaces) {
+                        addTag(write);
+                    }
                     addTag(Objects.requireNonNull(document.getPaths().get(source), source)
                             .getGet());
                 }
@@ -66,7 +73,6 @@ class EntityTagOperations implements GlobalOpenApiCustomizer {
                                 .content(Objects.requireNonNull(
                                                 write.getResponses().get("409"))
                                         .getContent()));
-        addTag(write);
     }
 
     private static void addTag(Operation operation) {

@@ -53,6 +53,18 @@ public class EntityTags {
         }
     }
 
+    /** Checks {@code If-Match} in a request of any method, if it has one. The caller holds the record's lock. */
+    public void requireMatchIfSent(Supplier<Object> state) {
+        if (!ifMatch().isEmpty()) {
+            requireMatch(state.get());
+        }
+    }
+
+    /** Whether {@code If-Match} names a version, which {@code *} does not. */
+    public boolean namesVersion() {
+        return ifMatch().stream().anyMatch(it -> !it.strip().equals("*"));
+    }
+
     /** Sends the tag of this state, which {@link Versioned#state} describes. */
     public void send(@Nullable Object state) {
         if (state != null) {
@@ -74,7 +86,7 @@ public class EntityTags {
     }
 
     boolean isConditional() {
-        return !ifMatch().isEmpty();
+        return replacing().isPresent() && !ifMatch().isEmpty();
     }
 
     void requireMatch(@Nullable Object state) {
@@ -95,8 +107,8 @@ public class EntityTags {
     }
 
     private static List<String> ifMatch() {
-        return replacing()
-                .<List<String>>map(it -> Collections.list(it.getHeaders(HttpHeaders.IF_MATCH)))
+        return exchange()
+                .<List<String>>map(it -> Collections.list(it.getRequest().getHeaders(HttpHeaders.IF_MATCH)))
                 .orElse(List.of());
     }
 

@@ -12,14 +12,15 @@ public final class ConfirmationRequired extends ProblemException {
     /** The query parameter that confirms codes. */
     public static final String PARAMETER = "confirm";
 
-    /** The warnings that come too late after saving: money or a person would count twice, or records would be merged. */
+    /** The warnings that come too late after saving: money or a person would count twice, records would be merged, or text lost. */
     public static final List<String> CODES = List.of(
             "DUPLICATE_INVOICE",
             "PAYMENT_ALREADY_RECORDED",
             "PLEDGE_NOT_REPLACED",
             "SEVERAL_PLEDGES",
             "ORGANISATIONS_MERGED",
-            "PERSON_WITH_SAME_NAME");
+            "PERSON_WITH_SAME_NAME",
+            "DRAFT_TEXT_DISCARDED");
 
     private final transient List<ApiWarning> questions;
 

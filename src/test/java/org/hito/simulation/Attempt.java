@@ -28,6 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** One try of an {@link Operation}. It chooses each subject, and the person, when that is first needed. */
 final class Attempt {
 
+    private static final Pattern SHARED_FORM = Pattern.compile("(.*/(?:tasks|steps)/[^/]+)/(?:complete|draft)");
     private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)(/[^}]*)?}");
     private static final List<String> PARENT_IDS = List.of("/%s/id", "/%s", "/item/%s");
     private static final List<String> NAMES = List.of("/name", "/item/title", "/title", "/purpose", "/subject");
@@ -74,7 +75,7 @@ final class Attempt {
         String path = path().orElseThrow(NoCandidate::new);
         boolean offered = !operation.offer.isEmpty() && isOffered();
         Object input = operation.input.apply(this);
-        Reply reply = chamber.client.write(new Call(person(), operation.route, path, input, names()));
+        Reply reply = chamber.client.write(call(path, input));
         if (reply.replacedTheTask()) {
             return reply;
         }
@@ -99,7 +100,7 @@ final class Attempt {
     Call prepare() {
         String path = path().orElseThrow(NoCandidate::new);
         Object input = operation.input.apply(this);
-        Call call = new Call(person(), operation.route, path, input, names());
+        Call call = call(path, input);
         if (operation.next == null || chamber.chance(50)) {
             return call;
         }
@@ -110,6 +111,15 @@ final class Attempt {
         subjects.put("last", reply.body());
         operation = operation.next;
         return prepare();
+    }
+
+    /** People read a shared draft before they write over it. */
+    private Call call(String path, @Nullable Object input) {
+        Matcher write = SHARED_FORM.matcher(path);
+        String etag = write.matches()
+                ? chamber.client.get(person(), write.group(1) + "/form").etag()
+                : null;
+        return new Call(person(), operation.route, path, input, names(), etag);
     }
 
     /** Chooses no record of another initiative. */

@@ -24,6 +24,7 @@ import org.hito.testing.Statements;
 import org.hito.testing.TestClock;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
 import org.springframework.mock.web.MockHttpServletResponse;
@@ -139,13 +140,13 @@ final class Client {
 
     /** The person confirms whatever Hito asks. */
     private Reply send(Call call) {
-        Reply reply = call(call.person(), request(call.route(), call.path(), call.input()));
+        Reply reply = call(call.person(), request(call, call.path()));
         if (!Chamber.text(reply.body(), "/type").endsWith(":confirmation-required")) {
             return reply;
         }
         String codes = String.join(",", reply.body().path("warnings").findValuesAsString("code"));
         String path = call.path() + (call.path().contains("?") ? "&" : "?") + "confirm=" + codes;
-        return call(call.person(), request(call.route(), path, call.input()));
+        return call(call.person(), request(call, path));
     }
 
     private void count(Call call, Reply reply) {
@@ -221,6 +222,11 @@ final class Client {
         return log;
     }
 
+    private static AbstractMockHttpServletRequestBuilder<?> request(Call call, String path) {
+        var request = request(call.route(), path, call.input());
+        return call.ifMatch() == null ? request : request.header(HttpHeaders.IF_MATCH, call.ifMatch());
+    }
+
     private static AbstractMockHttpServletRequestBuilder<?> request(String route, String path, @Nullable Object input) {
         HttpMethod method = HttpMethod.valueOf(route.substring(0, route.indexOf(' ')));
         if (input instanceof MockMultipartFile file) {
@@ -260,6 +266,10 @@ final class Client {
         MockHttpServletResponse response = result.getResponse();
         String text = new String(response.getContentAsByteArray(), UTF_8);
         boolean json = String.valueOf(response.getContentType()).contains("json") && !text.isEmpty();
-        return new Reply(response.getStatus(), json ? JSON.readTree(text) : JSON.missingNode(), text);
+        return new Reply(
+                response.getStatus(),
+                json ? JSON.readTree(text) : JSON.missingNode(),
+                text,
+                response.getHeader(HttpHeaders.ETAG));
     }
 }

@@ -78,7 +78,7 @@ final class Founding {
     }
 
     private JsonNode must(String route, String path, Object input) {
-        Reply reply = chamber.client.write(new Call(ADMIN, route, path, input, "set-up"));
+        Reply reply = chamber.client.write(new Call(ADMIN, route, path, input, "set-up", null));
         assertThat(reply.succeeded()).as(reply.summary()).isTrue();
         return reply.body();
     }

@@ -1,10 +1,11 @@
 package org.hito.simulation;
 
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** @param body a missing node unless the response is JSON */
-record Reply(int status, JsonNode body, String text) {
+record Reply(int status, JsonNode body, String text, @Nullable String etag) {
 
     /** The gaps changed by themselves, so Hito refused the submission and opened another task. */
     boolean replacedTheTask() {

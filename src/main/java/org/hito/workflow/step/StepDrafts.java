@@ -9,6 +9,7 @@ import org.hito.form.FormDataValidator;
 import org.hito.form.FormValidationResult;
 import org.hito.platform.CurrentUser;
 import org.hito.workflow.draft.Draft;
+import org.hito.workflow.draft.DraftGuard;
 import org.hito.workflow.draft.DraftInput;
 import org.hito.workflow.draft.Merged;
 import org.hito.workflow.draft.StoredDraft;
@@ -32,6 +33,7 @@ public class StepDrafts {
 
     private final StepDraftTable table;
     private final TaskDrafts taskDrafts;
+    private final DraftGuard guard;
     private final FormSubmission submission;
     private final CurrentUser currentUser;
     private final Clock clock;
@@ -40,12 +42,14 @@ public class StepDrafts {
     StepDrafts(
             StepDraftTable table,
             TaskDrafts taskDrafts,
+            DraftGuard guard,
             FormSubmission submission,
             CurrentUser currentUser,
             Clock clock,
             JsonMapper json) {
         this.table = table;
         this.taskDrafts = taskDrafts;
+        this.guard = guard;
         this.submission = submission;
         this.currentUser = currentUser;
         this.clock = clock;
@@ -83,7 +87,9 @@ public class StepDrafts {
                         .filter(it -> keys.contains(it.field())
                                 || keys.contains(it.field().split("[.\\[]", -1)[0]))
                         .toList());
-        store(current, current.draft().with(only(keys, checked.data()), currentUser.person()), keys);
+        Draft changed = current.draft().with(only(keys, checked.data()), currentUser.person());
+        guard.requireSeen(current.draft(), changed);
+        store(current, changed, keys);
         return read(current.step(), current.task(), form);
     }
 

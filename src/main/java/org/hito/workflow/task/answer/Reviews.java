@@ -10,6 +10,7 @@ import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.TaskScopes;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Tells whether a review is outdated: whether an answer that its reviewer could read has been replaced with another value. Stored
@@ -37,6 +38,23 @@ public class Reviews {
 
     public boolean isReview(TaskRow task) {
         return roles.inDefinition(task.processDefinition(), task.form()).review();
+    }
+
+    /** The entries of a task's record. The phases of an initiative count as separate records. */
+    public List<FormEntry> entriesOf(TaskRow task) {
+        return entries.withoutBallots(task.businessKey()).stream()
+                .filter(it -> task.project() != null || it.partOf().equals(task.partOf()))
+                .toList();
+    }
+
+    /** The newest answers to the other forms of a review's record. Empty for a task that is no review. */
+    public List<JsonNode> answersUnderReview(TaskRow task) {
+        return isReview(task)
+                ? FormEntry.latest(entriesOf(task)).stream()
+                        .filter(it -> !it.form().equals(task.form()))
+                        .<JsonNode>map(FormEntry::data)
+                        .toList()
+                : List.of();
     }
 
     /** Whether the entry is a review that sent back or denied. */

@@ -1,5 +1,7 @@
 package org.hito.workflow.task.command;
 
+import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -8,6 +10,7 @@ import org.hito.command.CommandDefinition;
 import org.hito.command.Commands;
 import org.hito.command.Edit;
 import org.hito.command.FormDataRequest;
+import org.hito.command.None;
 import org.hito.command.Target;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
@@ -96,14 +99,17 @@ public class FormCommands {
      */
     public TaskForms.PreparedForm form(String formId, @Nullable UUID subject, boolean toFillIn) {
         NotFound missing = null;
-        for (CommandDefinition<?, ?> definition : commands.all()) {
-            if (definition.command() instanceof FormCommand
-                    && definition.route().name().equals(formId)) {
-                try {
-                    return form(definition, Target.of(subject), toFillIn);
-                } catch (NotFound notThisOne) {
-                    missing = missing == null ? notThisOne : missing;
-                }
+        List<CommandDefinition<?, ?>> sharing = commands.all().stream()
+                .filter(it ->
+                        it.command() instanceof FormCommand && it.route().name().equals(formId))
+                // A command without a subject finds any id, and would hide the edit form of a record.
+                .sorted(Comparator.comparing(it -> subject != null && it.subjectType() == None.class))
+                .toList();
+        for (CommandDefinition<?, ?> definition : sharing) {
+            try {
+                return form(definition, Target.of(subject), toFillIn);
+            } catch (NotFound notThisOne) {
+                missing = missing == null ? notThisOne : missing;
             }
         }
         throw missing == null ? new NotFound("problem.form-not-found") : missing;

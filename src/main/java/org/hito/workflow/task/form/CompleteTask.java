@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
@@ -22,6 +23,7 @@ import org.hito.workflow.task.TaskTable;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -62,12 +64,20 @@ public class CompleteTask {
 
     @Transactional
     public void execute(String taskId, @Nullable ObjectNode data) {
+        execute(taskId, data, (task, form) -> {});
+    }
+
+    /** @param precondition may reject the open task and its form, before the data are validated */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void execute(
+            String taskId, @Nullable ObjectNode data, BiConsumer<LoadedTask, TaskForms.PreparedForm> precondition) {
         UUID person = currentUser.person();
         table.lockInitiative(taskId);
         LoadedTask task = myTasks.load(taskId);
         TaskRow row = task.row();
         requireOpenFor(person, row);
         TaskForms.PreparedForm preparedForm = forms.prepare(task);
+        precondition.accept(task, preparedForm);
         FormSubmission.Accepted accepted = forms.accept(row, preparedForm, FormSubmission.required(data));
         boolean secret = forms.secret(row);
         String kept = secret ? "{}" : accepted.data().toString();

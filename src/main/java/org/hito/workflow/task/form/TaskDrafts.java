@@ -1,12 +1,8 @@
 package org.hito.workflow.task.form;
 
 import java.time.Clock;
-import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.command.EntityTags;
-import org.hito.command.Target;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.CurrentUser;
@@ -25,7 +21,6 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Reads and saves the draft of a task, which everybody who may do the task shares. */
 @Component
@@ -42,34 +37,28 @@ public class TaskDrafts {
     private final MyTasks myTasks;
     private final TaskTable table;
     private final TaskForms forms;
-    private final FormSubmission submission;
     private final DraftLocks locks;
     private final People people;
     private final CurrentUser currentUser;
     private final Clock clock;
-    private final EntityTags tags;
     private final JsonMapper json;
 
     TaskDrafts(
             MyTasks myTasks,
             TaskTable table,
             TaskForms forms,
-            FormSubmission submission,
             DraftLocks locks,
             People people,
             CurrentUser currentUser,
             Clock clock,
-            EntityTags tags,
             JsonMapper json) {
         this.myTasks = myTasks;
         this.table = table;
         this.forms = forms;
-        this.submission = submission;
         this.locks = locks;
         this.people = people;
         this.currentUser = currentUser;
         this.clock = clock;
-        this.tags = tags;
         this.json = json;
     }
 
@@ -79,41 +68,6 @@ public class TaskDrafts {
         PreparedForm form = forms.prepare(task);
         Draft draft = stored(task, form).orElseGet(form::asDraft);
         return new Opened(form, draft, forms.secret(task.row()));
-    }
-
-    /** The form for the API. Also sends the ETag of its draft. */
-    @Transactional(readOnly = true)
-    public PreparedForm taggedForm(String id) {
-        LoadedTask task = myTasks.load(id);
-        HandleTask.requireOpen(task.row());
-        tags.send(state(id, task.draftText()));
-        return forms.prepare(task);
-    }
-
-    /** Replaces the whole draft, for the REST API. Types are checked, completeness is not. */
-    @Transactional
-    public void replace(String id, @Nullable ObjectNode data) {
-        locks.lockTask(id);
-        LoadedTask task = myTasks.load(id);
-        HandleTask.requireOpen(task.row());
-        if (isTaken(task)) {
-            throw new StateConflict("problem.task-taken");
-        }
-        if (forms.secret(task.row())) {
-            throw new StateConflict("problem.secret-draft");
-        }
-        PreparedForm form = forms.prepare(task);
-        tags.replace(Target.NONE.with("id", id), () -> state(id, task.draftText()), () -> {
-            String accepted = submission
-                    .acceptDraft(form.schema(), FormSubmission.required(data), form.initial())
-                    .toString();
-            table.saveDraft(id, currentUser.person(), clock.instant(), accepted, null);
-            return state(id, accepted);
-        });
-    }
-
-    private static List<String> state(String id, @Nullable String draft) {
-        return List.of(id, Objects.toString(draft, ""));
     }
 
     /** Merges a page's changes into the draft exactly as typed, including invalid values. Secret forms are not saved. */
@@ -159,7 +113,7 @@ public class TaskDrafts {
                 .orElse(true);
     }
 
-    private Optional<Draft> stored(LoadedTask task, PreparedForm form) {
+    Optional<Draft> stored(LoadedTask task, PreparedForm form) {
         return Optional.ofNullable(task.draft()).map(it -> it.read(form.schema(), form.initial(), form.rowIds(), json));
     }
 
@@ -173,7 +127,7 @@ public class TaskDrafts {
         return task;
     }
 
-    private boolean isTaken(LoadedTask task) {
+    boolean isTaken(LoadedTask task) {
         UUID assignee = task.row().assignee();
         return assignee != null && !assignee.equals(currentUser.person());
     }

@@ -15,7 +15,6 @@ import org.hito.initiative.document.ReadGrant;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Sha256;
-import org.hito.workflow.engine.FormRoles;
 import org.hito.workflow.engine.ShippedModels;
 import org.hito.workflow.region.TaskAssignment;
 import org.hito.workflow.task.LoadedTask;
@@ -25,7 +24,6 @@ import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.answer.AnswerDifference;
 import org.hito.workflow.task.answer.AnswerDifferences;
 import org.hito.workflow.task.answer.DoneStep;
-import org.hito.workflow.task.answer.FormEntries;
 import org.hito.workflow.task.answer.FormEntry;
 import org.hito.workflow.task.answer.Reviews;
 import org.hito.workflow.task.answer.StepAnswers;
@@ -70,33 +68,27 @@ public class TaskContext implements ReadGrant {
     }
 
     private final MyTasks myTasks;
-    private final FormEntries entries;
     private final StepAnswers answers;
     private final TaskForms forms;
     private final CurrentUser currentUser;
     private final Reviews reviews;
     private final AnswerDifferences differences;
-    private final FormRoles roles;
     private final TaskQueries queries;
 
     TaskContext(
             MyTasks myTasks,
-            FormEntries entries,
             StepAnswers answers,
             TaskForms forms,
             CurrentUser currentUser,
             Reviews reviews,
             AnswerDifferences differences,
-            FormRoles roles,
             TaskQueries queries) {
         this.myTasks = myTasks;
-        this.entries = entries;
         this.answers = answers;
         this.forms = forms;
         this.currentUser = currentUser;
         this.reviews = reviews;
         this.differences = differences;
-        this.roles = roles;
         this.queries = queries;
     }
 
@@ -109,7 +101,7 @@ public class TaskContext implements ReadGrant {
                 || !(grantsAccess(task) || inHand.entered() != null || !ShippedModels.hasForm(task.form()))) {
             return List.of();
         }
-        List<FormEntry> all = entries(task);
+        List<FormEntry> all = reviews.entriesOf(task);
         Instant since = since(task, all);
         List<FormEntry> shown = readable(task, all).stream()
                 .filter(it -> grantsAccess(task) || isRecent(it, task, since))
@@ -129,21 +121,17 @@ public class TaskContext implements ReadGrant {
 
     /** For a review, when the newest of the answers before the reviewer was given. */
     Optional<Instant> reviewedUpTo(TaskRow task) {
-        return isReview(task) ? latest(entries(task), it -> true) : Optional.empty();
+        return reviews.isReview(task) ? latest(reviews.entriesOf(task), it -> true) : Optional.empty();
     }
 
     /** What has changed since the page of a review was shown with the answers up to this moment. */
     public List<AnswerDifference> changedSince(String taskId, Instant shown) {
         TaskRow task = myTasks.load(taskId).row();
-        return isReview(task)
+        return reviews.isReview(task)
                 ? differences.of(
                         Objects.requireNonNull(task.initiative()),
-                        reviews.changedSince(shown, entries(task), form -> true))
+                        reviews.changedSince(shown, reviews.entriesOf(task), form -> true))
                 : List.of();
-    }
-
-    private boolean isReview(TaskRow task) {
-        return roles.inDefinition(task.processDefinition(), task.form()).review();
     }
 
     private static EarlierStep step(String form, DoneStep view, JsonNode data, boolean recent) {
@@ -184,7 +172,7 @@ public class TaskContext implements ReadGrant {
                 new Granting(currentUser.person(), document.initiative()), () -> granting(document.initiative()));
         return open.stream()
                 .anyMatch(it -> currentUser.person().equals(document.uploadedBy())
-                        || StepAnswers.strings(readable(it, entries(it)))
+                        || StepAnswers.strings(readable(it, reviews.entriesOf(it)))
                                 .contains(document.id().toString()));
     }
 
@@ -205,12 +193,6 @@ public class TaskContext implements ReadGrant {
 
     private boolean decides(TaskRow task) {
         return forms.handler(task.form()).filter(FormHandler::decides).isPresent();
-    }
-
-    private List<FormEntry> entries(TaskRow task) {
-        return entries.withoutBallots(task.businessKey()).stream()
-                .filter(it -> task.project() != null || it.partOf().equals(task.partOf()))
-                .toList();
     }
 
     /** The members of a group answer independently, so none of them reads what the others wrote in the same form. */

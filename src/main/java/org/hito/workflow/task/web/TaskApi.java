@@ -15,10 +15,9 @@ import org.hito.platform.past.Timeless;
 import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.MyTasks.TaskView;
 import org.hito.workflow.task.command.FormCommands;
-import org.hito.workflow.task.form.CompleteTask;
 import org.hito.workflow.task.form.FormSubmission;
 import org.hito.workflow.task.form.HandleTask;
-import org.hito.workflow.task.form.TaskDrafts;
+import org.hito.workflow.task.form.TaggedTaskForms;
 import org.hito.workflow.task.form.TaskForms;
 import org.hito.workflow.task.page.OutdatedTasks;
 import org.hito.workflow.task.page.TaskContext;
@@ -54,9 +53,7 @@ class TaskApi {
 
     private final MyTasks tasks;
     private final HandleTask handle;
-    private final TaskDrafts drafts;
-    private final CompleteTask complete;
-    private final TaskForms forms;
+    private final TaggedTaskForms forms;
     private final FormCommands commands;
     private final FormSubmission submission;
     private final TaskContext context;
@@ -66,9 +63,7 @@ class TaskApi {
     TaskApi(
             MyTasks tasks,
             HandleTask handle,
-            TaskDrafts drafts,
-            CompleteTask complete,
-            TaskForms forms,
+            TaggedTaskForms forms,
             FormCommands commands,
             FormSubmission submission,
             TaskContext context,
@@ -76,8 +71,6 @@ class TaskApi {
             OutdatedTasks outdated) {
         this.tasks = tasks;
         this.handle = handle;
-        this.drafts = drafts;
-        this.complete = complete;
         this.forms = forms;
         this.commands = commands;
         this.submission = submission;
@@ -109,7 +102,7 @@ class TaskApi {
     @GetMapping("/api/tasks/{id}/form")
     @Operation(summary = "Get the schema and initial values of a task's form")
     FormView form(@PathVariable String id) {
-        return FormView.of(drafts.taggedForm(id));
+        return FormView.of(forms.read(id));
     }
 
     @GetMapping("/api/tasks/{id}/context")
@@ -157,16 +150,17 @@ class TaskApi {
     @ResponseStatus(HttpStatus.NO_CONTENT)
     @Operation(summary = "Save a draft of a task's form")
     void draft(@PathVariable String id, @RequestBody FormDataRequest sent) {
-        drafts.replace(id, data(id, sent));
+        forms.replaceDraft(id, data(id, sent));
     }
 
     @PostMapping("/api/tasks/{id}/complete")
+    @ETagSource("/api/tasks/{id}/form")
     @Operation(summary = "Complete a task with the data of its form")
     TaskCompletion complete(@PathVariable String id, @RequestBody FormDataRequest sent) {
         Idempotency.prepare(() -> outdated.requireCurrent(id));
         TaskCompletion response = new TaskCompletion(true);
         Idempotency.willRespond(response);
-        complete.execute(id, data(id, sent));
+        forms.complete(id, data(id, sent));
         return response;
     }
 

@@ -154,6 +154,34 @@ class OutdatedReviewsIT extends ReleaseTestBase {
     }
 
     @Test
+    void aReviewWhoseAnswersChangedSinceItsTagWasReadIsRefused() throws Exception {
+        creation.workUntil(stage, "fiscal");
+        String task = "/api" + task("fiscal");
+        String read = tag(task);
+        correctHypothesis("Otra apuesta");
+
+        approveIfMatch(412, task, read);
+
+        assertThat(creation.openSteps(stage)).contains("fiscal");
+        approveIfMatch(200, task, tag(task));
+    }
+
+    private String tag(String task) throws Exception {
+        return mvc.perform(get(task + "/form").with(as.person(stage.director())))
+                .andReturn()
+                .getResponse()
+                .getHeader("ETag");
+    }
+
+    private void approveIfMatch(int status, String task, String tag) {
+        Answer.of(
+                mvc,
+                status,
+                post(task + "/complete").header("If-Match", tag).with(as.person(stage.director())),
+                "{\"data\":{\"reviewDecision\":\"APPROVE\"}}");
+    }
+
+    @Test
     void reworkOutdatesTheAdvisersOpinionsAndTheyCanBeConsultedAgain() {
         for (int milestone = 0; milestone < 2; milestone++) {
             creation.completeAllSteps(stage);

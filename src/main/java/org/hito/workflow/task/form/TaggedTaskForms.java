@@ -1,0 +1,120 @@
+package org.hito.workflow.task.form;
+
+import java.time.Clock;
+import java.util.List;
+import java.util.Objects;
+import org.hito.command.EntityTags;
+import org.hito.command.Target;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.StateConflict;
+import org.hito.workflow.draft.Draft;
+import org.hito.workflow.draft.DraftGuard;
+import org.hito.workflow.draft.DraftLocks;
+import org.hito.workflow.task.LoadedTask;
+import org.hito.workflow.task.MyTasks;
+import org.hito.workflow.task.TaskTable;
+import org.hito.workflow.task.answer.Reviews;
+import org.hito.workflow.task.form.TaskForms.PreparedForm;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Reads, drafts and completes a task's form as a whole, as the REST API does. The form's ETag stands for its draft and for the
+ * answers that a review shows.
+ */
+@Component
+public class TaggedTaskForms {
+
+    private final MyTasks myTasks;
+    private final TaskTable table;
+    private final TaskForms forms;
+    private final TaskDrafts drafts;
+    private final CompleteTask complete;
+    private final FormSubmission submission;
+    private final Reviews reviews;
+    private final DraftLocks locks;
+    private final DraftGuard guard;
+    private final EntityTags tags;
+    private final CurrentUser currentUser;
+    private final Clock clock;
+
+    TaggedTaskForms(
+            MyTasks myTasks,
+            TaskTable table,
+            TaskForms forms,
+            TaskDrafts drafts,
+            CompleteTask complete,
+            FormSubmission submission,
+            Reviews reviews,
+            DraftLocks locks,
+            DraftGuard guard,
+            EntityTags tags,
+            CurrentUser currentUser,
+            Clock clock) {
+        this.myTasks = myTasks;
+        this.table = table;
+        this.forms = forms;
+        this.drafts = drafts;
+        this.complete = complete;
+        this.submission = submission;
+        this.reviews = reviews;
+        this.locks = locks;
+        this.guard = guard;
+        this.tags = tags;
+        this.currentUser = currentUser;
+        this.clock = clock;
+    }
+
+    /** Also sends the ETag. */
+    @Transactional(readOnly = true)
+    public PreparedForm read(String id) {
+        LoadedTask task = myTasks.load(id);
+        HandleTask.requireOpen(task.row());
+        tags.send(state(task, task.draftText()));
+        return forms.prepare(task);
+    }
+
+    /** Types are checked, completeness is not. */
+    @Transactional
+    public void replaceDraft(String id, @Nullable ObjectNode data) {
+        locks.lockTask(id);
+        LoadedTask task = myTasks.load(id);
+        HandleTask.requireOpen(task.row());
+        if (drafts.isTaken(task)) {
+            throw new StateConflict("problem.task-taken");
+        }
+        if (forms.secret(task.row())) {
+            throw new StateConflict("problem.secret-draft");
+        }
+        PreparedForm form = forms.prepare(task);
+        tags.replace(Target.NONE.with("id", id), () -> state(task, task.draftText()), () -> {
+            ObjectNode accepted = submission.acceptDraft(form.schema(), FormSubmission.required(data), form.initial());
+            requireSeen(task, form, accepted);
+            table.saveDraft(id, currentUser.person(), clock.instant(), accepted.toString(), null);
+            return state(task, accepted.toString());
+        });
+    }
+
+    @Transactional
+    public void complete(String id, @Nullable ObjectNode data) {
+        locks.lockTask(id);
+        complete.execute(id, data, (task, form) -> {
+            tags.requireMatchIfSent(() -> state(task, task.draftText()));
+            requireSeen(task, form, FormSubmission.required(data));
+        });
+    }
+
+    private void requireSeen(LoadedTask task, PreparedForm form, ObjectNode replacement) {
+        drafts.stored(task, form)
+                .ifPresent(it -> guard.requireSeen(it, Draft.of(form.schema(), form.initial(), replacement)));
+    }
+
+    private List<Object> state(LoadedTask task, @Nullable String draft) {
+        return List.of(
+                task.row().id(),
+                Objects.toString(draft, ""),
+                reviews.answersUnderReview(task.row()).toString());
+    }
+}
