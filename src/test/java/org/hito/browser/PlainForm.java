@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.attoparser.dom.Element;
 import org.hito.testing.TestClock;
 import org.springframework.util.LinkedMultiValueMap;
@@ -137,6 +138,17 @@ final class PlainForm {
 
     boolean has(String name) {
         return fields.stream().anyMatch(it -> it.name().equals(name));
+    }
+
+    /** The values of a drop-down list, or of the boxes with this name. */
+    Set<String> options(String name) {
+        return fields.stream()
+                .filter(it -> it.name().equals(name))
+                .flatMap(
+                        it -> it.type.equals("select") ? PlainVisitor.all(it.element, "option") : Stream.of(it.element))
+                .map(it -> HtmlUtils.htmlUnescape(it.getAttributeValue("value")))
+                .filter(it -> !it.isEmpty())
+                .collect(Collectors.toSet());
     }
 
     PlainForm choose(String name, String value) {

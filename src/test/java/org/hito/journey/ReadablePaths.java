@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
 public final class ReadablePaths {
 
     /** Used for a path variable for which this test has no value. A request for a missing record must not crash either. */
-    private static final String UNKNOWN = new UUID(0, 0).toString();
+    public static final String UNKNOWN = new UUID(0, 0).toString();
 
     private static final Pattern ID = Pattern.compile("[0-9a-f]{8}-[0-9a-f-]{27}|\\d+");
 
