@@ -145,12 +145,16 @@ class SharedDraftsTest {
     }
 
     @Test
-    void theApiStillReplacesTheWholeDraftAndAnOpenPageKeepsWhatItWrote() {
+    void theApiReplacesTheWholeDraftThatItHasReadAndAnOpenPageKeepsWhatItWrote() throws Exception {
         hers.type("whyHere", "Hay suelos").autosave();
+        String read = mvc.perform(get("/api" + task + "/form").with(as.person(colleague)))
+                .andReturn()
+                .getResponse()
+                .getHeader("ETag");
         Answer.of(
                 mvc,
                 204,
-                put("/api" + task + "/draft").with(as.person(colleague)),
+                put("/api" + task + "/draft").header("If-Match", read).with(as.person(colleague)),
                 "{\"data\":{\"hypothesis\":\"API\"}}");
         assertThat(Answer.of(mvc, 200, get("/api" + task + "/form").with(as.person(colleague))))
                 .doesNotContain("Hay suelos");
