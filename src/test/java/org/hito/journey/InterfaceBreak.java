@@ -19,7 +19,13 @@ record InterfaceBreak(List<String> names, String change) {
         return Stream.of(release.split("(?m)^(?=### )"))
                 .filter(section -> section.startsWith(ACTION_NEEDED))
                 .flatMap(section -> Stream.of(section.split("(?m)^[-|] ")))
-                .anyMatch(item -> names.stream().allMatch(name -> item.contains("`" + name + "`")));
+                .anyMatch(this::isNamedBy);
+    }
+
+    /** {@code *.field} stands for that field of every schema. */
+    private boolean isNamedBy(String item) {
+        return names.stream().allMatch(name -> item.contains("`" + name + "`"))
+                || (names.size() == 2 && item.contains("`*." + names.get(1) + "`"));
     }
 
     @Override

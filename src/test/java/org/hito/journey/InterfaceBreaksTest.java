@@ -28,6 +28,7 @@ class InterfaceBreaksTest {
             - `GET /api/projects` no longer takes
               `stage`. Use `gate`.
             - `TaskView` has lost `due`.
+            - `*.self` is gone.
 
             ### New
 
@@ -94,6 +95,7 @@ class InterfaceBreaksTest {
     void aBreakIsNamedOnlyByOneItemOfTheNewestRequiredActions() {
         assertThat(isNamed("GET /api/projects", "stage")).isTrue();
         assertThat(isNamed("TaskView", "due")).isTrue();
+        assertThat(isNamed("RoundView", "self")).isTrue();
 
         assertThat(isNamed("TaskView", "stage")).as("in two items").isFalse();
         assertThat(isNamed("Task", "due")).as("part of a name").isFalse();
