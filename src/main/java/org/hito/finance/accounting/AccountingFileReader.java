@@ -88,9 +88,14 @@ final class AccountingFileReader {
     }
 
     private void read(FileRow row) {
-        cells.sheet().openQuestions(row.number()).findFirst().ifPresent(it -> {
-            throw new AccountingRowException("accounting.problem.open-question", it.text());
-        });
+        // RowSources refuses the rows that need the default contribution. The others settle their source themselves.
+        cells.sheet()
+                .openQuestions(row.number())
+                .filter(it -> !it.key().equals(AccountingSchema.CONTRIBUTION))
+                .findFirst()
+                .ifPresent(it -> {
+                    throw new AccountingRowException("accounting.problem.open-question", it.text());
+                });
         Sheet.Line line = row.line();
         LocalDate day = cells.day(line);
         RowCells.Amount amount = cells.amount(line);

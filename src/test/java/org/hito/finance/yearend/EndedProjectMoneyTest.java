@@ -66,8 +66,8 @@ class EndedProjectMoneyTest {
                 money.member("PROFESSIONAL"),
                 "POST " + path,
                 Map.of("data", money.sharedData(5, "grounds", REASON)));
-        JsonNode imported = money.upload(
-                "Fecha;Tipo;Valor;Pagado a;Proyecto\n" + money.today + ";Gasto;5;Hotel;Marca\n", "contribution:NONE");
+        JsonNode imported =
+                money.upload("Fecha;Tipo;Valor;Pagado a;Proyecto\n" + money.today + ";Gasto;5;Hotel;Marca\n");
 
         assertThat(imported.at("/rows/0/problem").asString()).contains("a mano, con un motivo");
         assertThat(money.contribution(pledge).path("balance").asInt()).isEqualTo(600);
