@@ -166,13 +166,6 @@ public class InitiativeAccess {
         return initiative;
     }
 
-    /** Returns the initiative if the current user has this team role in it. Others who can see it get 403. */
-    public Initiative requireRole(UUID id, TeamRole role) {
-        Initiative initiative = visible(id);
-        permission(initiative, role).require();
-        return initiative;
-    }
-
     /** Granted if the current user has this team role in the initiative. */
     public Permission permission(Initiative initiative, TeamRole role) {
         UUID person = people.current().id();

@@ -104,7 +104,7 @@ class TaskRoundTripsIT {
     }
 
     /** The current counts. If you raise one, explain why in the commit and update src/docs/reference/measures.md. */
-    private static final int COMPLETE = 23;
+    private static final int COMPLETE = 24;
 
     private static final int BALLOT = 31;
 

@@ -112,6 +112,13 @@ public class TaskTable {
                 .optional();
     }
 
+    public Optional<String> formIfOpen(String id) {
+        return jdbc.sql("SELECT form FROM inbox_task WHERE id = ? AND state = 'OPEN'")
+                .param(id)
+                .query(String.class)
+                .optional();
+    }
+
     /** Loads the task with its audience, draft and previous answers in one statement. */
     public Optional<LoadedTask> find(String id) {
         return RequestCache.read(new One(id), () -> jdbc.sql(

@@ -2,6 +2,7 @@ package org.hito.creation.gap.process;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.hito.creation.gap.JustifyGaps;
 import org.hito.creation.gap.RecheckGaps;
 import org.hito.creation.phase.PhaseModels;
@@ -28,7 +29,8 @@ class JustifyGapsHandler implements FormHandler<JustifyGapsForm> {
     }
 
     @Override
-    public Optional<String> replaceIfOutdated(TaskFacts task) {
+    public Optional<String> replaceIfOutdated(Supplier<TaskFacts> load) {
+        TaskFacts task = load.get();
         return recheck.andMove(task.initiativeId(), PhaseModels.of(task.process()))
                 .map(RecheckGaps.Move::messageKey);
     }

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.hito.form.FieldError;
 import org.hito.form.FormSchema;
 import org.hito.form.ListIds;
@@ -109,7 +110,7 @@ public interface FormHandler<F> {
      *
      * @return the key of the message that explains it, or empty if the task can be submitted
      */
-    default Optional<String> replaceIfOutdated(TaskFacts task) {
+    default Optional<String> replaceIfOutdated(Supplier<TaskFacts> load) {
         return Optional.empty();
     }
 

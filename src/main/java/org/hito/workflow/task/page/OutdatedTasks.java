@@ -2,7 +2,7 @@ package org.hito.workflow.task.page;
 
 import java.util.Optional;
 import org.hito.workflow.task.MyTasks;
-import org.hito.workflow.task.TaskRow;
+import org.hito.workflow.task.TaskTable;
 import org.hito.workflow.task.form.FormHandler;
 import org.hito.workflow.task.form.TaskForms;
 import org.springframework.stereotype.Component;
@@ -15,30 +15,33 @@ public class OutdatedTasks {
     public record Replacement(String path, String notice) {}
 
     private final MyTasks myTasks;
+    private final TaskTable table;
     private final TaskForms forms;
     private final NextStepFinder nextStepFinder;
 
-    OutdatedTasks(MyTasks myTasks, TaskForms forms, NextStepFinder nextStepFinder) {
+    OutdatedTasks(MyTasks myTasks, TaskTable table, TaskForms forms, NextStepFinder nextStepFinder) {
         this.myTasks = myTasks;
+        this.table = table;
         this.forms = forms;
         this.nextStepFinder = nextStepFinder;
     }
 
     public Optional<Replacement> replace(String task, String form) {
-        return forms.handler(form)
-                .flatMap(it -> it.replaceIfOutdated(myTasks.load(task).row().facts()))
+        return replaceIfOutdated(task, form)
                 .map(notice -> new Replacement(nextStepFinder.after(task).path(), notice));
     }
 
     /** Throws after the replacement has committed, so call it outside a transaction. */
     public void requireCurrent(String task) {
-        TaskRow row = myTasks.load(task).row();
-        if (row.state() == TaskRow.State.OPEN) {
-            forms.handler(row.form())
-                    .flatMap(it -> it.replaceIfOutdated(row.facts()))
-                    .ifPresent(notice -> {
-                        throw new TaskReplaced(notice);
-                    });
-        }
+        table.formIfOpen(task).flatMap(form -> replaceIfOutdated(task, form)).ifPresent(notice -> {
+            throw new TaskReplaced(notice);
+        });
+    }
+
+    /** Only the few handlers that check their task load it, which also checks the user's access. */
+    private Optional<String> replaceIfOutdated(String task, String form) {
+        return forms.handler(form)
+                .flatMap(it ->
+                        it.replaceIfOutdated(() -> myTasks.load(task).row().facts()));
     }
 }
