@@ -1,12 +1,12 @@
 package org.hito.browser;
 
-import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,18 +30,19 @@ import org.hito.workflow.task.command.FormCommand;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 import org.springframework.web.util.UriTemplate;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
-import tools.jackson.databind.node.StringNode;
 
 /**
- * Every form starts with the same values and options on its page and in the API. The forms come from the demonstration, and from a
- * new initiative that a client takes to its end by the schemas alone.
+ * Every form starts with the same values and options on its page and in the API. The forms come from the demonstration, from a
+ * new initiative that a client takes to its end by the schemas alone, and from states that are set up for the rest.
  */
 @DemoTest
 @AtDepth(Depth.CI)
@@ -52,29 +53,6 @@ class SameInitialValuesTest {
             return task.path("form").asString();
         }
     }
-
-    /** The forms that are not compared, each with its reason. */
-    private static final Map<String, String> NOT_COMPARED = Map.ofEntries(
-            entry("answer-lapse", "needs a condition of a milestone that has lapsed"),
-            entry("answer-scope-flags", "needs a project that raises a scope flag"),
-            entry("approve-publication", "needs a public page that waits for approval"),
-            entry("call-again", "needs a vote that ended without a quorum"),
-            entry("choose-among", "needs an open vote among options"),
-            entry("close-session", "needs a session under way"),
-            entry("decide-unmet", "needs a condition of a gate that was not met"),
-            entry("declare-primary-identity", "needs a firm that asks to join a second initiative"),
-            entry("edit-comment", "only the comment's author can open it"),
-            entry("give-opinion", "needs an open consultation of an advisory council"),
-            entry("invite-firms", "needs a coming event to which some firm is not yet invited"),
-            entry("open-session-item", "needs a session under way"),
-            entry("prepare-coming-end", "opens only when an initiative's end is near"),
-            entry("publish-own-listing", "its page is in the firms' own area, which the generated paths do not reach"),
-            entry("record-outcome", "needs a question that a firm has been asked"),
-            entry("show-of-hands", "needs an open vote in a session"),
-            entry("sign-agreement", "needs an agreement that a member has not signed"),
-            entry("tell-payment", "needs a question that a firm has been asked"),
-            entry("tell-sales", "needs a question that a firm has been asked"),
-            entry("word-point", "needs draft minutes, and its page and the API name a point differently"));
 
     private static final List<String> PEOPLE = List.of("director", "secretary", "chair", "admin", "auditor", "firm");
     private static final List<String> WORKERS = Stream.concat(
@@ -102,6 +80,9 @@ class SameInitialValuesTest {
     Clock clock;
 
     @Autowired
+    AutowireCapableBeanFactory beans;
+
+    @Autowired
     @Qualifier("requestMappingHandlerMapping")
     RequestMappingHandlerMapping mappings;
 
@@ -119,13 +100,14 @@ class SameInitialValuesTest {
         compareCommands();
         compareOpenTasks();
         compareWhatTheDemonstrationLacks();
+        compareFormsThatTheApiServesAsRecords();
         compareTheTasksOfAWholeLife();
+        compareRareStates();
 
         Set<String> others = shippedForms();
         others.removeAll(forms.compared());
         assertThat(forms.differences()).isEmpty();
-        assertThat(others).as("forms that were not reached").isSubsetOf(NOT_COMPARED.keySet());
-        assertThat(shippedForms()).containsAll(NOT_COMPARED.keySet());
+        assertThat(others).as("forms that were not reached").isEmpty();
     }
 
     /** Each command's form for the first record and person that can open it. */
@@ -197,17 +179,8 @@ class SameInitialValuesTest {
         String page = "/tasks/" + task.path("id").asString();
         JsonNode form = client.get(person, "/api" + page + "/form").must(200).body();
         PlainVisitor visitor = open(person, page);
-        if (task.path("form").asString().equals("record-attendance")) {
-            // The task leads to the session's page, which has a list for each seat.
-            List<String> onPage = visitor.formTo("/attendance").parameters().toSingleValueMap().entrySet().stream()
-                    .filter(it -> it.getKey().startsWith("seat-"))
-                    .map(Map.Entry::getValue)
-                    .toList();
-            List<String> inApi = form.at("/data/seats")
-                    .valueStream()
-                    .map(it -> it.path("mode").asString(""))
-                    .toList();
-            forms.compare("record-attendance", onPage, inApi);
+        if (visitor.path().startsWith("/sessions/")) {
+            new SessionPageComparison(forms, visitor).compare(form);
         } else {
             forms.compare(visitor.form(), form);
         }
@@ -237,6 +210,60 @@ class SameInitialValuesTest {
         compareOpenTasks();
     }
 
+    /** The API does not serve these two forms, so a client starts from the record that they edit. */
+    private void compareFormsThatTheApiServesAsRecords() {
+        String task = read("/api/tasks")
+                .path("items")
+                .valueStream()
+                .filter(it -> it.hasNonNull("initiative"))
+                .findFirst()
+                .orElseThrow()
+                .path("id")
+                .asString();
+        JsonNode comment = client.post("director", "/api/comments/tasks/" + task, Map.of("text", "Falta el mapa"))
+                .must(201)
+                .body();
+        String correction = "/records/comment/" + comment.path("id").asString() + "/correct";
+        compareWithRecord("edit-comment", open("director", correction).form(), comment, "text");
+
+        JsonNode firm = client.get("firm", "/api/firm").must(200).body();
+        String page = "/firm/initiatives/" + firm.at("/initiatives/0/id").asString() + "/listing";
+        Map<String, ?> data =
+                Map.of("offers", "Motores", "seeks", "Cobre", "website", "https://ejemplo.org", "agreed", true);
+        JsonNode listing = client.post("firm", "/api" + page, Map.of("data", data))
+                .must(200)
+                .body();
+        compareWithRecord("publish-own-listing", open("firm", page).form(), listing, "offers", "seeks", "website");
+    }
+
+    private void compareWithRecord(String form, PlainForm page, JsonNode record, String... keys) {
+        for (String key : keys) {
+            forms.compare(
+                    form,
+                    page.parameters().get(key),
+                    List.of(record.required(key).asString()));
+        }
+    }
+
+    /** Runs last, because it adds people and councils and moves the clock. */
+    private void compareRareStates() {
+        beans.createBean(InitiativeFormStates.class).prepare();
+        List<FormLocation> locations =
+                new ArrayList<>(beans.createBean(FirmFormStates.class).prepare());
+        locations.addAll(beans.createBean(CouncilFormStates.class).prepare());
+
+        // The earlier tokens and sessions have expired.
+        client = new ApiClient(port, as);
+        visitors.clear();
+        for (FormLocation it : locations) {
+            String person = jdbc.queryForObject("SELECT username FROM person WHERE id = ?", String.class, it.person());
+            forms.compare(
+                    open(person, it.page()).form(),
+                    client.get(person, it.api()).must(200).body());
+        }
+        compareOpenTasks();
+    }
+
     private void compareCommand(String form, String page, String about) {
         forms.compare(open("director", page.formatted(about)).form(), read("/api/forms/" + form + "?about=" + about));
     }
@@ -247,7 +274,7 @@ class SameInitialValuesTest {
         complete(open.person(), open.task(), open.task().at("/initiative/id").asString(initiative), Map.of());
     }
 
-    private void complete(String person, JsonNode task, String initiative, Map<String, String> answers) {
+    private void complete(String person, JsonNode task, String initiative, Map<String, ?> answers) {
         ObjectNode data = fill(compareTask(person, task), person, initiative, answers);
         client.post(person, "/api/tasks/" + task.path("id").asString() + "/complete", Map.of("data", data))
                 .must(200);
@@ -267,7 +294,11 @@ class SameInitialValuesTest {
 
         String project = "/api/projects/" + start("propose-project?initiative=" + id, home + "/projects");
         inProject = true;
-        playUntil(id, Map.of(), () -> isOpen(id, "screen-project"));
+        playUntil(id, Map.of("severalFirms", false), () -> isOpen(id, "decide-unmet"));
+        playUntil(
+                id,
+                Map.of("severalFirms", true, "operativeTasks", "DIRECTION"),
+                () -> isOpen(id, "answer-scope-flags"));
         playUntil(id, Map.of("decision", "RECYCLE"), () -> isOpen(id, "revise-idea"));
         playUntil(id, Map.of("decision", "HOLD"), () -> isOpen(id, "resume-project"));
         playUntil(id, Map.of(), () -> read(project).path("status").asString().equals("CLOSED"));
@@ -300,7 +331,7 @@ class SameInitialValuesTest {
     }
 
     /** Submits a command's form, and returns the id of the new record. */
-    private String start(String person, String form, String path, String initiative, Map<String, String> answers) {
+    private String start(String person, String form, String path, String initiative, Map<String, ?> answers) {
         JsonNode blank = client.get(person, "/api/forms/" + form).must(200).body();
         return client.post(person, path, Map.of("data", fill(blank, person, initiative, answers)))
                 .must(201)
@@ -310,7 +341,7 @@ class SameInitialValuesTest {
     }
 
     /** @param answers replace those that the schemas suggest, by key */
-    private void playUntil(String initiative, Map<String, String> answers, BooleanSupplier done) {
+    private void playUntil(String initiative, Map<String, ?> answers, BooleanSupplier done) {
         DemoUserDriver player = new DemoUserDriver(client, clock);
         for (int i = 0; !done.getAsBoolean(); i++) {
             assertThat(i).isLessThan(MOST_TASKS);
@@ -323,7 +354,7 @@ class SameInitialValuesTest {
         }
     }
 
-    private ObjectNode fill(JsonNode form, String person, String initiative, Map<String, String> answers) {
+    private ObjectNode fill(JsonNode form, String person, String initiative, Map<String, ?> answers) {
         return new SchemaFiller(
                         () -> client.upload(person, initiative, "soporte.pdf", ApiClient.PDF)
                                 .must(201)
@@ -331,8 +362,8 @@ class SameInitialValuesTest {
                                 .path("id")
                                 .asString(),
                         (field, initial, list, row) -> {
-                            String answer = answers.get(field.path("key").asString());
-                            return answer == null ? null : StringNode.valueOf(answer);
+                            Object answer = answers.get(field.path("key").asString());
+                            return answer == null ? null : JsonMapper.shared().valueToTree(answer);
                         },
                         clock)
                 .fill(form);
