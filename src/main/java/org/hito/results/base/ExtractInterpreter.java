@@ -99,12 +99,19 @@ final class ExtractInterpreter {
         }
 
         FirmCounter counter = new FirmCounter(scope, participants, asOf);
-        file.forEachRow(cells -> counter.accept(new RegisterRow(
-                nit(cells),
-                statuses.of(value(ExtractColumn.STATUS, cells).orElse("")),
-                value(ExtractColumn.ACTIVITY, cells).orElse(null),
-                value(ExtractColumn.CHAMBER, cells).orElse(""),
-                value(ExtractColumn.RENEWED, cells).map(Integer::valueOf).orElse(null))));
+        file.forEachRow(cells -> {
+            Long nit = nit(cells);
+            String status = value(ExtractColumn.STATUS, cells).orElse("");
+            if (nit != null) {
+                statuses.requireKnown(status);
+            }
+            counter.accept(new RegisterRow(
+                    nit,
+                    statuses.of(status),
+                    value(ExtractColumn.ACTIVITY, cells).orElse(null),
+                    value(ExtractColumn.CHAMBER, cells).orElse(""),
+                    value(ExtractColumn.RENEWED, cells).map(Integer::valueOf).orElse(null)));
+        });
         return counter.result();
     }
 

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.hito.platform.BadInput;
 import org.hito.platform.NameNormaliser;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.Message;
@@ -32,7 +33,7 @@ final class ExtractStatuses {
     private final ExtractColumnCandidate column;
     private final Answers answers;
 
-    /** A column of free text is no list of statuses, so it raises no questions. */
+    /** A column of free text is no list of statuses, so it raises no questions. See {@link #requireKnown}. */
     ExtractStatuses(ExtractColumnCandidate column, Answers answers) {
         this.column = column;
         this.answers = answers;
@@ -54,6 +55,13 @@ final class ExtractStatuses {
         return cache.computeIfAbsent(
                 written,
                 it -> RegistrationStatus.of(it).or(() -> answer(key(it))).orElse(RegistrationStatus.OTHER));
+    }
+
+    /** Refuses the status of a firm if nobody was asked about it. */
+    void requireKnown(String written) {
+        if (column.freeText() && RegistrationStatus.of(written).isEmpty()) {
+            throw new BadInput("problem.extract-statuses", column.name(), written);
+        }
     }
 
     private Optional<RegistrationStatus> answer(String key) {

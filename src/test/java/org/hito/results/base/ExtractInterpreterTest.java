@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.onboarding.TestWorkbook;
 import org.hito.platform.ProblemException;
@@ -88,6 +89,20 @@ class ExtractInterpreterTest {
                 .containsExactly("checkDigit");
         assertThat(count(csv, Map.of("checkDigit", "ABSENT"), "").nits()).containsExactly(59_991_068, 901_555_003);
         assertThat(count(csv, Map.of("checkDigit", "INCLUDED"), "").nits()).containsExactly(5_999_106, 901_555_003);
+    }
+
+    @Test
+    void amongTooManyStatusesAnUnknownOneRefusesTheFile() {
+        String csv = IntStream.range(0, 70)
+                .mapToObj(it -> "900111222;ACTIVA desde " + (1950 + it) + ";3511\n")
+                .collect(Collectors.joining("", HEADINGS, ""));
+
+        assertThat(count(csv + "Total;70 empresas;\n", Map.of(), "").nits()).containsExactly(900_111_222);
+        assertThatThrownBy(() -> count(csv + "900111333;MA;3511\n", Map.of(), ""))
+                .isInstanceOfSatisfying(ProblemException.class, it -> {
+                    assertThat(it.messageKey()).isEqualTo("problem.extract-statuses");
+                    assertThat(it.args()).containsExactly("estado (B)", "MA");
+                });
     }
 
     @Test
