@@ -65,13 +65,18 @@ public record Question(
         return new Question(key, text, options, answers.get(key));
     }
 
-    /** Asks whether some rows are imported as they are, or left out. Empty without rows. */
-    public static Optional<Question> aboutRows(String key, Message doubt, List<Integer> rows, Answers answers) {
+    /** Asks whether some rows are imported as they are, or left out. */
+    public static Question whetherToImport(String key, Message text, List<Integer> rows, Answers answers) {
         List<Option> options = List.of(
                 new Option(LEAVE_OUT, Message.of("import.question.rows.leave-out")),
                 new Option(ENTRY, Message.of("import.question.rows.import")));
-        return Remark.rowsName(rows).map(it -> of(key, Message.of("import.question.rows", it, doubt), options, answers)
-                .inRows(rows));
+        return of(key, text, options, answers).inRows(rows);
+    }
+
+    /** Like {@link #whetherToImport}, with a text that names the rows by number. Empty without rows. */
+    public static Optional<Question> aboutRows(String key, Message doubt, List<Integer> rows, Answers answers) {
+        return Remark.rowsName(rows)
+                .map(it -> whetherToImport(key, Message.of("import.question.rows", it, doubt), rows, answers));
     }
 
     public Question withCode(String warning) {

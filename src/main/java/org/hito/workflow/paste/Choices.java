@@ -17,7 +17,7 @@ record Choices(ListVocabulary vocabulary) {
     private static final Pattern BETWEEN_ITEMS = Pattern.compile("[;|\n•]");
     private static final Pattern WITHIN_PHRASE = Pattern.compile("[,/]| (?:y|e|and) ");
 
-    /** The option with this label, value or synonym. */
+    /** The option with this label, value or synonym. A label may lack its remark in brackets, but no other part. */
     Optional<FormOption> exact(FormField field, String cell) {
         String typed = NameNormaliser.of(cell);
         List<String> synonyms = vocabulary.options(field.key(), cell);
@@ -26,15 +26,16 @@ record Choices(ListVocabulary vocabulary) {
                         field,
                         it -> !typed.isEmpty() && NameNormaliser.of(it.label()).equals(typed)))
                 .or(() -> only(field, it -> it.value().equalsIgnoreCase(cell)))
-                .or(() -> only(field, it -> synonyms.equals(List.of(it.value()))));
+                .or(() -> only(field, it -> synonyms.equals(List.of(it.value()))))
+                .or(() ->
+                        only(field, it -> !typed.isEmpty() && withoutRemark(it).equals(typed)));
     }
 
-    /** The value of a select or radio. An unknown text stays as it is. */
+    /** The value of a select or radio. An unknown text stays as it is, and the list then asks about it. */
     String one(FormField field, Sheet.Line line, String cell, PasteReport report) {
-        Optional<FormOption> option = find(field, line, cell, report);
+        Optional<FormOption> option = exact(field, cell);
         if (option.isEmpty()) {
-            option = vocabulary.options(field.key(), cell).stream().findFirst().flatMap(first -> exact(field, first)
-                    .or(() -> partial(field, first)));
+            option = vocabulary.options(field.key(), cell).stream().findFirst().flatMap(first -> exact(field, first));
             option.ifPresent(it -> report.addCell("paste.first-value", line, field, cell));
         }
         return option.map(FormOption::value).orElse(cell);
@@ -45,7 +46,7 @@ record Choices(ListVocabulary vocabulary) {
         List<String> values = new ArrayList<>();
         split(field, cell, BETWEEN_ITEMS)
                 .flatMap(it -> split(field, it, WITHIN_PHRASE))
-                .forEach(label -> find(field, line, label, report)
+                .forEach(label -> exact(field, label)
                         .ifPresentOrElse(
                                 it -> values.add(it.value()),
                                 () -> report.addCell("paste.unknown-value", line, field, label)));
@@ -58,23 +59,8 @@ record Choices(ListVocabulary vocabulary) {
                 : separator.splitAsStream(text).map(String::strip).filter(it -> !it.isEmpty());
     }
 
-    private Optional<FormOption> find(FormField field, Sheet.Line line, String cell, PasteReport report) {
-        return exact(field, cell).or(() -> {
-            Optional<FormOption> partial = partial(field, cell);
-            partial.ifPresent(it -> report.addAssumed(line, field, cell, it.label()));
-            return partial;
-        });
-    }
-
-    /** The only option whose label contains these words without negating them. */
-    private static Optional<FormOption> partial(FormField field, String cell) {
-        String words = " " + NameNormaliser.of(cell) + " ";
-        return only(field, it -> spaced(it).contains(words)).filter(it -> Stream.of(" no", " not", " sin")
-                .noneMatch(not -> spaced(it).contains(not + words)));
-    }
-
-    private static String spaced(FormOption option) {
-        return " " + NameNormaliser.of(option.label()) + " ";
+    private static String withoutRemark(FormOption option) {
+        return NameNormaliser.of(option.label().split(" \\(", 2)[0]);
     }
 
     private static Optional<FormOption> only(FormField field, Predicate<FormOption> test) {

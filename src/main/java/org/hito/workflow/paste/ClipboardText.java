@@ -1,6 +1,7 @@
 package org.hito.workflow.paste;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -120,16 +121,31 @@ final class ClipboardText {
 
     /** The headings and rows of a sheet, as a spreadsheet would copy them. */
     static String of(Sheet sheet) {
-        Stream<Stream<String>> headings = Stream.of(sheet.header().stream()).filter(it -> sheet.headingRow() > 0);
-        Stream<Stream<String>> titles = sheet.notes()
-                .filter(it -> sheet.headingRow() > 0 && StatedScale.in(it).isPresent())
-                .map(Stream::of);
-        Stream<Stream<String>> rows = sheet.lines().stream()
-                .map(line -> IntStream.range(0, sheet.header().size()).mapToObj(it -> written(line, it)));
-        return Stream.of(titles, headings, rows)
-                .flatMap(it -> it)
-                .map(cells -> cells.map(ClipboardText::quoted).collect(Collectors.joining("\t")))
-                .collect(Collectors.joining("\n"));
+        List<String> rows = top(sheet);
+        for (Sheet.Line line : sheet.lines()) {
+            rows.addAll(Collections.nCopies(Math.max(0, number(sheet, line) - 1 - rows.size()), ""));
+            rows.add(row(IntStream.range(0, sheet.header().size()).mapToObj(it -> written(line, it))));
+        }
+        return String.join("\n", rows);
+    }
+
+    /** The number that a row has in the text of its sheet. */
+    static int number(Sheet sheet, Sheet.Line line) {
+        return top(sheet).size() + PastedTable.offset(sheet, line) + 1;
+    }
+
+    /** The notes that state a scale, and the headings. */
+    private static List<String> top(Sheet sheet) {
+        List<String> rows = new ArrayList<>();
+        if (sheet.headingRow() > 0) {
+            sheet.notes().filter(it -> StatedScale.in(it).isPresent()).forEach(it -> rows.add(quoted(it)));
+            rows.add(row(sheet.header().stream()));
+        }
+        return rows;
+    }
+
+    private static String row(Stream<String> cells) {
+        return cells.map(ClipboardText::quoted).collect(Collectors.joining("\t"));
     }
 
     private static String quoted(String cell) {

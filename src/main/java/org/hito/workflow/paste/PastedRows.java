@@ -1,5 +1,6 @@
 package org.hito.workflow.paste;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -11,6 +12,8 @@ import org.hito.form.RowRule;
 import org.hito.platform.BadInput;
 import org.hito.spreadsheet.file.SheetReader;
 import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.table.Workbook;
 import org.hito.spreadsheet.upload.UploadedFile;
@@ -113,6 +116,7 @@ public class PastedRows {
         PastedColumns found = new PastedColumns(rows, sheet, report);
         Map<FormField, Integer> columns = found.assign(headings, order, reading.keys());
         PastedValues values = new PastedValues(list, sheet, columns, choices, reading.answers(), report);
+        List<Sheet.Line> lines = askAboutStruckOut(sheet, reading.answers(), report);
         boolean open = report.hasOpenQuestions();
         PasteSource source = sheet.header().size() > MAX_COLUMNS && !open
                 ? null
@@ -133,14 +137,15 @@ public class PastedRows {
         int firstRow = anchor == null
                 ? 0
                 : Math.max(0, Math.min(anchor.row(), rows.before().size()));
-        for (Sheet.Line line : sheet.lines()) {
+        for (Sheet.Line line : lines) {
+            int position = firstRow + PastedTable.offset(sheet, line);
             ObjectNode pasted = values.read(line);
             if (pasted.valueStream().allMatch(ListRows::isAbsent)) {
                 report.addRow("paste.no-data", line, line.words());
             } else if (byName) {
-                merger.mergeByName(firstRow + offset(sheet, line), line, pasted);
+                merger.mergeByName(position, line, pasted);
             } else {
-                merger.mergeAt(firstRow + offset(sheet, line), line, pasted);
+                merger.mergeAt(position, line, pasted);
             }
         }
         if (!byName
@@ -159,14 +164,21 @@ public class PastedRows {
         return inputs.subList(Math.max(0, first), inputs.size());
     }
 
-    /** An empty line stands for a row that gets no value, as in a spreadsheet. Headings and subtotals stand for none. */
-    private static int offset(Sheet sheet, Sheet.Line line) {
-        int top =
-                sheet.headingRows().stream().mapToInt(Sheet.Line::number).max().orElse(0);
-        long skipped = sheet.skipped().stream()
-                .filter(it -> it.number() > top && it.number() < line.number())
-                .count();
-        return line.number() - top - 1 - (int) skipped;
+    /** The rows that no answer leaves out. A file is read again as text, in which only the answer's key marks a struck-out row. */
+    private static List<Sheet.Line> askAboutStruckOut(Sheet sheet, Answers answers, PasteReport report) {
+        List<Sheet.Line> kept = new ArrayList<>();
+        for (Sheet.Line line : sheet.lines()) {
+            String key = "struckOut." + (line.struckOut() ? ClipboardText.number(sheet, line) : line.number());
+            if (line.struckOut() || answers.get(key) != null) {
+                Message text = Message.of(
+                        "import.question.rows", report.quote(line.words()), Message.of("import.doubt.struck-out"));
+                report.ask(Question.whetherToImport(key, text, List.of(line.number()), answers));
+            }
+            if (!Question.LEAVE_OUT.equals(answers.get(key))) {
+                kept.add(line);
+            }
+        }
+        return kept;
     }
 
     private static ObjectNode defaults(ListRows rows, ListVocabulary vocabulary, Set<String> ticked) {

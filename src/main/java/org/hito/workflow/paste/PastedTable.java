@@ -53,6 +53,16 @@ final class PastedTable {
         return sheet;
     }
 
+    /** An empty line stands for a row that gets no value, as in a spreadsheet. Headings and subtotals stand for none. */
+    static int offset(Sheet sheet, Sheet.Line line) {
+        int top =
+                sheet.headingRows().stream().mapToInt(Sheet.Line::number).max().orElse(0);
+        long skipped = sheet.skipped().stream()
+                .filter(it -> it.number() > top && it.number() < line.number())
+                .count();
+        return line.number() - top - 1 - (int) skipped;
+    }
+
     /** A single known heading counts only at the top, or below titles that are narrower than it. */
     private Optional<Sheet.Line> headingRow(List<Sheet.Line> rows) {
         Sheet.Line best = null;

@@ -466,6 +466,50 @@ class PastedRowsTest {
                 .containsExactly("2026-03-05", "2026-03-25");
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', ''", "LEAVE_OUT, Alcaldía SENA", "ENTRY, Alcaldía Cámara SENA"})
+    void aStruckOutRowOfAFileWaitsForAnAnswer(String answer, String contributors) {
+        TestWorkbook workbook = new TestWorkbook()
+                .sheet("Aportes", "Aportante;Monto")
+                .row("Aportes", "Alcaldía", 500)
+                .row("Aportes")
+                .row("Aportes", "Cámara", new TestWorkbook.StruckOut(700))
+                .row("Aportes", "SENA", 900);
+
+        Result open = pasted.importFile(CASH, rows("[]"), UploadedFile.of(workbook.file()), Set.of());
+
+        assertThat(open.rows()).isEmpty();
+        assertThat(open.source().openQuestions()).singleElement().satisfies(question -> {
+            assertThat(question.text()).contains("Cámara", "tachado");
+            assertThat(String.join(" ", values(answered(open, question.key(), answer), "contributor")))
+                    .isEqualTo(contributors);
+        });
+    }
+
+    @Test
+    void anEmptyRowOfAFileKeepsItsPlaceAfterAQuestion() {
+        ArrayNode before = rows("[{'contributor':'Alcaldía'},{'contributor':'Cámara'},{'contributor':'SENA'}]");
+        byte[] file = "Monto (millones)\tMoneda\n5\tCOP\n\n9\tCOP".getBytes(StandardCharsets.UTF_8);
+        Result open = pasted.importFile(CASH, before, new UploadedFile("aportes.tsv", file), Set.of());
+        Reading reading = new Reading(List.of(), true, false, Answers.NONE.with("scale.A", "MILLIONS"));
+
+        Result result = pasted.paste(CASH, before, open.source().text(), null, Set.of(), reading);
+
+        assertThat(values(result, "amount")).containsExactly("5000000", "", "9000000");
+    }
+
+    @Test
+    void aPartOfALabelIsNoChoiceButALabelWithoutItsBracketsIs() {
+        FormField commitments = list("creation/record-commitments", "commitments");
+
+        assertThat(values(paste(commitments, "[]", "Actor\tTipo de compromiso\nSENA\tBotella"), "kindOfCommitment"))
+                .containsExactly("Botella");
+        assertThat(values(paste(CASH, "[]", "Aportante\tMoneda\nSENA\tDólares"), "currency"))
+                .containsExactly("USD");
+        assertThat(values(paste(ACTORS, "[]", "Taller\tEmpresa\tBello\tMaquinaria"), "chainLink"))
+                .containsExactly("MACHINERY");
+    }
+
     @Test
     void theCommunitysNotationRaisesNoQuestion() {
         Result result = paste(CASH, "[]", "Aportante\tMonto\tDisponible desde\nAlcaldía\t850.000\t05/03/2026");
