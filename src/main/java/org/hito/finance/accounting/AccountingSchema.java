@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.hito.finance.ledger.Spendings;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.ColumnChoice;
 import org.hito.spreadsheet.mapping.ImportSchema;
@@ -179,15 +178,6 @@ final class AccountingSchema implements ImportSchema {
                         .filter(it -> it == EntrySide.INCOME || it == EntrySide.EXPENSE)
                         .ifPresent(it -> subtitles.put(line.number(), it)));
         return subtitles;
-    }
-
-    static boolean hasNegatives(MappedSheet sheet) {
-        String field = AccountingField.AMOUNT.name();
-        return sheet.sheet().lines().stream()
-                .map(it -> sheet.numbers(field)
-                        .read(sheet.cell(it, field), Spendings.CURRENCY)
-                        .value())
-                .anyMatch(it -> it != null && it.signum() < 0);
     }
 
     boolean hasDebits(MappedSheet sheet) {

@@ -72,8 +72,7 @@ final class AccountingSheet {
 
     /** The question about a row, answered or not. */
     Optional<Question> doubt(FileRow row) {
-        return doubts.about(row)
-                .filter(it -> isChosen(row) && selection.blocking().isEmpty());
+        return doubts.about(row).filter(it -> isChosen(row) && selection.settled());
     }
 
     /** Why a row is not imported. Empty if it is. */

@@ -2,8 +2,6 @@ package org.hito.finance.accounting;
 
 import java.time.LocalDate;
 import java.time.YearMonth;
-import java.time.format.DateTimeFormatter;
-import java.time.format.FormatStyle;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,20 +10,17 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.mapping.NotationQuestions;
 import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.value.SwappedDates;
-import org.springframework.context.i18n.LocaleContextHolder;
 
 /**
  * Restores dates that a spreadsheet program converted in the wrong order. One that expects the day first turns 4/6, for 6 April, into 4
  * June. It turns 4/30 into April 1930, and leaves 4/30/2026 as text.
  */
 final class ConvertedDates {
-
-    static final String KEY = "convertedDates";
-    static final String SWAPPED = "SWAPPED";
 
     private static final int MONTHS = 12;
     private static final int CENTURY = 100;
@@ -65,36 +60,27 @@ final class ConvertedDates {
                         .filter(it -> restored.containsKey(it.number()))
                         .findFirst())
                 .map(example -> Question.of(
-                        KEY,
+                        NotationQuestions.CONVERTED_DATES,
                         Message.of("accounting.question.converted", example.number()),
-                        List.of(
-                                option(SWAPPED, Objects.requireNonNull(restored.get(example.number()))),
-                                option(
-                                        "AS_STORED",
-                                        Objects.requireNonNull(cell(example).date()))),
+                        NotationQuestions.dateOptions(
+                                Objects.requireNonNull(restored.get(example.number())),
+                                Objects.requireNonNull(cell(example).date())),
                         sheet.answers()));
     }
 
     /** The row's date as the bank wrote it, once the user has said that the dates were swapped. */
     Cell of(Sheet.Line line) {
-        LocalDate original = SWAPPED.equals(sheet.answers().get(KEY)) ? restored.get(line.number()) : null;
+        boolean swapped = NotationQuestions.SWAPPED.equals(sheet.answers().get(NotationQuestions.CONVERTED_DATES));
+        LocalDate original = swapped ? restored.get(line.number()) : null;
         return original == null ? cell(line) : Cell.of(original);
     }
 
-    private static Question.Option option(String value, LocalDate example) {
-        return new Question.Option(
-                value,
-                Message.of(
-                        "accounting.question.converted." + value,
-                        DateTimeFormatter.ofLocalizedDate(FormatStyle.LONG)
-                                .withLocale(LocaleContextHolder.getLocale())
-                                .format(example)));
-    }
-
     private static Optional<LocalDate> swapped(Cell cell) {
-        return Optional.ofNullable(cell.type() == Cell.Type.DATE ? cell.date() : null)
-                .filter(it -> it.getDayOfMonth() != it.getMonthValue())
-                .map(it -> LocalDate.of(it.getYear(), it.getDayOfMonth(), it.getMonthValue()));
+        return Optional.ofNullable(
+                        cell.type() == Cell.Type.DATE
+                                ? SwappedDates.restored(cell).date()
+                                : null)
+                .filter(it -> !it.equals(cell.date()));
     }
 
     private static Optional<LocalDate> dayTakenForAYear(Cell cell, int year) {

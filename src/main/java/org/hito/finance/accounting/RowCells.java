@@ -41,7 +41,6 @@ final class RowCells {
     private final AccountingSchema schema;
     private final FileTitles titles;
     private final ConvertedDates convertedDates;
-    private final boolean signed;
     private final @Nullable NavigableMap<Integer, EntrySide> subtitles;
     private final NavigableMap<Integer, String> thirdParties = new TreeMap<>();
 
@@ -51,7 +50,6 @@ final class RowCells {
         this.titles = new FileTitles(sheet.sheet());
         this.convertedDates = new ConvertedDates(sheet);
         String answer = sheet.answers().get(AccountingSchema.AMOUNTS);
-        this.signed = answer == null ? AccountingSchema.hasNegatives(sheet) : answer.equals(AccountingSchema.SIGNED);
         this.subtitles = AccountingSchema.SUBTITLES.equals(answer) ? schema.sideSubtitles(sheet.sheet()) : null;
         sheet.sheet().lines().forEach(it -> thirdParties.put(it.number(), text(it, AccountingField.THIRD_PARTY)));
         thirdParties.values().removeIf(String::isEmpty);
@@ -226,7 +224,7 @@ final class RowCells {
                     .orElseThrow(() -> new AccountingRowException("accounting.problem.no-subtitle"))
                     .getValue());
         }
-        if (signed) {
+        if (AccountingSchema.SIGNED.equals(sheet.answers().get(AccountingSchema.AMOUNTS))) {
             return value.signum() < 0 ? Movement.Kind.SPENT : Movement.Kind.RECEIVED;
         }
         return answered(AccountingSchema.AMOUNTS);

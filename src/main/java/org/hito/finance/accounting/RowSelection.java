@@ -51,7 +51,7 @@ final class RowSelection {
         CashTotal sum = CashTotal.of(remaining().stream()
                 .filter(it -> !RowWording.isOfYearEnd(cells.text(it.line(), AccountingField.CONCEPT)))
                 .toList());
-        if (blocking().isEmpty()
+        if (settled()
                 && sum.net().signum() == 0
                 && sum.gross().signum() > 0
                 && (debits || (!cells.has(AccountingField.TYPE) && eachDayBalances()))) {
@@ -77,9 +77,9 @@ final class RowSelection {
         return Optional.ofNullable(leftOut.get(entry.number()));
     }
 
-    /** An open question without whose answer no row can be trusted. */
-    Optional<Question> blocking() {
-        return questions.stream().filter(Question::open).findFirst();
+    /** While a question is open, no row can be trusted. */
+    boolean settled() {
+        return questions.stream().noneMatch(Question::open);
     }
 
     private boolean isAnswered(RowGroups among) {

@@ -95,24 +95,21 @@ public class InitiativeImporter implements Importer {
 
     @Override
     public ImportSchema authorisedSchema(@Nullable UUID scope) {
-        if (scope == null) {
-            return schema(WorkbookSchema.Scope.BOTH, List.of(), List.of());
+        List<String> registered = List.of();
+        List<Indicator> stored = List.of();
+        if (scope != null) {
+            access.importable(scope);
+            registered =
+                    participants.of(scope).stream().map(it -> it.actor().name()).toList();
+            stored = indicators.all(scope);
         }
-        access.importable(scope);
-        return schema(
-                WorkbookSchema.Scope.PAST,
-                participants.of(scope).stream().map(it -> it.actor().name()).toList(),
-                indicators.all(scope));
-    }
-
-    private WorkbookSchema schema(WorkbookSchema.Scope scope, List<String> registered, List<Indicator> stored) {
         TaskForms.PreparedForm form = forms.form(ImportInitiativeCommand.class, null);
         FormSchema spanish = form.form().schema();
         FormSchema english = spanish.localised(formTexts.of(form.form(), Locale.ENGLISH));
         return new WorkbookSchema(
                 new InitiativeSchema(form, new FormVocabulary(List.of(spanish, english), texts), texts),
                 historicalDataRecorder.schema(),
-                scope,
+                scope != null,
                 registered,
                 stored,
                 historicalExamples);
@@ -200,7 +197,7 @@ public class InitiativeImporter implements Importer {
         Mapping mapping = upload.mapping();
         WorkbookReport report = report(mapping);
         ObjectNode data = answers(mapping, report);
-        if (!mapping.settled() || report.hasFaults()) {
+        if (report.hasFaults()) {
             return false;
         }
         drafts.replace(schema(mapping).form(), data);

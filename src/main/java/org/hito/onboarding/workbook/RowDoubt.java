@@ -27,16 +27,14 @@ record RowDoubt(WorkbookRow row, String code, Message reason, boolean certain) {
     }
 
     Question question() {
-        String key = RowDecision.key(row.mapped(), row.line().number());
-        return new Question(
+        int number = row.line().number();
+        String key = RowDecision.key(row.mapped(), number);
+        return Question.whetherToImport(
                         key,
                         describe("past.review.question"),
-                        List.of(
-                                new Question.Option(RowDecision.LEAVE_OUT.name(), Message.of("past.review.skip")),
-                                new Question.Option(RowDecision.ENTRY.name(), Message.of("past.review.import"))),
-                        row.mapped().answers().get(key))
-                .withCode(code)
-                .inRows(List.of(row.line().number()));
+                        List.of(number),
+                        row.mapped().answers())
+                .withCode(code);
     }
 
     Remark leftOut() {

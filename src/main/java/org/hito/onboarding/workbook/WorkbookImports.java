@@ -39,7 +39,7 @@ public class WorkbookImports {
     private record Recorded(UUID initiative, List<ImportItem> items, List<String> decisions) {}
 
     /** @param recorded null if the workbook has errors */
-    private record Run(ParsedSheets read, @Nullable Recorded recorded) {}
+    private record Run(ObjectNode data, WorkbookReport report, @Nullable Recorded recorded) {}
 
     private final InitiativeImporter importer;
     private final HistoricalDataRecorder historicalDataRecorder;
@@ -91,14 +91,13 @@ public class WorkbookImports {
     private WorkbookPreview preview(Upload upload, ImportProgress.Task progress) {
         return dryRuns.run(() -> {
             Run run = run(upload, progress);
-            ParsedSheets read = run.read();
             Recorded recorded = run.recorded();
             return new WorkbookPreview(
                     upload.id(),
-                    read.data(),
-                    read.faults(),
-                    read.problems(),
-                    read.warnings(),
+                    run.data(),
+                    run.report().faults(),
+                    run.report().problems(),
+                    run.report().warnings(),
                     recorded == null ? List.of() : recorded.decisions(),
                     recorded == null ? null : totals.read(recorded.initiative(), recorded.items()));
         });
@@ -120,17 +119,16 @@ public class WorkbookImports {
         if (upload.scope() == null || !recorded.decisions().isEmpty()) {
             requestImportConfirmation.imported(recorded.initiative(), batch, recorded.decisions());
         }
-        return new ImportedWorkbook(recorded.initiative(), batch, run.read().warnings());
+        return new ImportedWorkbook(recorded.initiative(), batch, run.report().warnings());
     }
 
     private Run run(Upload upload, ImportProgress.Task progress) {
-
         Mapping mapping = upload.mapping();
         WorkbookReport report = importer.report(mapping);
         UUID scope = upload.scope();
         ObjectNode data = scope == null ? importer.answers(mapping, report) : JsonNodeFactory.instance.objectNode();
         if (report.hasFaults()) {
-            return new Run(report.result(data), null);
+            return new Run(data, report, null);
         }
         Set<UUID> organisationsBefore = importSideEffects.organisations();
         // The lock makes the second of two concurrent imports find the records of the first.
@@ -154,7 +152,6 @@ public class WorkbookImports {
                 .flatMap(List::stream)
                 .toList();
         return new Run(
-                report.result(data),
-                report.hasFaults() ? null : new Recorded(initiative.id(), items, workbook.decisions()));
+                data, report, report.hasFaults() ? null : new Recorded(initiative.id(), items, workbook.decisions()));
     }
 }

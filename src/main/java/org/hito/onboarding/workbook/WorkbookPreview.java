@@ -20,8 +20,16 @@ import tools.jackson.databind.node.ObjectNode;
 public record WorkbookPreview(
         UUID id,
         ObjectNode data,
-        List<ParsedSheets.Fault> faults,
+        List<Fault> faults,
         List<ProblemGroup> problems,
         List<ImportWarning> warnings,
         List<String> decisions,
-        @Nullable WorkbookTotals totals) {}
+        @Nullable WorkbookTotals totals) {
+
+    /**
+     * @param row the spreadsheet's row number; 0 for the whole sheet
+     * @param column its heading, or the expected heading
+     * @param message how to fix it
+     */
+    public record Fault(String sheet, int row, String column, String message) {}
+}

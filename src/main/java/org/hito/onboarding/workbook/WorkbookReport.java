@@ -6,17 +6,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.hito.onboarding.past.HistoricalDataProblems;
-import org.hito.onboarding.workbook.ParsedSheets.Fault;
+import org.hito.onboarding.workbook.WorkbookPreview.Fault;
 import org.hito.spreadsheet.mapping.ImportWarning;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.ProblemGroup;
-import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.mapping.Remark;
 import org.hito.spreadsheet.mapping.RowRanges;
 import org.hito.spreadsheet.table.Sheet;
 import org.springframework.context.MessageSource;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Collects the errors and warnings found while an initiative is imported from a workbook. */
 final class WorkbookReport implements HistoricalDataProblems {
@@ -33,8 +31,7 @@ final class WorkbookReport implements HistoricalDataProblems {
         this.texts = texts;
         remarks = new ArrayList<>(mapping.remarks());
         mapping.problems().forEach(it -> fault("", 0, "", it, ""));
-        mapping.sheets().forEach(mapped -> mapped.questions().stream()
-                .filter(Question::open)
+        mapping.sheets().forEach(mapped -> mapped.openQuestions()
                 .forEach(it -> fault(
                         mapped.sheet().name(),
                         it.rows().stream().min(Integer::compare).orElse(0),
@@ -79,11 +76,17 @@ final class WorkbookReport implements HistoricalDataProblems {
         remarks.add(Remark.of(code, Message.text(text)));
     }
 
-    ParsedSheets result(ObjectNode data) {
+    List<Fault> faults() {
+        return faults;
+    }
+
+    List<ProblemGroup> problems() {
+        return ProblemGroup.of(occurrences.stream());
+    }
+
+    List<ImportWarning> warnings() {
         Stream<Remark> notes = notedRows.entrySet().stream().map(it -> remark(it.getKey(), it.getValue()));
-        List<ImportWarning> warnings =
-                Stream.concat(remarks.stream(), notes).map(it -> it.in(texts)).toList();
-        return new ParsedSheets(data, faults, ProblemGroup.of(occurrences.stream()), warnings);
+        return Stream.concat(remarks.stream(), notes).map(it -> it.in(texts)).toList();
     }
 
     private static Remark remark(Subject subject, List<Integer> rows) {

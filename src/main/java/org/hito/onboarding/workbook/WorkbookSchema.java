@@ -31,15 +31,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class WorkbookSchema implements ImportSchema {
 
-    enum Scope {
-        /** A later workbook of an initiative that has arrived. */
-        PAST,
-        BOTH
-    }
-
     private final InitiativeSchema form;
     private final HistoricalDataSchema past;
-    private final Scope scope;
+    private final boolean onlyPast;
     private final List<String> registered;
     private final List<Indicator> indicators;
     private final HistoricalExamples examples;
@@ -47,16 +41,17 @@ final class WorkbookSchema implements ImportSchema {
     private final IdentityHashMap<Workbook, List<Sheet>> tables = new IdentityHashMap<>();
     private final Map<Answers, WorkbookReview> reviews = new HashMap<>();
 
+    /** @param onlyPast whether the workbook adds historical data to an initiative that exists */
     WorkbookSchema(
             InitiativeSchema form,
             HistoricalDataSchema past,
-            Scope scope,
+            boolean onlyPast,
             List<String> registered,
             List<Indicator> indicators,
             HistoricalExamples examples) {
         this.form = form;
         this.past = past;
-        this.scope = scope;
+        this.onlyPast = onlyPast;
         this.registered = registered;
         this.indicators = indicators;
         this.examples = examples;
@@ -73,7 +68,7 @@ final class WorkbookSchema implements ImportSchema {
 
     @Override
     public List<ImportTarget> targets() {
-        return scope == Scope.PAST
+        return onlyPast
                 ? past.targets()
                 : Stream.concat(form.targets().stream(), past.targets().stream())
                         .toList();

@@ -209,9 +209,7 @@ class ReadOrganisationFile {
                     .openQuestions(row.number())
                     .findFirst()
                     .ifPresentOrElse(it -> waiting.add(waiting(row, it)), () -> settled.add(row)));
-            if (!waiting.isEmpty()) {
-                table.add(id, waiting);
-            }
+            table.add(id, waiting);
             if (!settled.isEmpty()) {
                 storeSettled(settled);
             }

@@ -15,6 +15,7 @@ import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.value.NoValue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the tax ids of a spreadsheet. It decides once for the whole column whether they include their check digit, and
@@ -35,6 +36,7 @@ public final class TaxIdCells {
     }
 
     private final MappedSheet mapped;
+    private final @Nullable TaxIdOwner owner;
     private final boolean ownerUnclear;
     private final boolean ofPeople;
     private final TaxIdColumn evidence;
@@ -43,7 +45,7 @@ public final class TaxIdCells {
     /** @param ownerUnclear whether the numbers may be those of the people in the rows */
     TaxIdCells(MappedSheet mapped, boolean ownerUnclear) {
         this.mapped = mapped;
-        TaxIdOwner owner = mapped.answers().get(OWNER, TaxIdOwner.class);
+        this.owner = mapped.answers().get(OWNER, TaxIdOwner.class);
         this.ownerUnclear =
                 ownerUnclear && (owner != null || mapped.answers().columns().isEmpty());
         this.ofPeople = this.ownerUnclear && owner != TaxIdOwner.ORGANISATION;
@@ -80,9 +82,7 @@ public final class TaxIdCells {
                             Stream.of(TaxIdOwner.values())
                                     .map(Question.Option::of)
                                     .toList(),
-                            ofPeople && mapped.answers().get(OWNER) == null
-                                    ? null
-                                    : (ofPeople ? TaxIdOwner.PERSON : TaxIdOwner.ORGANISATION).name())
+                            owner == null ? null : owner.name())
                     .inColumns(columns));
         }
         if (evidence.matching() > 0 && evidence.checkDigit() != TaxIdColumn.CheckDigit.ABSENT) {

@@ -24,7 +24,6 @@ final class MeasurementImportWarnings {
         SERIES_SKIPPED,
         ROUNDED,
         MARKED,
-
         WITHOUT_FIRM,
         REPEATED,
         CONFLICTING,

@@ -35,7 +35,6 @@ public final class ParsedMeasurementSheet {
     private final List<Question> questions = new ArrayList<>();
 
     ParsedMeasurementSheet(MappedSheet mapped, MeasurementHeadings headings, IndicatorNames indicators) {
-
         this.mapped = mapped;
         ValueCells table = new ValueCells(mapped, headings, measurementImportWarnings);
         List<ValueCell> cells = table.read();

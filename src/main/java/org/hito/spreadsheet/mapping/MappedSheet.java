@@ -265,12 +265,16 @@ public final class MappedSheet {
                 .map(it -> it.withCode("STRUCK_OUT_ROW"));
     }
 
-    /** The questions that make a row invalid. Every importer checks them before it reads the row. */
-    public Stream<Question> openQuestions(int row) {
+    public Stream<Question> openQuestions() {
         if (openQuestions == null) {
             openQuestions = questions().stream().filter(Question::open).toList();
         }
-        return openQuestions.stream().filter(it -> it.concerns(row));
+        return openQuestions.stream();
+    }
+
+    /** The questions that make a row invalid. Every importer checks them before it reads the row. */
+    public Stream<Question> openQuestions(int row) {
+        return openQuestions().filter(it -> it.concerns(row));
     }
 
     public boolean leavesOut(int row) {

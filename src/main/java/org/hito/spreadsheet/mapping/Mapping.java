@@ -130,10 +130,7 @@ public final class Mapping {
     }
 
     public List<Question> openQuestions() {
-        return sheets.stream()
-                .flatMap(it -> it.questions().stream())
-                .filter(Question::open)
-                .toList();
+        return sheets.stream().flatMap(MappedSheet::openQuestions).toList();
     }
 
     /** What must be corrected in the choice of sheets and columns. */
@@ -191,10 +188,7 @@ public final class Mapping {
     public List<Remark> remarks() {
         List<Remark> remarks = new ArrayList<>();
         for (MappedSheet mapped : sheets) {
-            Stream.of(
-                            mapped.questions().stream().filter(Question::open).map(Question::unanswered),
-                            unusedColumns(mapped))
-                    .flatMap(it -> it)
+            Stream.concat(mapped.openQuestions().map(Question::unanswered), unusedColumns(mapped))
                     .forEach(it -> remarks.add(it.inSheet(mapped.sheet().name())));
         }
         remarks.addAll(leftOut());

@@ -62,16 +62,19 @@ public final class NotationQuestions {
 
     /** @param example a stored date whose day and month a spreadsheet program may have swapped */
     public static Question swappedDates(String key, String column, Cell example, Answers answers) {
-        return Question.of(
-                        key,
-                        Message.of("import.question.swapped", column),
-                        List.of(dateOption(SWAPPED, SwappedDates.restored(example)), dateOption("AS_STORED", example)),
-                        answers)
+        LocalDate stored = LocalDate.parse(example.text());
+        LocalDate restored = LocalDate.parse(SwappedDates.restored(example).text());
+        return Question.of(key, Message.of("import.question.swapped", column), dateOptions(restored, stored), answers)
                 .withCode("DATES_SWAPPED");
     }
 
-    private static Question.Option dateOption(String value, Cell date) {
-        String shown = ValueText.date(LocalDate.parse(date.text()), LocaleContextHolder.getLocale());
+    /** The two readings of a date that a spreadsheet program may have converted. */
+    public static List<Question.Option> dateOptions(LocalDate restored, LocalDate stored) {
+        return List.of(dateOption(SWAPPED, restored), dateOption("AS_STORED", stored));
+    }
+
+    private static Question.Option dateOption(String value, LocalDate date) {
+        String shown = ValueText.date(date, LocaleContextHolder.getLocale());
         return new Question.Option(value, Message.of("import.question.swapped." + value, shown));
     }
 }

@@ -115,7 +115,7 @@ public final class DateColumn {
     }
 
     public Reading<DateRange> read(Cell given) {
-        Cell written = swapped ? SwappedDates.restored(given) : given;
+        Cell written = swapped && given.type() == Cell.Type.DATE ? SwappedDates.restored(given) : given;
         Cell cell = new Cell(TIME_OF_SERIAL.matcher(written.text()).replaceFirst(""), written.type(), written.copy());
         LocalDate stored = cell.type() == Cell.Type.NUMBER_1904 && DayParser.isSerial(cell.text())
                 ? START_OF_1904.plusDays(Long.parseLong(cell.text()))
