@@ -126,6 +126,9 @@ final class ClipboardText {
             rows.addAll(Collections.nCopies(Math.max(0, number(sheet, line) - 1 - rows.size()), ""));
             rows.add(row(IntStream.range(0, sheet.header().size()).mapToObj(it -> written(line, it))));
         }
+        if (sheet.headingRow() == 0) {
+            scaleNotes(sheet).forEach(it -> rows.add("\n" + it));
+        }
         return String.join("\n", rows);
     }
 
@@ -134,14 +137,18 @@ final class ClipboardText {
         return top(sheet).size() + PastedTable.offset(sheet, line) + 1;
     }
 
-    /** The notes that state a scale, and the headings. */
+    /** The headings, below the notes that state a scale. Without headings, a note is recognised only at the end. */
     private static List<String> top(Sheet sheet) {
         List<String> rows = new ArrayList<>();
         if (sheet.headingRow() > 0) {
-            sheet.notes().filter(it -> StatedScale.in(it).isPresent()).forEach(it -> rows.add(quoted(it)));
+            scaleNotes(sheet).forEach(rows::add);
             rows.add(row(sheet.header().stream()));
         }
         return rows;
+    }
+
+    private static Stream<String> scaleNotes(Sheet sheet) {
+        return sheet.notes().filter(it -> StatedScale.in(it).isPresent()).map(ClipboardText::quoted);
     }
 
     private static String row(Stream<String> cells) {

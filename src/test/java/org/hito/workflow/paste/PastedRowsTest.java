@@ -487,6 +487,21 @@ class PastedRowsTest {
     }
 
     @Test
+    void aFileWithoutHeadingsKeepsTheScaleOfItsFootnote() {
+        String lines = IntStream.range(0, 25)
+                .mapToObj(it -> "Socio " + it + "\tRegalías\t5\n")
+                .collect(Collectors.joining());
+        byte[] file = (lines + "\nNota: cifras en millones").getBytes(StandardCharsets.UTF_8);
+
+        Result open = pasted.importFile(CASH, rows("[]"), new UploadedFile("aportes.tsv", file), Set.of());
+
+        assertThat(open.rows()).isEmpty();
+        assertThat(values(answered(open, "scale.C", "MILLIONS"), "amount"))
+                .hasSize(25)
+                .containsOnly("5000000");
+    }
+
+    @Test
     void anEmptyRowOfAFileKeepsItsPlaceAfterAQuestion() {
         ArrayNode before = rows("[{'contributor':'Alcaldía'},{'contributor':'Cámara'},{'contributor':'SENA'}]");
         byte[] file = "Monto (millones)\tMoneda\n5\tCOP\n\n9\tCOP".getBytes(StandardCharsets.UTF_8);
