@@ -120,6 +120,23 @@ class DraftsAndApiTest {
     }
 
     @Test
+    void repeatingAColleaguesAnswersInADraftDoesNotMakeThemHers() {
+        his.press("add:products");
+        his.type("whyHere", HIS_TEXT).type("products[0].product", "Cacao").autosave();
+        ObjectNode both = answers().put("whyHere", HIS_TEXT);
+        both.withArray("products").addObject().put("product", "Panela");
+        both.withArray("products").addObject().put("product", "Cacao");
+
+        send(204, put("/api" + task + "/draft"), both);
+        send(204, patch("/api/initiatives/" + stage.initiative() + "/steps/formulate-hypothesis/draft"), both);
+
+        assertThat(send(409, complete(), answers())).contains("whyHere", "products.product");
+        assertThat(his.open(task).value("products[1].product")).isEqualTo("Cacao");
+        both.withArray("products").remove(0);
+        send(200, complete(), both);
+    }
+
+    @Test
     void aTextThatIsTooLongForTheApiIsDiscardedOnlyOnRequest() throws Exception {
         his.type("whyHere", "Suelos. ".repeat(1000)).autosave();
 

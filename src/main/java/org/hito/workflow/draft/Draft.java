@@ -102,8 +102,7 @@ public final class Draft {
 
     /** Returns a copy in which a person has replaced these top-level answers. Conflicts stay open. */
     public Draft with(ObjectNode changes, UUID person) {
-        ObjectNode changed = RowNames.withIdsOf(answers, schema, withChanges(answers, changes));
-        Draft written = read(schema, initial, changed, null, person);
+        Draft written = writtenBy(person, withChanges(answers, changes));
         Map<String, Author> all = new HashMap<>(authors);
         all.keySet().removeIf(it -> changes.has(Cell.topLevelKey(it)));
         written.authors.forEach((path, author) -> {
@@ -112,6 +111,22 @@ public final class Draft {
             }
         });
         return new Draft(schema, initial, written.answers, all, conflicts, storedIds);
+    }
+
+    /** The {@link #mergeState()} of answers that replace this draft whole. Null if they repeat nothing that others wrote. */
+    public @Nullable String mergeStateOf(ObjectNode replacement, UUID person) {
+        Draft written = writtenBy(person, replacement);
+        return written.authors.values().stream().allMatch(it -> person.equals(it.person()))
+                ? null
+                : written.mergeState();
+    }
+
+    /** New answers, with the ids of the rows and the authors of the answers that they repeat. */
+    private Draft writtenBy(UUID person, ObjectNode replacement) {
+        Draft written = read(schema, initial, RowNames.withIdsOf(answers, schema, replacement), null, person);
+        Map<String, Author> all = new HashMap<>(written.authors);
+        all.putAll(DraftLoss.authorsOfKept(this, written, person));
+        return new Draft(schema, initial, written.answers, all, List.of(), false);
     }
 
     /** The top-level keys under which a page would show something other than the initial data. */

@@ -1,10 +1,14 @@
 package org.hito.workflow.draft;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.command.FormVersion;
 import org.hito.form.FormDataValidator;
@@ -30,7 +34,7 @@ public record DraftLoss(List<String> readable, List<String> unreadable) {
     }
 
     public static DraftLoss of(Draft stored, Draft replacement, UUID person) {
-        Predicate<Author> other = it -> it.person() != null && !person.equals(it.person());
+        Predicate<Author> other = it -> isOther(it, person);
         // A draft repeats the initial values, which nobody wrote.
         List<Answer> written = answers(stored, it -> true);
         answers(Draft.of(stored.schema(), stored.initial(), stored.initial()), it -> true)
@@ -55,26 +59,53 @@ public record DraftLoss(List<String> readable, List<String> unreadable) {
                 .toList();
     }
 
-    /** Each answer as validation normalises it, and each invalid text as it was typed. */
+    /** The authors of the stored answers that the replacement repeats, by their new paths. Repeating a text does not make it yours. */
+    static Map<String, Author> authorsOfKept(Draft stored, Draft replacement, UUID person) {
+        Map<String, List<Answer>> unmatched = answersByPath(stored);
+        unmatched.keySet().removeIf(path -> !isOther(stored.author(path), person));
+        Map<String, Author> authors = new HashMap<>();
+        answersByPath(replacement).forEach((path, answers) -> unmatched.entrySet().stream()
+                .filter(it -> !Collections.disjoint(it.getValue(), answers))
+                .findFirst()
+                .map(Map.Entry::getKey)
+                .ifPresent(earlier -> {
+                    unmatched.remove(earlier);
+                    authors.put(path, stored.author(earlier).withoutPage());
+                }));
+        return authors;
+    }
+
+    private static boolean isOther(Author author, UUID person) {
+        return author.person() != null && !person.equals(author.person());
+    }
+
     private static List<Answer> answers(Draft draft, Predicate<Author> by) {
+        return answersByPath(draft).entrySet().stream()
+                .filter(it -> by.test(draft.author(it.getKey())))
+                .flatMap(it -> it.getValue().stream())
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    /** Each answer as validation normalises it, and each invalid text as it was typed. */
+    private static Map<String, List<Answer>> answersByPath(Draft draft) {
         ObjectNode shown = draft.shown();
         ObjectNode valid = FormDataValidator.check(
                         draft.schema(), RowIds.removedFrom(shown), draft.initial(), FormDataValidator.Mode.DRAFT)
                 .data();
         Map<String, Cell> checked =
                 Cell.values(draft.schema(), ListIds.of(shown).applyTo(valid));
-        List<Answer> answers = new ArrayList<>();
+        Map<String, List<Answer>> answers = new LinkedHashMap<>();
         for (Cell typed : Cell.values(draft.schema(), shown).values()) {
-            if (!by.test(draft.author(typed.path()))) {
-                continue;
-            }
             String field = typed.field().path();
             Cell cell = checked.get(typed.path());
             if (cell != null && !cell.isEmpty()) {
-                (cell.field().takesSeveral() ? cell.value().valueStream() : Stream.of(cell.value()))
-                        .forEach(it -> answers.add(Answer.of(field, it, true)));
+                Stream<JsonNode> values =
+                        cell.field().takesSeveral() ? cell.value().valueStream() : Stream.of(cell.value());
+                answers.put(
+                        typed.path(),
+                        values.map(it -> Answer.of(field, it, true)).toList());
             } else if (typed.hasText()) {
-                answers.add(Answer.of(field, typed.value(), false));
+                answers.put(typed.path(), List.of(Answer.of(field, typed.value(), false)));
             }
         }
         return answers;

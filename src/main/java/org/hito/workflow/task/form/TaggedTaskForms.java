@@ -3,6 +3,7 @@ package org.hito.workflow.task.form;
 import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import org.hito.command.EntityTags;
 import org.hito.command.Target;
 import org.hito.platform.CurrentUser;
@@ -92,7 +93,11 @@ public class TaggedTaskForms {
         tags.replace(Target.NONE.with("id", id), () -> state(task, task.draftText()), () -> {
             ObjectNode accepted = submission.acceptDraft(form.schema(), FormSubmission.required(data), form.initial());
             requireSeen(task, form, accepted);
-            table.saveDraft(id, currentUser.person(), clock.instant(), accepted.toString(), null);
+            UUID person = currentUser.person();
+            String mergeState = drafts.stored(task, form)
+                    .map(it -> it.mergeStateOf(accepted, person))
+                    .orElse(null);
+            table.saveDraft(id, person, clock.instant(), accepted.toString(), mergeState);
             return state(task, accepted.toString());
         });
     }
