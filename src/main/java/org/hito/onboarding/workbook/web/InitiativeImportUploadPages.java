@@ -47,7 +47,7 @@ class InitiativeImportUploadPages {
     }
 
     @PostMapping("/initiatives/brought-in/file")
-    @NotACommand(NotACommand.Reason.UPLOAD)
+    @NotACommand(value = NotACommand.Reason.UPLOAD, api = "POST /api/workbook-imports")
     String upload(
             @RequestParam(required = false) @Nullable List<MultipartFile> file,
             Model model,
