@@ -11,12 +11,14 @@ import org.hito.platform.ConfirmationRequired;
 import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
 import org.springframework.web.method.HandlerMethod;
+import org.springframework.web.multipart.MultipartHttpServletRequest;
 import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.HandlerMapping;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+import org.springframework.web.util.WebUtils;
 
-/** Rejects a request to the API that has a query parameter which its operation does not read. Pages ignore such parameters. */
+/** Rejects a request to the API that has a query parameter or an upload's part which its operation does not read. Pages ignore such parameters. */
 @Component
 class UnknownParameters implements HandlerInterceptor, WebMvcConfigurer {
 
@@ -33,7 +35,13 @@ class UnknownParameters implements HandlerInterceptor, WebMvcConfigurer {
 
     @Override
     public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
-        if (request.getQueryString() == null
+        Set<String> sent = HandlerParameters.inQuery(request);
+        MultipartHttpServletRequest upload = WebUtils.getNativeRequest(request, MultipartHttpServletRequest.class);
+        if (upload != null) {
+            sent.addAll(upload.getParameterMap().keySet());
+            sent.addAll(upload.getFileMap().keySet());
+        }
+        if (sent.isEmpty()
                 || request.getDispatcherType() != DispatcherType.REQUEST
                 || request.getMethod().equals("OPTIONS")
                 || !(handler instanceof HandlerMethod method)) {
@@ -41,7 +49,7 @@ class UnknownParameters implements HandlerInterceptor, WebMvcConfigurer {
         }
         String route = String.valueOf(request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE));
         Set<String> known = known(request.getMethod(), route, method);
-        List<String> unknown = HandlerParameters.inQuery(request).stream()
+        List<String> unknown = sent.stream()
                 .filter(it -> !known.contains(it))
                 .limit(MAX_NAMES)
                 .map(it -> StringUtils.truncate(it, MAX_NAME_LENGTH))

@@ -2,6 +2,7 @@ package org.hito.platform.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.multipart;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.request;
 
@@ -23,6 +24,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.http.HttpMethod;
 import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.mock.web.MockMultipartFile;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.web.bind.annotation.RequestMethod;
@@ -69,6 +71,19 @@ class RequestParametersTest {
         assertThat(detail(send(director, create))).contains("dryRun");
         assertThat(body(send(director, get("/api/actors?q=" + name))).get("items"))
                 .isEmpty();
+    }
+
+    @Test
+    void anUploadRejectsAnUnknownPart() {
+        CreationFixture.Stage stage = creation.registered();
+        var upload = multipart("/api/documents")
+                .file(new MockMultipartFile("file", "acta.txt", "text/plain", new byte[] {'a'}))
+                .file(new MockMultipartFile("annex", "anexo.txt", "text/plain", new byte[] {'b'}))
+                .param("initiative", stage.initiative().toString())
+                .param("titel", "Acta");
+
+        assertThat(Answer.of(mvc, 400, upload.with(as.person(stage.director()))))
+                .contains("titel, annex");
     }
 
     @Test
