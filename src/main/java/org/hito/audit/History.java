@@ -354,16 +354,6 @@ public class History {
         return PageOf.cut(heads, limit, it -> Cursor.of(it.stream()));
     }
 
-    /** When the newest entry of the stream was written, or null for an empty one. */
-    public @Nullable Instant lastChange(AuditStream stream) {
-        return jdbc.sql(
-                        "SELECT e.at FROM audit_stream s JOIN audit_entry e ON e.stream = s.name AND e.seq = s.seq WHERE s.name = ?")
-                .param(stream.name())
-                .query((row, n) -> row.getTimestamp(1).toInstant())
-                .optional()
-                .orElse(null);
-    }
-
     HistoryEntry entry(ResultSet row) throws SQLException {
         var leaf = json.readTree(row.getString("leaf"));
         String data = row.getString("data");

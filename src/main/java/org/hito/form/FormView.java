@@ -138,15 +138,6 @@ public record FormView(
                 .orElse(1);
     }
 
-    /** Whether the HTML form must be sent as {@code multipart/form-data}. */
-    public boolean takesFiles() {
-        return takesFiles(nodes.stream().map(ViewNode::field).toList());
-    }
-
-    private static boolean takesFiles(List<FormField> fields) {
-        return fields.stream().anyMatch(field -> field.type() == FieldType.FILES || takesFiles(field.children()));
-    }
-
     /** An overload for forms without file fields. */
     public static FormView of(
             FormSchema schema, ObjectNode data, List<FieldError> errors, MessageSource messages, Locale locale) {

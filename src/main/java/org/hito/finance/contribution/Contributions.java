@@ -85,10 +85,6 @@ public class Contributions {
         return table.ofProject(project);
     }
 
-    public List<Contribution> ofOrganisation(UUID organisation) {
-        return table.ofOrganisation(organisation);
-    }
-
     /** Whether a firm contributes to the project, in cash or in kind, as every project requires. */
     public boolean hasOneOfAFirm(UUID project) {
         return table.ofProject(project).stream().anyMatch(Contribution::ofFirm);

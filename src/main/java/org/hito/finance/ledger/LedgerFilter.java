@@ -34,16 +34,9 @@ public record LedgerFilter(
         @Parameter(description = "`true` lists only the expenses that name no plan action") @Nullable
                 Boolean unassigned) {
 
-    private static final LedgerFilter ALL =
-            new LedgerFilter(null, null, null, null, null, null, null, null, null, null);
-
     public enum Funds {
         OPERATIONS,
         PROJECTS
-    }
-
-    public boolean narrows() {
-        return !equals(ALL);
     }
 
     public boolean listsAnnulled() {

@@ -70,10 +70,6 @@ public final class TextScan {
         return head.toString();
     }
 
-    public String tail() {
-        return tail;
-    }
-
     /** In characters. */
     public long length() {
         return length;

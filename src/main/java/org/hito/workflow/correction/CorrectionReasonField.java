@@ -19,10 +19,6 @@ public class CorrectionReasonField {
         this.messages = messages;
     }
 
-    public TaskForms.PreparedForm addTo(TaskForms.PreparedForm preparedForm) {
-        return addTo(preparedForm, true);
-    }
-
     public TaskForms.PreparedForm addTo(TaskForms.PreparedForm preparedForm, boolean required) {
         String help = text(required ? "help" : "help-optional");
         return preparedForm.withQuestion(new ExtraQuestion(KEY, text("part"), text("label"), help, required));
