@@ -28,8 +28,12 @@ final class AccountingColumns {
 
     private static final Pattern NET_AMOUNT =
             Pattern.compile(".*\\b(net[oa]?|a pagar|pagado|girado|paid|payable|ejecutado|executed)\\b.*");
-    private static final Pattern PLANNED =
-            Pattern.compile(".*\\b(presupuest(ad)?o|planeado|programado|planned|budget(ed)?)\\b.*");
+    private static final Pattern GROSS_AMOUNT =
+            Pattern.compile(".*\\b(brut[oa]|gross|facturado|causado|invoiced)\\b.*");
+    /** These rival only a column that lacks a usual heading. */
+    private static final Pattern OTHER_AMOUNT = Pattern.compile(
+            ".*\\b(presupuest(ad)?o|planeado|programado|planned|budget(ed)?|valor|vl?r|monto|importe|(sub)?total|base|amount|value)\\b.*");
+
     private static final Pattern DEBIT_OR_CREDIT =
             Pattern.compile("(notas? )?(de )?(debito|credito|debit|credit)s?( notes?)?");
     private static final Pattern CURRENCY_CODE = Pattern.compile("(?i)COP|USD|EUR");
@@ -95,9 +99,10 @@ final class AccountingColumns {
                     .filter(it -> recognised.get(it) == null && mayHold(it, field) && holds(it, field))
                     .forEach(found::add);
         }
-        if (field == AccountingField.AMOUNT && usual.isEmpty() && !found.isEmpty()) {
+        if (field == AccountingField.AMOUNT && !found.isEmpty()) {
             columns()
-                    .filter(it -> !found.contains(it) && hasNumbers(it, PLANNED))
+                    .filter(it -> !found.contains(it)
+                            && (hasNumbers(it, GROSS_AMOUNT) || (usual.isEmpty() && hasNumbers(it, OTHER_AMOUNT))))
                     .forEach(found::add);
         }
         return found.isEmpty() && field != AccountingField.BALANCE && field != AccountingField.VOUCHER

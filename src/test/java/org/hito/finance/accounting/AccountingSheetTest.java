@@ -168,6 +168,9 @@ class AccountingSheetTest {
                     """
         Fecha;Área;Gasto\\n13/03/2026;Cacao;70\\n14/03/2026;Turismo;9        | rows.B           | Cacao  | 0/70
         Fecha;Cuenta;Gasto\\n13/03/2026;111005;70\\n14/03/2026;111010;9      | rows.B           | 111010 | 0/9
+        Fecha;Valor bruto;Valor neto\\n13/03/2026;-100;-89                 | columnFor.AMOUNT | B      | 0/100
+        Fecha;Valor bruto;Valor pagado\\n13/03/2026;-100;-89               | columnFor.AMOUNT | C      | 0/89
+        Fecha;Subtotal;Neto a pagar\\n13/03/2026;-100;-89                  | columnFor.AMOUNT | C      | 0/89
         Fecha;Valor;Valor neto\\n13/03/2026;-100;-89                       | columnFor.AMOUNT | C      | 0/89
         """)
     void nothingIsBookedUntilTheQuestionAboutTheWholeFileIsAnswered(
