@@ -20,6 +20,7 @@
             "platform",
             "project :: imported",
             "project :: register",
+            "results :: importing",
             "results :: indicator",
             "results :: measurement",
             "spreadsheet :: mapping",

@@ -32,13 +32,21 @@ public final class ConfirmationRequired extends ProblemException {
         this.questions = questions;
     }
 
+    /** The warnings that need a confirmation. An import that takes warnings must ask about these itself. */
+    public static List<ApiWarning> among(List<ApiWarning> raised) {
+        return raised.stream().filter(it -> CODES.contains(it.code())).toList();
+    }
+
     /** Lists the confirmed questions too, so that the caller can repeat the request from the last answer alone. */
-    static void unlessConfirmed(List<ApiWarning> raised, Collection<String> confirmed) {
-        List<ApiWarning> questions =
-                raised.stream().filter(it -> CODES.contains(it.code())).toList();
+    public static void unlessConfirmed(List<ApiWarning> raised, Collection<String> confirmed) {
+        List<ApiWarning> questions = among(raised);
         if (questions.stream().anyMatch(it -> !confirmed.contains(it.code()))) {
             throw new ConfirmationRequired(questions);
         }
+    }
+
+    public List<ApiWarning> questions() {
+        return questions;
     }
 
     @Override

@@ -66,6 +66,10 @@ class MoneyDoubtsTest {
                         path + "/spendings?confirm=DUPLICATE_INVOICE",
                         money.entryData(5, "payee", "IMPRENTA SUR", "invoiceNumber", "fe 12")))
                 .containsExactly("DUPLICATE_INVOICE");
+        money.post(
+                409,
+                path + "/spendings",
+                Map.of("data", money.entryData(5, "payee", "Imprenta Sur", "invoiceNumber", "FE-012")));
         assertThat(codes(200, path + "/spendings", money.entryData(49, "payee", "Otra", "invoiceNumber", "FE-12")))
                 .isEmpty();
         assertThat(codes(200, path + "/spendings", money.entryData(50))).containsExactly("UNUSUAL_AMOUNT");

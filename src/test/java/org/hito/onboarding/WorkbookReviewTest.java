@@ -77,10 +77,11 @@ class WorkbookReviewTest {
     }
 
     @Test
-    void warnsIfCashCouldReplaceSeveralCommitments() {
+    void asksIfCashCouldReplaceSeveralCommitments() {
         TestWorkbook workbook = secondCommitment(commitment(cash(pledged(), 8_000_000, "Firmado", day)));
 
-        JsonNode preview = preview(workbook, "");
+        JsonNode question = warnings(unanswered(workbook), "SEVERAL_PLEDGES").get(0);
+        JsonNode preview = preview(workbook, firstOption(question));
 
         assertThat(total(preview))
                 .as("9 dated, 8 in cash and the commitment of 2")
@@ -100,6 +101,118 @@ class WorkbookReviewTest {
                 "SUM_OF_PLEDGES",
                 26_000_000,
                 13_000_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Convenio 9 cuota 1,Convenio 9 cuota 2,Convenio 9,0",
+        "Convenio 9 A,Convenio 9 B,Total convenio 9,1",
+        "Primer desembolso,Segundo desembolso,Convenio 9,1",
+        "Feria,Marca,Convenio 9,0"
+    })
+    void asksAboutAPledgeThatIsTheSumOfOthersOnItsSheet(String first, String second, String whole, int daysApart) {
+        asks(threePledges(first, second, whole, daysApart), "SUM_OF_PLEDGES", 22_000_000, 11_000_000);
+    }
+
+    @Test
+    void unrelatedPledgesMayAddUp() {
+        assertThat(total(preview(threePledges("Feria", "Marca", "Estudio", 30), "")))
+                .isEqualTo(22_000_000);
+    }
+
+    private TestWorkbook threePledges(String first, String second, String third, int daysApart) {
+        LocalDate due = day.plusYears(1);
+        return pledges(fixture.operating())
+                .row("Aportes", funder(), "Privado", 5_000_000, day, due, first)
+                .row("Aportes", funder(), "Privado", 6_000_000, day.plusDays(daysApart), due, second)
+                .row("Aportes", funder(), "Privado", 11_000_000, day.plusDays(2L * daysApart), due, third);
+    }
+
+    @Test
+    void thePreviewAsksAboutARepeatedInvoice() throws Exception {
+        TestWorkbook workbook = pledged()
+                .sheet("Movimientos", "Fecha;Tipo;Valor;Aportante;Concepto;Pagado a;Factura")
+                .row("Movimientos", day.plusDays(1), "Ingreso", 9_000_000, funder(), "Giro", "", "")
+                .row("Movimientos", day.plusDays(2), "Gasto", 1_000_000, funder(), "Afiches", "Imprenta", "FE-12")
+                .row("Movimientos", day.plusDays(40), "Gasto", 700_000, funder(), "Otra", "Imprenta", "FE-012");
+
+        JsonNode open = workbook.upload(fixture.api, fixture.director, "");
+        JsonNode question = warnings(open, "DUPLICATE_INVOICE").get(0);
+        String id = open.path("id").asString();
+        String key = question.path("question").asString();
+
+        TestWorkbook.confirm(fixture.api, 409, fixture.director, open);
+        assertThat(fixture.money.page("/imports/initiative/" + id))
+                .contains("name=\"" + key + "\"", "value=\"ENTRY\"", "No importar");
+        Answer.of(
+                fixture.api.mvc(),
+                302,
+                post("/imports/columns/" + id)
+                        .param("_add", "")
+                        .param(key, "ENTRY")
+                        .with(fixture.api.as().visitor(fixture.director)));
+        assertThat(fixture.money.page("/imports/initiative/" + id)).doesNotContain("Preguntas pendientes");
+
+        JsonNode leftOut = preview(workbook, option(question, "LEAVE_OUT"));
+        assertThat(leftOut.at("/totals/years/0/spent").asLong()).isEqualTo(1_000_000);
+        assertThat(warnings(leftOut, "UNKNOWN_ANSWER")).isEmpty();
+        assertThat(preview(workbook, option(question, "ENTRY"))
+                        .at("/totals/years/0/spent")
+                        .asLong())
+                .isEqualTo(1_700_000);
+    }
+
+    @Test
+    void asksWhichCityAnIndicatorTakes() {
+        TestWorkbook workbook = measured("Ciudad", "Cali", "Bogotá");
+
+        JsonNode open = unanswered(workbook);
+        JsonNode question = warnings(open, "QUESTION_OPEN").get(0);
+
+        assertThat(question.path("options").toString()).isEqualTo("[\"Cali\",\"Bogotá\",\"ALL\"]");
+        assertThat(fixture.money.page("/imports/columns/" + open.path("id").asString()))
+                .contains(question.path("question").asString(), "varios grupos");
+        JsonNode cali = preview(workbook, option(question, "Cali"));
+        assertThat(measurements(cali)).isEqualTo(1);
+        assertThat(warnings(cali, "ROW_LEFT_OUT")).singleElement().asString().contains("fila 3", "grupo elegido");
+        assertThat(measurements(preview(workbook, option(question, "ALL")))).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Ciudad,Cali,Cali", "Observaciones,Provisional,Revisado"})
+    void oneCityOrARemarkDividesNoIndicator(String heading, String first, String second) {
+        assertThat(measurements(preview(measured(heading, first, second), ""))).isEqualTo(2);
+    }
+
+    private TestWorkbook measured(String heading, String first, String second) {
+        return fixture.operating()
+                .sheet(
+                        "Indicadores",
+                        "Indicador;Unidad;Sentido;Periodicidad;Área;Qué evalúa;Nivel;Línea base;Fecha línea base")
+                .row(
+                        "Indicadores",
+                        "Café",
+                        "sacos",
+                        "Aumentar",
+                        "Anual",
+                        "Exportaciones",
+                        "El cluster",
+                        "Final",
+                        100,
+                        day)
+                .sheet("Metas", "Indicador;Fecha;Meta")
+                .row("Metas", "Café", day.plusYears(3), 170)
+                .sheet("Mediciones", "Indicador;Fecha;Valor;" + heading)
+                .row("Mediciones", "Café", day.plusMonths(1), 110, first)
+                .row("Mediciones", "Café", day.plusMonths(2), 130, second);
+    }
+
+    private static int measurements(JsonNode preview) {
+        return preview.at("/totals/records")
+                .valueStream()
+                .filter(it -> it.path("type").asString().equals("measurement"))
+                .mapToInt(it -> it.path("count").asInt())
+                .sum();
     }
 
     @Test

@@ -108,7 +108,9 @@ final class AccountingOutcome {
                         questions().stream().filter(Question::open).map(Question::unanswered))
                 .flatMap(it -> it)
                 .forEach(it -> warnings.add(it.in(texts)));
-        for (ReportedRow row : written.rows()) {
+        for (ReportedRow row : written.rows().stream()
+                .filter(it -> it.outcome() == RowOutcome.NEW)
+                .toList()) {
             row.doubts()
                     .forEach(it -> warnings.add(new ImportWarning(
                             it.code(), it.text(), null, List.of(), List.of(row.row()), null, List.of())));

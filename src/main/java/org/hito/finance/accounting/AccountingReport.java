@@ -79,6 +79,11 @@ public record AccountingReport(
             return new ReportedRow(row, RowOutcome.INVALID, null, null, List.of(), problem, List.of(), "", "");
         }
 
+        static ReportedRow unconfirmed(int row, ApiWarning doubt) {
+            return new ReportedRow(
+                    row, RowOutcome.INVALID, null, null, List.of(), doubt.text(), List.of(doubt), "", "");
+        }
+
         static ReportedRow unmatched(AccountingRow row, @Nullable String refusal, List<ApiWarning> doubts) {
             return new ReportedRow(
                     row.number(),

@@ -14,6 +14,7 @@ import org.hito.finance.contribution.RecordReceipt;
 import org.hito.finance.contribution.SpendContribution;
 import org.hito.finance.ledger.ExpenseActions;
 import org.hito.finance.ledger.Movement;
+import org.hito.platform.ConfirmationRequired;
 import org.hito.platform.InvalidData;
 import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.ProblemException;
@@ -67,14 +68,24 @@ class AccountingRowRecorder {
     }
 
     /**
-     * A refused row leaves the surrounding transaction usable.
+     * A refused row leaves the surrounding transaction usable. A row that may count twice is invalid, with that doubt, until the
+     * user includes it.
      *
      * @param onEntry receives the id of the new entry
      */
     ReportedRow record(UUID initiative, AccountingRow row, Consumer<UUID> onEntry) {
         try {
-            onEntry.accept(savepoints.run(() -> submit(initiative, row)));
+            onEntry.accept(savepoints.run(() -> {
+                UUID entry = submit(initiative, row);
+                if (!row.decision().includes()) {
+                    ConfirmationRequired.unlessConfirmed(PlausibilityWarnings.raised(), List.of());
+                }
+                return entry;
+            }));
             return ReportedRow.unmatched(row, null, PlausibilityWarnings.take());
+        } catch (ConfirmationRequired unconfirmed) {
+            PlausibilityWarnings.take();
+            return ReportedRow.unconfirmed(row.number(), unconfirmed.questions().get(0));
         } catch (ProblemException rejection) {
             PlausibilityWarnings.take();
             return ReportedRow.unmatched(row, reason(rejection), List.of());

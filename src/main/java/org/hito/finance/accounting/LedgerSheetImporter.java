@@ -8,6 +8,7 @@ import org.hito.annulment.batch.ImportItem;
 import org.hito.finance.accounting.AccountingReport.ReportedRow;
 import org.hito.spreadsheet.mapping.ImportSchema;
 import org.hito.spreadsheet.mapping.MappedSheet;
+import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.mapping.Remark;
 import org.hito.spreadsheet.upload.ImportProgress;
 import org.springframework.context.MessageSource;
@@ -45,6 +46,10 @@ public class LedgerSheetImporter {
         LedgerWriter.Written written = writer.write(initiative, file, () -> task.advance(1));
         List<Remark> remarks = new ArrayList<>(file.remarks());
         file.sheet().checks().stream().filter(it -> !it.agrees()).forEach(it -> remarks.add(it.remark()));
+        written.doubts().stream()
+                .filter(Question::open)
+                .map(Question::unanswered)
+                .forEach(remarks::add);
         written.annulledRemark().ifPresent(remarks::add);
         return new Result(written.rows(), remarks, written.items());
     }

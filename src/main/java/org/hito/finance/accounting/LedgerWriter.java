@@ -14,6 +14,9 @@ import org.hito.finance.accounting.AccountingReport.ReportedRow;
 import org.hito.finance.accounting.AccountingReport.RowOutcome;
 import org.hito.finance.ledger.EntryOrigins;
 import org.hito.finance.ledger.LedgerEntry;
+import org.hito.platform.ConfirmationRequired;
+import org.hito.spreadsheet.mapping.MappedSheet;
+import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.mapping.Remark;
 import org.springframework.context.MessageSource;
@@ -28,7 +31,7 @@ class LedgerWriter {
      * @param added the new rows, in the order in which they were recorded
      * @param items the new entries, receipts first
      * @param annulled the rows whose entry was annulled
-     * @param doubts the open questions about rows that the ledger lacks
+     * @param doubts the questions about rows that the ledger lacks
      * @param aboutActions which recorded rows got their action, and why others did not
      */
     record Written(
@@ -108,12 +111,29 @@ class LedgerWriter {
                 reconciliation.missing().stream().map(LedgerWriter::side).toList(),
                 items,
                 annulled,
-                reconciliation.newRows().stream()
-                        .sorted(Comparator.comparingInt(AccountingRow::number))
-                        .flatMap(it -> Stream.ofNullable(it.doubt()))
+                Stream.concat(
+                                reconciliation.newRows().stream()
+                                        .sorted(Comparator.comparingInt(AccountingRow::number))
+                                        .flatMap(it -> Stream.ofNullable(it.doubt())),
+                                rows.stream().flatMap(it -> confirmation(file, it)))
                         .distinct()
                         .toList(),
                 actions.assign(initiative, recorded));
+    }
+
+    /** Where manual entry asks for a confirmation, an import asks about the row. */
+    private static Stream<Question> confirmation(AccountingFileReader file, ReportedRow row) {
+        MappedSheet sheet = file.sheet().cells().sheet();
+        return ConfirmationRequired.among(row.doubts()).stream()
+                .limit(1)
+                .flatMap(doubt -> Question.aboutRows(
+                        RowDecision.key(sheet, row.row()),
+                        Message.text(doubt.text()),
+                        List.of(row.row()),
+                        sheet.answers())
+                        .map(it -> it.withCode(doubt.code()))
+                        .stream())
+                .filter(it -> it.open() == (row.outcome() == RowOutcome.INVALID));
     }
 
     private static ReportedRow matched(AccountingRow row, Reconciliation.Match match) {

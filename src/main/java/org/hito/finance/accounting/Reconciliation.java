@@ -19,6 +19,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.finance.ledger.EntryOrigins.Origin;
@@ -32,6 +33,8 @@ import org.hito.platform.NameNormaliser;
  * strictest to the loosest, and the order of the rows does not matter.
  */
 final class Reconciliation {
+
+    private static final Pattern LEADING_ZEROS = Pattern.compile("(?<!\\d)0+(?=\\d)");
 
     /**
      * An entry of the ledger.
@@ -333,7 +336,8 @@ final class Reconciliation {
         return fields;
     }
 
+    /** "FE-012" and "fe 12" are one number. */
     private static String code(String text) {
-        return NameNormaliser.of(text).replace(" ", "");
+        return LEADING_ZEROS.matcher(NameNormaliser.of(text).replace(" ", "")).replaceAll("");
     }
 }

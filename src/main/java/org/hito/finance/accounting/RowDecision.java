@@ -13,7 +13,7 @@ public enum RowDecision {
     /** It is not the payment that it resembles in the ledger. */
     OTHER_PAYMENT;
 
-    static final String KEY = "row";
+    public static final String KEY = "row";
 
     public static String key(MappedSheet sheet, int row) {
         return sheet.answerKey(KEY, String.valueOf(row));

@@ -159,9 +159,10 @@ public class LedgerEntries {
                 .single());
     }
 
-    /** The expenses of an initiative that have this invoice number, ignoring case, spaces and punctuation. */
+    /** The expenses of an initiative that have this invoice number, ignoring case, spaces, punctuation and leading zeros. */
     List<LedgerEntry> withInvoice(UUID initiative, String number) {
-        String plain = "regexp_replace(lower(%s), '[^[:alnum:]]', '', 'g')";
+        String plain =
+                "regexp_replace(regexp_replace(lower(%s), '[^[:alnum:]]', '', 'g'), '(^|[^0-9])0+([0-9])', '\\1\\2', 'g')";
         return select("SELECT * FROM finance_movement WHERE initiative = ? AND %s = %s"
                         .formatted(plain.formatted("invoice_number"), plain.formatted("?")))
                 .params(initiative, number)

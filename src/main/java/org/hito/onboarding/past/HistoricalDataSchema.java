@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.hito.results.importing.GroupChoice;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.ColumnChoice;
 import org.hito.spreadsheet.mapping.ImportField;
@@ -27,6 +28,7 @@ import org.springframework.context.MessageSource;
 public final class HistoricalDataSchema implements ImportSchema {
 
     private final ImportSchema ledger;
+    private final MessageSource texts;
     private final ImportTarget ledgerTarget;
     private final Map<String, PastSheet> kinds = new HashMap<>();
     private final List<ImportTarget> targets = new ArrayList<>();
@@ -34,6 +36,7 @@ public final class HistoricalDataSchema implements ImportSchema {
 
     HistoricalDataSchema(ImportSchema ledger, MessageSource texts) {
         this.ledger = ledger;
+        this.texts = texts;
         this.ledgerTarget = ledger.targets().get(0);
         for (PastSheet kind : PastSheet.values()) {
             Vocabulary<String> headings = new Vocabulary<>();
@@ -50,13 +53,12 @@ public final class HistoricalDataSchema implements ImportSchema {
             kinds.put(kind.key(), kind);
             add(
                     new ImportTarget(kind.key(), Message.of(kind), fields, headings),
-                    Message.of(kind).key() + ".also",
-                    texts);
+                    Message.of(kind).key() + ".also");
         }
-        add(ledgerTarget, "past.movements.also", texts);
+        add(ledgerTarget, "past.movements.also");
     }
 
-    private void add(ImportTarget target, String synonyms, MessageSource texts) {
+    private void add(ImportTarget target, String synonyms) {
         targets.add(target);
         names.add(target.key(), Vocabulary.words(texts, target.label().key()))
                 .add(target.key(), Vocabulary.words(texts, synonyms));
@@ -78,6 +80,14 @@ public final class HistoricalDataSchema implements ImportSchema {
 
     public boolean isLedger(MappedSheet sheet) {
         return sheet.target().key().equals(ledgerTarget.key());
+    }
+
+    /** The unused columns, such as a city, that may divide the values of one indicator. */
+    public List<Integer> groupColumns(MappedSheet sheet) {
+        PastSheet kind = kinds.get(sheet.target().key());
+        return kind == PastSheet.MEASUREMENTS || kind == PastSheet.TARGETS
+                ? GroupChoice.columns(sheet, texts)
+                : List.of();
     }
 
     /** The name decides if the sheet has one of ours. Otherwise it needs every required column, because a guess would misread it. */

@@ -6,6 +6,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.hito.finance.contribution.PledgeMatcher;
 import org.hito.form.typed.DateRange;
@@ -19,7 +23,67 @@ final class RepeatedPledges {
     private static final PledgeMatcher<WorkbookRow> MATCHER =
             new PledgeMatcher<>(RepeatedPledges::purpose, it -> it.amount(AMOUNT), (commitment, cash) -> true);
 
+    private static final Set<String> INSTALMENT = Set.of(
+            "cuota",
+            "desembolso",
+            "pago",
+            "giro",
+            "tramo",
+            "anticipo",
+            "saldo",
+            "instalment",
+            "installment",
+            "payment",
+            "tranche");
+
+    private record Pledge(WorkbookRow row, BigDecimal amount, List<String> words, Optional<DateRange> day) {
+
+        static Pledge of(WorkbookRow row) {
+            List<String> words = Stream.of(purpose(row).split(" "))
+                    .filter(it -> !it.matches("(sub)?total|"))
+                    .toList();
+            return new Pledge(row, row.amount(AMOUNT), words, row.period("pledgedOn"));
+        }
+
+        /** Whether two or more consecutive ones of these smaller pledges add up to it. */
+        boolean isSumOf(Stream<Pledge> others) {
+            Set<BigDecimal> sums = new TreeSet<>(Set.of(BigDecimal.ZERO));
+            BigDecimal sum = BigDecimal.ZERO;
+            for (Pledge part :
+                    others.filter(it -> it.amount.compareTo(amount) < 0).toList()) {
+                sum = sum.add(part.amount);
+                if (sums.contains(sum.subtract(amount))) {
+                    return true;
+                }
+                sums.add(sum);
+            }
+            return false;
+        }
+    }
+
     private RepeatedPledges() {}
+
+    /**
+     * Finds an agreement beside its instalments on one sheet. Round amounts often add up by chance, so the parts must also
+     * repeat its purpose, have its date or be worded as instalments.
+     *
+     * @param pledges of one contributor in one currency
+     */
+    static List<RowDoubt> sums(List<WorkbookRow> pledges) {
+        List<Pledge> all = pledges.stream().map(Pledge::of).toList();
+        return all.stream()
+                .filter(whole -> Stream.<Predicate<Pledge>>of(
+                                it -> it.words().containsAll(whole.words()),
+                                it -> it.day().isPresent() && it.day().equals(whole.day()),
+                                it -> it.words().stream().anyMatch(INSTALMENT::contains))
+                        .anyMatch(related -> whole.isSumOf(all.stream()
+                                .filter(it ->
+                                        it.row().sheetNumber() == whole.row().sheetNumber())
+                                .filter(related))))
+                .map(it -> RowDoubt.of(
+                        it.row(), "SUM_OF_PLEDGES", it.row().mapped().sheet().name()))
+                .toList();
+    }
 
     /** @param pledges of one contributor in one currency */
     static List<RowDoubt> identical(List<WorkbookRow> pledges) {

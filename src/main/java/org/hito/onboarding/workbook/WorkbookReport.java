@@ -7,10 +7,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.hito.onboarding.past.HistoricalDataProblems;
 import org.hito.onboarding.workbook.WorkbookPreview.Fault;
+import org.hito.platform.ConfirmationRequired;
+import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.ImportWarning;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.ProblemGroup;
+import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.mapping.Remark;
 import org.hito.spreadsheet.mapping.RowRanges;
 import org.hito.spreadsheet.table.Sheet;
@@ -19,9 +22,12 @@ import org.springframework.context.MessageSource;
 /** Collects the errors and warnings found while an initiative is imported from a workbook. */
 final class WorkbookReport implements HistoricalDataProblems {
 
+    static final String CONFIRM = "confirm.";
+
     private record Subject(String code, String sheet, String heading) {}
 
     private final MessageSource texts;
+    private final Answers answers;
     private final List<Fault> faults = new ArrayList<>();
     private final List<ProblemGroup.Occurrence> occurrences = new ArrayList<>();
     private final List<Remark> remarks;
@@ -29,6 +35,7 @@ final class WorkbookReport implements HistoricalDataProblems {
 
     WorkbookReport(Mapping mapping, MessageSource texts) {
         this.texts = texts;
+        answers = mapping.answers();
         remarks = new ArrayList<>(mapping.remarks());
         mapping.problems().forEach(it -> fault("", 0, "", it, ""));
         mapping.sheets().forEach(mapped -> mapped.openQuestions()
@@ -72,8 +79,17 @@ final class WorkbookReport implements HistoricalDataProblems {
         return !faults.isEmpty();
     }
 
+    /** What a form would have to confirm is a question here. */
     void warn(String code, String text) {
-        remarks.add(Remark.of(code, Message.text(text)));
+        Question.Option accept = new Question.Option(Question.ENTRY, Message.of("import.question.rows.import"));
+        Question question = Question.of(CONFIRM + code, Message.text(text), List.of(accept), answers)
+                .withCode(code);
+        if (ConfirmationRequired.CODES.contains(code) && question.open()) {
+            fault("", 0, "", question.problem(), "");
+            remarks.add(question.unanswered());
+        } else {
+            remarks.add(Remark.of(code, Message.text(text)));
+        }
     }
 
     List<Fault> faults() {

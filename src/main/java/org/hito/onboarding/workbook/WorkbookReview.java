@@ -11,8 +11,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.onboarding.past.HistoricalDataSchema;
 import org.hito.onboarding.past.RowDecisions;
 import org.hito.platform.NameNormaliser;
+import org.hito.results.importing.GroupChoice;
 import org.hito.results.indicator.Indicator;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Question;
@@ -24,25 +26,30 @@ final class WorkbookReview implements RowDecisions {
 
     private static final String NEW = "NEW";
 
-    /** The doubts of one sheet by row number, its questions about contributors by the name as written, and those about units. */
-    private record Findings(Map<Integer, RowDoubt> doubts, Map<String, Question> names, List<Question> units) {}
+    /** The doubts of one sheet by row number, its questions about contributors by the name as written, and those about several rows. */
+    private record Findings(Map<Integer, RowDoubt> doubts, Map<String, Question> names, List<Question> shared) {}
 
     private final IdentityHashMap<Sheet, Findings> findings = new IdentityHashMap<>();
     private final List<WorkbookRow> rows;
     private final Set<String> formContributors;
 
     /** @param registered the names of the organisations that the initiative already has */
-    WorkbookReview(List<WorkbookRow> rows, List<String> registered, List<Indicator> indicators) {
+    WorkbookReview(
+            List<WorkbookRow> rows, List<String> registered, List<Indicator> indicators, HistoricalDataSchema past) {
         this.rows = rows;
         rows.stream().filter(it -> it.line().struckOut()).forEach(it -> add(RowDoubt.of(it, "STRUCK_OUT_ROW")));
         askAboutNames(registered);
+        kept().collect(Collectors.groupingBy(WorkbookRow::sheetNumber))
+                .values()
+                .forEach(it -> askAboutGroups(it, past.groupColumns(it.get(0).mapped())));
         OtherUnits.in(kept().toList(), indicators)
                 .forEach((question, same) ->
-                        of(same.get(0).mapped().sheet()).units().add(question));
+                        of(same.get(0).mapped().sheet()).shared().add(question));
         formContributors = kept().filter(it -> it.isPledge() && !it.isIn(WorkbookRow.PLEDGES))
                 .map(this::contributorKey)
                 .collect(Collectors.toSet());
         pledgesByContributor().forEach(it -> RepeatedPledges.identical(it).forEach(this::add));
+        pledgesByContributor().forEach(it -> RepeatedPledges.sums(it).forEach(this::add));
         pledgesByContributor().forEach(it -> RepeatedPledges.acrossSheets(it).forEach(this::add));
         SmallAmounts.in(kept().toList()).forEach(this::add);
     }
@@ -51,6 +58,21 @@ final class WorkbookReview implements RowDecisions {
         of(doubt.row().mapped().sheet())
                 .doubts()
                 .merge(doubt.row().line().number(), doubt, (first, next) -> next.certain() ? next : first);
+    }
+
+    private void askAboutGroups(List<WorkbookRow> ofSheet, List<Integer> columns) {
+        if (columns.isEmpty()) {
+            return;
+        }
+        WorkbookRow first = ofSheet.get(0);
+        GroupChoice groups = new GroupChoice(
+                GroupChoice.KEY + "." + first.sheetNumber(),
+                ofSheet.stream().map(it -> it.groupedBy(columns)).toList(),
+                first.mapped().answers());
+        groups.question().ifPresent(of(first.mapped().sheet()).shared()::add);
+        ofSheet.stream()
+                .filter(it -> groups.skips(it.groupedBy(columns)))
+                .forEach(it -> add(RowDoubt.of(it, "OTHER_GROUP").asCertain()));
     }
 
     private void askAboutNames(List<String> registered) {
@@ -95,7 +117,7 @@ final class WorkbookReview implements RowDecisions {
     Stream<Question> questions(Sheet sheet) {
         return Stream.of(
                         of(sheet).names().values().stream(),
-                        of(sheet).units().stream(),
+                        of(sheet).shared().stream(),
                         of(sheet).doubts().values().stream()
                                 .filter(it -> !it.certain())
                                 .map(RowDoubt::question))
@@ -114,7 +136,7 @@ final class WorkbookReview implements RowDecisions {
     public boolean leavesOut(Sheet sheet, Sheet.Line line) {
         RowDoubt doubt = of(sheet).doubts().get(line.number());
         return (doubt != null && doubt.leavesOut())
-                || of(sheet).units().stream().anyMatch(it -> it.leavesOut(line.number()));
+                || of(sheet).shared().stream().anyMatch(it -> it.leavesOut(line.number()));
     }
 
     @Override

@@ -1,10 +1,14 @@
 package org.hito.onboarding.workbook;
 
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.hito.form.typed.DateRange;
 import org.hito.onboarding.past.PastSheet;
+import org.hito.platform.NameNormaliser;
+import org.hito.results.importing.GroupChoice;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.table.NamedCurrency;
@@ -72,6 +76,12 @@ record WorkbookRow(int sheetNumber, MappedSheet mapped, Sheet.Line line, Initiat
                 ? Optional.empty()
                 : Optional.ofNullable(
                         mapped.dates(field).read(mapped.cell(line, field)).value());
+    }
+
+    GroupChoice.Value groupedBy(List<Integer> columns) {
+        String group =
+                columns.stream().map(line::cell).filter(it -> !it.isEmpty()).collect(Collectors.joining(" · "));
+        return new GroupChoice.Value(line.number(), NameNormaliser.of(text("indicator")), group);
     }
 
     Message place() {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.hito.finance.accounting.RowDecision;
 import org.hito.onboarding.past.HistoricalDataImportRun;
 import org.hito.onboarding.past.HistoricalDataSchema;
 import org.hito.results.indicator.Indicator;
@@ -85,7 +86,7 @@ final class WorkbookSchema implements ImportSchema {
     WorkbookReview review(Answers answers) {
         return reviews.computeIfAbsent(
                 answers,
-                it -> new WorkbookReview(reviewedRows(Mapping.of(this, workbooks, it)), registered, indicators));
+                it -> new WorkbookReview(reviewedRows(Mapping.of(this, workbooks, it)), registered, indicators, past));
     }
 
     /** The ledger reviews its own rows, and a sheet with too many rows is refused later. */
@@ -159,6 +160,12 @@ final class WorkbookSchema implements ImportSchema {
     @Override
     public List<Message> problems(MappedSheet sheet) {
         return owner(sheet.target()).problems(sheet);
+    }
+
+    /** These questions arise only while the workbook is recorded. */
+    @Override
+    public boolean isPreviewAnswer(String key) {
+        return key.startsWith(RowDecision.KEY + ".") || key.startsWith(WorkbookReport.CONFIRM);
     }
 
     private ImportSchema owner(ImportTarget target) {

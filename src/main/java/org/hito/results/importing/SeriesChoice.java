@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.hito.results.indicator.Indicator;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.Message;
@@ -21,22 +20,22 @@ import org.jspecify.annotations.Nullable;
  */
 final class SeriesChoice {
     private static final String SKIP = "SKIP";
-    private static final String ALL = "ALL";
     private static final int MAX_QUESTIONS = 10;
-    private static final int MAX_OPTIONS = 1_500;
+    static final int MAX_OPTIONS = 1_500;
 
     private final IndicatorNames indicators;
     private final Answers answers;
     private final List<Question> questions = new ArrayList<>();
     private final Map<String, Indicator> chosen = new HashMap<>();
     private final Set<String> skipped = new HashSet<>();
-    private final Set<String> divided = new HashSet<>();
-    private String group = ALL;
+    private final GroupChoice groups;
 
     SeriesChoice(List<ValueCell> cells, IndicatorNames indicators, Answers answers) {
         this.indicators = indicators;
         this.answers = answers;
-        askForGroup(cells);
+        groups = new GroupChoice(
+                GroupChoice.KEY, cells.stream().map(SeriesChoice::grouped).toList(), answers);
+        groups.question().ifPresent(questions::add);
         Map<String, Integer> firstRows = new LinkedHashMap<>();
         cells.forEach(it -> firstRows.putIfAbsent(it.series(), it.row()));
         List<String> unknown = firstRows.keySet().stream()
@@ -56,38 +55,8 @@ final class SeriesChoice {
         }
     }
 
-    /** Values of several departments, or under several captions, do not form one series unless the user says so. */
-    private void askForGroup(List<ValueCell> cells) {
-        Map<String, String> firstGroups = new HashMap<>();
-        for (ValueCell cell : cells) {
-            if (!firstGroups.computeIfAbsent(cell.series(), it -> cell.group()).equals(cell.group())) {
-                divided.add(cell.series());
-            }
-        }
-        if (divided.isEmpty()) {
-            return;
-        }
-        Stream<Question.Option> groups = cells.stream()
-                .filter(it -> divided.contains(it.series()) && !it.group().isEmpty())
-                .map(ValueCell::group)
-                .distinct()
-                .limit(MAX_OPTIONS)
-                .map(it -> new Question.Option(it, Message.text(it)));
-        Question which = Question.of(
-                        "group",
-                        Message.of("measurement.import.which-group"),
-                        Stream.concat(
-                                        groups,
-                                        Stream.of(
-                                                new Question.Option(ALL, Message.of("measurement.import.all-groups"))))
-                                .toList(),
-                        answers)
-                .inRows(cells.stream()
-                        .filter(it -> divided.contains(it.series()))
-                        .map(ValueCell::row)
-                        .toList());
-        questions.add(which);
-        group = which.chosen().map(Question.Option::value).orElse(ALL);
+    private static GroupChoice.Value grouped(ValueCell cell) {
+        return new GroupChoice.Value(cell.row(), cell.series(), cell.group());
     }
 
     /** Of a long list, such as all countries, one series is imported. */
@@ -145,8 +114,7 @@ final class SeriesChoice {
     }
 
     boolean skips(ValueCell cell) {
-        return skipped.contains(cell.series())
-                || divided.contains(cell.series()) && !group.equals(ALL) && !group.equals(cell.group());
+        return skipped.contains(cell.series()) || groups.skips(grouped(cell));
     }
 
     /** A unit column distinguishes indicators of the same name. */

@@ -114,15 +114,14 @@ class AccountingImportTest {
 
         JsonNode preview = upload(row(3, "Ingreso;1200;Giro;;")
                 + row(2, "Gasto;600;Taller;Imprenta;A1")
-                + row(1, "Gasto;500;Taller;Imprenta;A1")
+                + row(1, "Gasto;500;Taller;Imprenta;A2")
                 + row(0, "Gasto;101;Taller;;")
                 + row(-2, "Gasto;1;Taller;;")
                 + closed + "-06-15;Ingreso;1;Giro;;;" + contributor() + ";\n");
         String page = money.page(imports + "/" + preview.path("id").asString());
 
         assertThat(outcomes(preview)).containsExactly("NEW", "NEW", "NEW", "REFUSED", "REFUSED", "REFUSED");
-        assertThat(preview.path("warnings").findValuesAsString("code"))
-                .containsExactly("ABOVE_PLEDGE", "DUPLICATE_INVOICE");
+        assertThat(preview.path("warnings").findValuesAsString("code")).containsExactly("ABOVE_PLEDGE");
         assertThat(preview.at("/rows/5/problem").asString()).contains(String.valueOf(closed));
         assertThat(page)
                 .contains(
@@ -132,6 +131,45 @@ class AccountingImportTest {
         assertThat(moneyLogged()).isEqualTo(logged);
         assertThat(confirm(200, preview).path("rows")).isEqualTo(preview.path("rows"));
         assertThat(entries()).isEqualTo(3);
+        assertThat(money.differences()).isEmpty();
+    }
+
+    @Test
+    void aRecordedInvoiceIsAskedAboutAndNotRecordedAgain() throws Exception {
+        money.receive(pledge, 1000, "day", money.today.minusDays(50));
+        money.spend(pledge, 100, "day", money.today.minusDays(40), "payee", "Imprenta Sur", "invoiceNumber", "FE-12");
+        long logged = moneyLogged();
+
+        JsonNode preview = upload(row(2, "Gasto;100;Otra;Imprenta Sur;FE-012"));
+
+        assertThat(outcomes(preview)).containsExactly("INVALID");
+        assertThat(preview.path("warnings").findValuesAsString("code")).containsExactly("DUPLICATE_INVOICE");
+        assertThat(preview.at("/warnings/0/question").asString()).isEqualTo("row.2");
+        assertThat(confirm(200, preview).path("added").asInt()).isZero();
+        assertThat(entries()).isEqualTo(2);
+        assertThat(moneyLogged()).isEqualTo(logged);
+
+        String id = preview.path("id").asString();
+        assertThat(money.page(imports + "/" + id)).contains("Preguntas pendientes (1)", "name=\"row.2\"");
+        String page = redirect(MockMvcRequestBuilders.post("/imports/columns/" + id)
+                .param("_add", "")
+                .param("row.2", "ENTRY"));
+        assertThat(money.page(page)).contains("Registrar las filas nuevas (1)");
+    }
+
+    @Test
+    void anInvoiceThatIsSplitOverRowsIsRecordedOnceAfterAnAnswer() {
+        String rows = row(9, "Ingreso;900;Giro;;")
+                + row(5, "Gasto;60;Afiches;Imprenta;FE-7")
+                + row(4, "Gasto;45;Folletos;Imprenta;FE-7");
+        assertThat(outcomes(upload(rows))).containsExactly("NEW", "NEW", "INVALID");
+        assertThat(outcomes(answered(HEADINGS + rows, "answer=row.4:LEAVE_OUT")))
+                .containsExactly("NEW", "NEW");
+
+        confirm(200, answered(HEADINGS + rows, "answer=row.4:ENTRY"));
+
+        assertThat(money.contribution(pledge).path("spent").asInt()).isEqualTo(105);
+        assertThat(outcomes(upload(rows))).containsExactly("RECORDED", "RECORDED", "RECORDED");
         assertThat(money.differences()).isEmpty();
     }
 

@@ -2,7 +2,9 @@ package org.hito.onboarding.workbook.web;
 
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.command.NotACommand;
 import org.hito.onboarding.workbook.HistoricalDataAccess;
 import org.hito.onboarding.workbook.InitiativeImporter;
@@ -10,6 +12,7 @@ import org.hito.onboarding.workbook.WorkbookImports;
 import org.hito.onboarding.workbook.WorkbookPreview;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
+import org.hito.spreadsheet.mapping.ImportWarning;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.hito.spreadsheet.mapping.MappingSummary;
 import org.hito.spreadsheet.upload.Imports;
@@ -82,6 +85,10 @@ class WorkbookPages {
         model.addAttribute("upload", upload);
         model.addAttribute("uploadPath", importer.uploadPath(upload.scope()));
         model.addAttribute("read", preview);
+        Map<Boolean, List<ImportWarning>> warnings =
+                preview.warnings().stream().collect(Collectors.partitioningBy(it -> it.question() != null));
+        model.addAttribute("questions", warnings.get(true));
+        model.addAttribute("notes", warnings.get(false));
         model.addAttribute("fitsForm", importer.fitsForm(upload));
         model.addAttribute("summary", MappingSummary.of(mapping));
         model.addAttribute(
