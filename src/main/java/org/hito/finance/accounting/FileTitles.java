@@ -13,12 +13,11 @@ import org.hito.form.typed.DateRange;
 import org.hito.form.typed.DayParser;
 import org.hito.form.typed.PeriodKind;
 import org.hito.spreadsheet.table.Cell;
-import org.hito.spreadsheet.table.NamedCurrency;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.value.NumberColumn;
 import org.jspecify.annotations.Nullable;
 
-/** What the rows above the headings of an accounting file state: its period, its currency and its balances. */
+/** What the rows above the headings of an accounting file state: its period and its balances. */
 final class FileTitles {
 
     private static final Pattern DAY_AND_MONTH = Pattern.compile("\\d{1,2}([/ -])(\\d{1,2}|\\p{L}{3,10})");
@@ -28,7 +27,6 @@ final class FileTitles {
 
     private final List<Sheet.Line> lines;
     private final String text;
-    private final @Nullable NamedCurrency currency;
     private final @Nullable DateRange period;
 
     FileTitles(Sheet sheet) {
@@ -38,7 +36,6 @@ final class FileTitles {
                 .toList();
         text = lines.stream().flatMap(it -> it.cells().stream().distinct()).collect(Collectors.joining(" "));
         period = period(text);
-        currency = NamedCurrency.in(text);
     }
 
     private static @Nullable DateRange period(String text) {
@@ -84,11 +81,6 @@ final class FileTitles {
 
     private static Optional<LocalDate> day(String written, DateOrder order) {
         return DayParser.read(written, order, PeriodKind.MONTH).map(DateRange::last);
-    }
-
-    @Nullable
-    NamedCurrency currency() {
-        return currency;
     }
 
     String text() {

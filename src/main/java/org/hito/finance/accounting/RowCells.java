@@ -40,6 +40,7 @@ final class RowCells {
     private final MappedSheet sheet;
     private final AccountingSchema schema;
     private final FileTitles titles;
+    private final @Nullable String statedCurrency;
     private final ConvertedDates convertedDates;
     private final @Nullable NavigableMap<Integer, EntrySide> subtitles;
     private final NavigableMap<Integer, String> thirdParties = new TreeMap<>();
@@ -48,6 +49,10 @@ final class RowCells {
         this.sheet = sheet;
         this.schema = schema;
         this.titles = new FileTitles(sheet.sheet());
+        this.statedCurrency = AccountingField.AMOUNTS.stream()
+                .flatMap(it -> sheet.statedUnit(it.name()).currency().stream())
+                .findFirst()
+                .orElse(null);
         this.convertedDates = new ConvertedDates(sheet);
         String answer = sheet.answers().get(AccountingSchema.AMOUNTS);
         this.subtitles = AccountingSchema.SUBTITLES.equals(answer) ? schema.sideSubtitles(sheet.sheet()) : null;
@@ -89,7 +94,7 @@ final class RowCells {
     /** In whatever currency the cell is. Null if it is blank or no number. */
     @Nullable
     BigDecimal number(Cell cell, AccountingField field) {
-        NumberColumn numbers = sheet.numbers(field.name());
+        NumberColumn numbers = numbers(field);
         return numbers.read(
                         cell,
                         Objects.requireNonNullElse(numbers.currency(cell), NamedCurrency.COP)
@@ -102,7 +107,18 @@ final class RowCells {
         return has(field) ? number(sheet.cell(line, field.name()), field) : null;
     }
 
-    /** The currency that the row or the titles name, or else pesos. */
+    /** A currency that the sheet states is asked about, so it does not make a number unreadable. */
+    private NumberColumn numbers(AccountingField field) {
+        return sheet.numbers(field.name()).onlyIn("");
+    }
+
+    /** The currency that the sheet states for all its amounts. */
+    @Nullable
+    String statedCurrency() {
+        return statedCurrency;
+    }
+
+    /** The currency that the row or the sheet names, or else pesos. */
     String currency(Sheet.Line line) {
         String stated = text(line, AccountingField.CURRENCY);
         return stated.matches("[A-Z]{3}")
@@ -110,12 +126,10 @@ final class RowCells {
                 : Optional.ofNullable(NamedCurrency.in(stated))
                         .or(() -> AccountingField.AMOUNTS.stream()
                                 .filter(this::has)
-                                .flatMap(it -> Stream.ofNullable(
-                                        sheet.numbers(it.name()).currency(sheet.cell(line, it.name()))))
+                                .flatMap(it -> Stream.ofNullable(numbers(it).currency(sheet.cell(line, it.name()))))
                                 .findFirst())
-                        .or(() -> Optional.ofNullable(titles.currency()))
-                        .orElse(NamedCurrency.COP)
-                        .name();
+                        .map(Enum::name)
+                        .orElse(Objects.requireNonNullElse(statedCurrency, Spendings.CURRENCY));
     }
 
     /** Where a question is still open, a debit counts as a receipt and anything else as an expense. */
@@ -179,7 +193,7 @@ final class RowCells {
                     "accounting.problem.split-amount",
                     cell.text() + "," + line.cell(sheet.columns(field.name()).get(0) + 1));
         }
-        NumberColumn numbers = sheet.numbers(field.name());
+        NumberColumn numbers = numbers(field);
         Set<String> currencies = schema.sources().currencies();
         currencies.removeIf(it -> numbers.read(cell, it).error() != null);
         BigDecimal value =

@@ -189,11 +189,11 @@ final class RowSources {
                 .map(Question.Option::value);
     }
 
-    /** A title may name a currency for another reason, so it is asked about. */
+    /** A title or a footnote may name a currency for another reason, so it is asked about. */
     private void checkCurrency(Sheet.Line line, Source source, Set<String> possible) {
         boolean fits = possible.contains(source.currency());
         String stated = cells.currency(line);
-        if (fits && cells.titles().currency() != null && !stated.equals(source.currency())) {
+        if (fits && cells.statedCurrency() != null && !stated.equals(source.currency())) {
             Question question = questions.computeIfAbsent(
                     CURRENCY,
                     key -> Question.of(

@@ -10,6 +10,7 @@ import org.hito.form.FormField;
 import org.hito.form.typed.DateRange;
 import org.hito.form.typed.TypedText;
 import org.hito.spreadsheet.table.CellError;
+import org.hito.spreadsheet.table.NamedCurrency;
 import org.hito.spreadsheet.value.NoValue;
 import org.hito.spreadsheet.value.Reading;
 import org.hito.spreadsheet.value.ValueError;
@@ -91,7 +92,7 @@ record CellAnswer(FieldCell source, List<String> values, @Nullable String error,
                 .filter(it -> it.field().key().equals(currency))
                 .findFirst()
                 .flatMap(it -> vocabulary.option(it.field(), it.text()))
-                .orElse(currency.matches("[A-Z]{3}") ? currency : "");
+                .orElse(currency.matches("[A-Z]{3}") ? currency : NamedCurrency.COP.name());
     }
 
     private static CellAnswer date(FieldCell source) {

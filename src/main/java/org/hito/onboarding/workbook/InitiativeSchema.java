@@ -169,6 +169,8 @@ final class InitiativeSchema implements ImportSchema {
 
     @Override
     public boolean holdsAmounts(ImportTarget target, String field) {
-        return field.equals("amount");
+        return !holdsQuestions(target)
+                && part(target).fields().stream()
+                        .anyMatch(it -> it.key().equals(field) && (it.money() || field.equals("amount")));
     }
 }

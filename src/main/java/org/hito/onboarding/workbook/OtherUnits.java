@@ -13,6 +13,7 @@ import org.hito.results.indicator.Indicator;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.table.NamedCurrency;
+import org.hito.spreadsheet.value.StatedUnit;
 
 /** Finds the targets and measurements of a workbook whose unit is not that of their indicator. */
 final class OtherUnits {
@@ -44,10 +45,12 @@ final class OtherUnits {
 
     private static Optional<Question> question(List<WorkbookRow> same, String unit) {
         WorkbookRow first = same.get(0);
-        String written = first.text(UNIT);
+        StatedUnit stated = first.mapped().statedUnit("value");
+        boolean ofSheet = first.text(UNIT).isEmpty() && stated.currency().isEmpty();
+        String written = ofSheet ? stated.name() : first.text(UNIT);
         if (QuantityParser.isSameUnit(written, unit)
                 || NamedCurrency.differ(written, unit)
-                || QuantityParser.scale(written) != QuantityParser.scale(unit)) {
+                || (!ofSheet && QuantityParser.scale(written) != QuantityParser.scale(unit))) {
             return Optional.empty();
         }
         return Question.aboutRows(

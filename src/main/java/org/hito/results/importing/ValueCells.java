@@ -17,13 +17,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hito.form.typed.QuantityParser;
 import org.hito.platform.TooLarge;
 import org.hito.spreadsheet.mapping.ImportField;
 import org.hito.spreadsheet.mapping.MappedSheet;
@@ -32,6 +28,8 @@ import org.hito.spreadsheet.table.NamedCurrency;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.value.NoValue;
 import org.hito.spreadsheet.value.PeriodParts;
+import org.hito.spreadsheet.value.StatedScale;
+import org.hito.spreadsheet.value.StatedUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,20 +38,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class ValueCells {
     static final int MAX_VALUES = Sheet.MAX_LINES;
-    private static final Pattern SCALE = Pattern.compile(
-            "(?iu)\\b(?<!por |per |cada )(miles de millones|mil millones|miles|millones|thousands|millions|billions|mm ?(cop|usd|eur))\\b( (de|of) \\p{L}+)?");
-    private static final Pattern IN_CURRENCY =
-            Pattern.compile("(?iu)\\b(en|in) (pesos|d[oó]lares|dollars|euros|cop|usd|eur)\\b");
-    private static final Pattern IN_BRACKETS = Pattern.compile("\\((?:en |in )?(\\p{L}{2,}(?:[ /]\\p{L}+)*)\\)$");
 
     /** What a column says about all its values. */
     private record Source(
-            @Nullable Integer column, String series, String caption, @Nullable Cell period, String unit) {}
+            @Nullable Integer column, String series, String caption, @Nullable Cell period, StatedUnit unit) {}
 
     private final MappedSheet mapped;
     private final MeasurementHeadings headings;
     private final MeasurementImportWarnings measurementImportWarnings;
     private final Map<Integer, List<Cell>> labels = new HashMap<>();
+    private final Map<String, StatedUnit> names = new HashMap<>();
     private final Map<List<Cell>, Cell> periods = new HashMap<>();
 
     ValueCells(MappedSheet mapped, MeasurementHeadings headings, MeasurementImportWarnings measurementImportWarnings) {
@@ -123,7 +117,7 @@ final class ValueCells {
 
     private List<Source> sources() {
         return isValueColumnOpen(mapped)
-                ? List.of(new Source(null, "", "", null, ""))
+                ? List.of(new Source(null, "", "", null, StatedUnit.NONE))
                 : withoutLoneCaption(
                         valueColumns(mapped).stream().map(this::source).toList());
     }
@@ -163,7 +157,8 @@ final class ValueCells {
             boolean inherited =
                     mapped.sheet().headingParts(column).stream().anyMatch(it -> it.copy() && PeriodParts.isYear(it));
             Cell period = inherited ? heading.period().asCopy() : heading.period();
-            return new Source(column, heading.indicator(), heading.caption(), period, unit(heading.caption()));
+            return new Source(
+                    column, heading.indicator(), heading.caption(), period, StatedUnit.ofHeading(heading.caption()));
         }
         String heading = mapped.sheet().header().get(column);
         // The name of an indicator may itself mention a scale.
@@ -176,50 +171,28 @@ final class ValueCells {
                 field.equals(VALUE.name()) ? "" : field,
                 "",
                 null,
-                unit(headings.namesIndicator(heading) ? "" : besideName));
+                StatedUnit.ofHeading(headings.namesIndicator(heading) ? "" : besideName));
     }
 
-    /** The unit that a heading mentions. What it leaves open, a title or a footnote may say. */
-    private String unit(String heading) {
-        List<String> texts =
-                Stream.concat(Stream.of(heading), mapped.sheet().notes()).toList();
-        String scale = texts.stream()
-                .flatMap(it -> SCALE.matcher(it).results())
-                .map(MatchResult::group)
-                .findFirst()
-                .orElse("");
-        Matcher brackets = IN_BRACKETS.matcher(heading);
-        String named = Stream.concat(
-                        Stream.of(heading),
-                        mapped.sheet()
-                                .notes()
-                                .flatMap(it -> IN_CURRENCY.matcher(it).results())
-                                .map(MatchResult::group))
-                .flatMap(it -> Stream.ofNullable(NamedCurrency.in(it)))
-                .map(Enum::name)
-                .findFirst()
-                .orElse("");
-        if (heading.contains("%")) {
-            named = "%";
-        } else if (brackets.find() && !SCALE.matcher(brackets.group(1)).matches()) {
-            named = brackets.group(1);
+    /** The unit of a row comes before that of its column or sheet, but does not cancel their scale. */
+    private String unit(Sheet.Line line, String series, Source source) {
+        StatedUnit ofName = series.equals(source.series()) || headings.namesIndicator(series)
+                ? StatedUnit.NONE
+                : names.computeIfAbsent(series, StatedUnit::ofHeading);
+        StatedUnit ofRow = mapped.statedUnits().ofRow(line).or(ofName);
+        StatedUnit stated = ofRow.or(source.unit()).or(mapped.statedUnits().ofNotes());
+        String written = mapped.cell(line, UNIT.name()).text();
+        if (written.isEmpty()) {
+            return stated.text();
         }
-        return withScale(scale, named);
-    }
-
-    /** "millones" and "USD" give "millones USD". A unit with a scale of its own stays as it is. */
-    private static String withScale(String scale, String unit) {
-        if (QuantityParser.scale(unit) > 0 || scale.isEmpty()) {
-            return unit;
-        }
-        boolean said = NamedCurrency.in(scale) != null && NamedCurrency.in(scale) == NamedCurrency.in(unit);
-        return said ? scale : (scale + " " + unit).strip();
-    }
-
-    /** The unit of a row comes before that of its column, but does not cancel the scale of the column. */
-    private static String unit(String ofRow, String ofColumn) {
-        Matcher scale = SCALE.matcher(ofColumn);
-        return ofRow.isEmpty() ? ofColumn : withScale(scale.find() ? scale.group(1) : "", ofRow);
+        // A second currency stays in the unit, so that the contradiction is asked about.
+        String second = ofRow.or(source.unit())
+                .currency()
+                .filter(it -> NamedCurrency.differ(it, written)
+                        || StatedScale.in(written).isPresent()
+                                && NamedCurrency.code(written).isEmpty())
+                .orElse("");
+        return new StatedUnit(stated.scale(), (written + " " + second).strip()).text();
     }
 
     private ValueCell cell(int index, Source source, Cell amount) {
@@ -231,16 +204,17 @@ final class ValueCells {
                 .map(it -> label(it, index).text())
                 .filter(it -> !it.isEmpty())
                 .collect(Collectors.joining(" · "));
+        String series = namedInRow
+                ? label(mapped.columns(INDICATOR.name()).get(0), index).text()
+                : source.series();
         return new ValueCell(
                 line.number(),
                 source.column(),
-                namedInRow
-                        ? label(mapped.columns(INDICATOR.name()).get(0), index).text()
-                        : source.series(),
+                series,
                 (group + " " + source.caption()).strip(),
                 period(index, source.period()),
                 amount,
-                unit(text.apply(UNIT), source.unit()),
+                unit(line, series, source),
                 text.apply(SOURCE),
                 text.apply(FIRM),
                 text.apply(TAX_ID));

@@ -4,9 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.hito.spreadsheet.table.Cell;
-import org.hito.spreadsheet.table.NamedCurrency;
 import org.hito.spreadsheet.table.Sheet;
-import org.hito.spreadsheet.value.StatedScale;
+import org.hito.spreadsheet.value.StatedUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,17 +19,6 @@ public record ImportTarget(String key, Message label, List<ImportField> fields, 
         return fields.stream().filter(it -> it.key().equals(fieldKey)).findFirst();
     }
 
-    /** A heading without the scale or currency in its last brackets, as in "Valor (millones de pesos)". Empty if it has none. */
-    private static Optional<String> withoutUnit(String heading) {
-        int bracket = heading.lastIndexOf('(');
-        String unit = heading.substring(bracket + 1);
-        return bracket > 0
-                        && (NamedCurrency.in(unit) != null
-                                || StatedScale.in(unit).isPresent())
-                ? Optional.of(heading.substring(0, bracket))
-                : Optional.empty();
-    }
-
     /** The field key of each column, or null. Of a heading on several rows, the last row alone may name the field. */
     public List<@Nullable String> recognise(Sheet sheet) {
         List<@Nullable String> keys = new ArrayList<>();
@@ -40,7 +28,7 @@ public record ImportTarget(String key, Message label, List<ImportField> fields, 
             if (keys.get(column) == null) {
                 keys.set(
                         column,
-                        withoutUnit(sheet.header().get(column))
+                        Optional.of(StatedUnit.withoutUnit(sheet.header().get(column)))
                                 .map(headings::find)
                                 .filter(this::isNumber)
                                 .orElse(null));

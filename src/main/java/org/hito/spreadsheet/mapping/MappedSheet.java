@@ -26,6 +26,8 @@ import org.hito.spreadsheet.value.LocalNotation;
 import org.hito.spreadsheet.value.NoValue;
 import org.hito.spreadsheet.value.NumberColumn;
 import org.hito.spreadsheet.value.StatedScale;
+import org.hito.spreadsheet.value.StatedUnit;
+import org.hito.spreadsheet.value.StatedUnits;
 import org.hito.spreadsheet.value.SwappedDates;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +52,8 @@ public final class MappedSheet {
     private final Map<String, List<Integer>> columnsByField = new HashMap<>();
     private final Map<String, NumberColumn> numbers = new HashMap<>();
     private final Map<String, DateColumn> dates = new HashMap<>();
+    private final Map<String, StatedUnit> units = new HashMap<>();
+    private final StatedUnits statedUnits;
 
     private final @Nullable Question blockQuestion;
     private @Nullable List<Question> questions;
@@ -84,6 +88,7 @@ public final class MappedSheet {
         for (int column = 0; column < keys.size(); column++) {
             assign(column, keys.get(column));
         }
+        statedUnits = new StatedUnits(sheet, it -> keys.get(it).isEmpty());
     }
 
     /** The answers as if this sheet were the only one, without those about the columns of the others. */
@@ -162,14 +167,29 @@ public final class MappedSheet {
                                     key(NotationQuestions.SCALE, columns(it).get(0)))))
                     .map(StatedScale::zeros)
                     .orElse(null);
-            return schema.holdsAmounts(target, it) ? column.stated(zeros, NamedCurrency.in(heading(it))) : column;
+            return schema.holdsAmounts(target, it)
+                    ? column.stated(zeros, NamedCurrency.in(heading(it)))
+                            .onlyIn(statedUnit(it).currency().orElse(""))
+                    : column;
         });
     }
 
     private Optional<StatedScale> statedScale(String field) {
         return schema.holdsAmounts(target, field) && !cells(columns(field)).isEmpty()
-                ? StatedScale.in(heading(field), sheet)
+                ? Optional.ofNullable(statedUnit(field).scale())
                 : Optional.empty();
+    }
+
+    public StatedUnits statedUnits() {
+        return statedUnits;
+    }
+
+    /** What the sheet says about the unit of all numbers of a field. */
+    public StatedUnit statedUnit(String field) {
+        return has(field)
+                ? units.computeIfAbsent(
+                        field, it -> statedUnits.ofColumn(columns(it).get(0)))
+                : StatedUnit.NONE;
     }
 
     /** The reader for the dates of a field. */

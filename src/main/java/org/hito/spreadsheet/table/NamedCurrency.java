@@ -43,7 +43,8 @@ public enum NamedCurrency {
                 .orElse(false);
     }
 
-    private static Optional<String> code(String unit) {
+    /** The ISO code of any currency that the text names. */
+    public static Optional<String> code(String unit) {
         return Optional.ofNullable(in(unit)).map(Enum::name).or(() -> Stream.of(unit.split("\\P{L}+"))
                 .filter(CODES::contains)
                 .findFirst());

@@ -18,10 +18,12 @@ final class NonDataRows {
                     + "|elabor[oó]|revis[oó]|aprob[oó]|elaboraci[oó]n|c[aá]lculos|convenciones|(elaborado|revisado|aprobado) por"
                     + "|(fecha de |[uú]ltima )?(corte|actualizaci[oó]n|consulta|publicaci[oó]n)|actualizado"
                     + "|(prepared|reviewed|approved) by|(last )?updated|data from database)( ?\\d{1,2})? ?:");
-    private static final Pattern MARKED_NOTE = Pattern.compile(
-            "(?iu)[*†¹²³©]|(\\(\\w{1,2}\\)|\\d{1,2}/) |(pr?|e|n\\.?d\\.?|\\.{2,3}) ?[:=]"
+    private static final Pattern MARKED_NOTE =
+            Pattern.compile("(?iu)[*†¹²³©]|(\\(\\w{1,2}\\)|\\d{1,2}/) |(pr?|e|n\\.?d\\.?|\\.{2,3}) ?[:=]"
                     + "|(pr? |cifras? |datos? ){1,2}(provisional|preliminar)|(actualizado|generado|descargado|consultado) (el|a|en|del?|desde) |(downloaded|retrieved) (from|on) "
-                    + "|elaborado por |elaboraci[oó]n propia|(cifras|valores) en (miles|millones)|(fuente|nota|source|note)s?(\\.|$)");
+                    + "|elaborado por |elaboraci[oó]n propia|(fuente|nota|source|note)s?(\\.|$)"
+                    + "|\\(?(cifras|valores|montos|figures|values|amounts)( expresad[oa]s)? [ei]n |\\(?[ei]n (miles|mill|thousands|pesos|d[oó]l)"
+                    + "|(moneda|escala|unidad|currency|scale|unit) ?:");
     private static final Pattern SENTENCE_END = Pattern.compile(" (\\p{Ll}{5,}|\\d{4})\\.$");
     private static final int WORDS_IN_SENTENCE = 6;
 

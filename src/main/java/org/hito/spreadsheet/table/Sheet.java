@@ -3,10 +3,13 @@ package org.hito.spreadsheet.table;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.platform.BadInput;
@@ -253,11 +256,16 @@ public record Sheet(
         return left.stream().anyMatch(it -> it.kind() == IgnoredPart.Kind.OTHER_TABLE);
     }
 
-    /** The texts of the titles and footnotes. */
+    /** The whole texts of the titles and footnotes. */
     public Stream<String> notes() {
+        Map<Integer, Line> rows =
+                skipped.stream().collect(Collectors.toMap(Line::number, it -> it, (one, same) -> one));
         return left.stream()
                 .filter(it -> it.kind() == IgnoredPart.Kind.TITLE || it.kind() == IgnoredPart.Kind.FOOTNOTE)
-                .map(IgnoredPart::words);
+                .flatMap(it ->
+                        Optional.ofNullable(rows.get(it.line())).map(Line::cells).orElse(List.of(it.words())).stream())
+                .filter(it -> !it.isEmpty())
+                .distinct();
     }
 
     public void mustHaveLines() {

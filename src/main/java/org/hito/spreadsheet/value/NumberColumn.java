@@ -36,11 +36,16 @@ public final class NumberColumn {
     /** That of a cell which names none, or null. */
     private final @Nullable NamedCurrency currency;
 
+    /** The currency that the sheet states anywhere, or empty. It can contradict the expected one, but is never chosen. */
+    private final String statedCurrency;
+
     private NumberColumn(
             ColumnFormat<DecimalSign> decimal,
             boolean onlyThousands,
             @Nullable Integer zeros,
-            @Nullable NamedCurrency currency) {
+            @Nullable NamedCurrency currency,
+            String statedCurrency) {
+        this.statedCurrency = statedCurrency;
         this.zeros = zeros;
         this.currency = currency;
         this.onlyThousands = onlyThousands;
@@ -72,12 +77,18 @@ public final class NumberColumn {
                 decimal.assumed()
                         && numbers(texts).noneMatch(it -> it.readings().count() == 1),
                 null,
-                null);
+                null,
+                "");
     }
 
     /** The same reader for a column whose heading or title says how its numbers are meant. */
     public NumberColumn stated(@Nullable Integer powerOfTen, @Nullable NamedCurrency named) {
-        return new NumberColumn(decimal, onlyThousands, powerOfTen, named);
+        return new NumberColumn(decimal, onlyThousands, powerOfTen, named, statedCurrency);
+    }
+
+    /** The same reader, which refuses to read a number in any other currency. Empty allows all. */
+    public NumberColumn onlyIn(String code) {
+        return new NumberColumn(decimal, onlyThousands, zeros, currency, code);
     }
 
     /** The currency that the cell's text, its format or its heading names, or null. */
@@ -134,10 +145,14 @@ public final class NumberColumn {
         }
         NamedCurrency given = currency(cell);
         NamedCurrency expected = NamedCurrency.in(unit);
-        if (given != null && expected != null && given != expected) {
+        boolean namesItsOwn = given != null && given != currency;
+        if ((given != null && expected != null && given != expected)
+                || (!namesItsOwn && NamedCurrency.differ(statedCurrency, unit))) {
             return Reading.unread(cell, ValueError.OTHER_CURRENCY);
         }
-        boolean hasOwnScale = cell.percent() || StatedScale.in(cell.text()).isPresent();
+        boolean hasOwnScale = cell.percent()
+                || StatedScale.in("(" + cell.text().replaceAll("[-\\d.,]", "").strip() + ")")
+                        .isPresent();
         return zeros == null || hasOwnScale
                 ? reading
                 : Reading.of(

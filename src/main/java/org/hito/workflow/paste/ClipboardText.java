@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.hito.platform.BadInput;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.Sheet;
-import org.hito.spreadsheet.value.StatedScale;
+import org.hito.spreadsheet.value.StatedUnits;
 
 /**
  * Rewrites text from the clipboard as strictly quoted, tab-separated values. Unlike a CSV file, such text may have stray quotes,
@@ -148,7 +148,7 @@ final class ClipboardText {
     }
 
     private static Stream<String> scaleNotes(Sheet sheet) {
-        return sheet.notes().filter(it -> StatedScale.in(it).isPresent()).map(ClipboardText::quoted);
+        return sheet.notes().filter(StatedUnits::matters).map(ClipboardText::quoted);
     }
 
     private static String row(Stream<String> cells) {

@@ -14,6 +14,7 @@ import org.hito.form.FieldType;
 import org.hito.form.FormField;
 import org.hito.form.RowNames;
 import org.hito.platform.NameNormaliser;
+import org.hito.spreadsheet.value.StatedUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the field of a list that a column heading names. */
@@ -67,6 +68,7 @@ final class HeadingMatcher {
             return Optional.empty();
         }
         String known = vocabulary.field(heading, headings);
+        String bare = NameNormaliser.of(StatedUnit.withoutUnit(heading));
         Set<String> words = words(heading);
         return Stream.of(
                         matches(Closeness.LABEL, it -> NameNormaliser.of(it.label())
@@ -78,7 +80,12 @@ final class HeadingMatcher {
                                 it -> !words.isEmpty() && words(it.label()).equals(words)),
                         matches(Closeness.NEAR, it -> isNear(it, words)),
                         matches(Closeness.SHORTENED, it -> isShortened(it, words)),
-                        matches(Closeness.RELATED, it -> RelatedHeadings.fit(it, plain)))
+                        matches(Closeness.RELATED, it -> RelatedHeadings.fit(it, plain)),
+                        matches(
+                                Closeness.RELATED,
+                                it -> it.money()
+                                        && (RelatedHeadings.fit(it, bare)
+                                                || NameNormaliser.of(it.label()).equals(bare))))
                 .filter(it -> !it.isEmpty())
                 .findFirst()
                 .filter(it -> it.size() == 1)

@@ -2,6 +2,8 @@ package org.hito.workflow.paste;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.hito.form.FormField;
 import org.hito.form.typed.DecimalSign;
@@ -17,6 +19,8 @@ import org.hito.spreadsheet.value.NoValue;
 import org.hito.spreadsheet.value.NumberColumn;
 import org.hito.spreadsheet.value.Reading;
 import org.hito.spreadsheet.value.StatedScale;
+import org.hito.spreadsheet.value.StatedUnit;
+import org.hito.spreadsheet.value.StatedUnits;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -27,20 +31,34 @@ final class PastedNumbers {
     private final @Nullable FormField currencyField;
     private final int column;
     private final NumberColumn numbers;
+    private final String statedCurrency;
     private final boolean scaled;
     private final PasteReport report;
 
-    PastedNumbers(FormField list, FormField field, Sheet sheet, int column, Answers answers, PasteReport report) {
+    PastedNumbers(
+            FormField list,
+            FormField field,
+            Sheet sheet,
+            Map<FormField, Integer> columns,
+            Answers answers,
+            PasteReport report) {
         this.field = field;
         this.currencyField = currencyField(list, field).orElse(null);
-        this.column = column;
+        this.column = Objects.requireNonNull(columns.get(field));
         this.report = report;
         String heading = sheet.header().get(column);
         List<Cell> cells = sheet.column(column);
         String name = report.quote(heading.isEmpty() ? field.label() : heading);
         String decimalKey = Answers.DECIMAL + "." + Sheet.letter(column);
         NumberColumn written = NumberColumn.of(cells, answers.get(decimalKey, DecimalSign.class));
-        Optional<StatedScale> scale = StatedScale.in(heading, sheet).filter(it -> it.zeros() != fieldScale());
+        // Beside a quantity, a column of units describes each row, as a list of indicators shows it.
+        StatedUnit unit = new StatedUnits(
+                        sheet,
+                        it -> !columns.containsValue(it)
+                                && (field.money() || !sheet.header().get(it).matches("(?i)uni.*")))
+                .ofColumn(column);
+        statedCurrency = unit.currency().orElse("");
+        Optional<StatedScale> scale = Optional.ofNullable(unit.scale()).filter(it -> it.zeros() != fieldScale());
         // An amount or a count cannot have three decimals, so its separator is not in doubt.
         if (scale.isPresent() || (!field.money() && field.validation().decimalDigits() > 0)) {
             boolean local = written.looksLocal()
@@ -57,7 +75,7 @@ final class PastedNumbers {
                 .map(it -> it.zeros() - fieldScale() + QuantityParser.scale(fieldUnit()))
                 .orElse(null);
         scaled = zeros != null;
-        numbers = written.stated(zeros, field.money() ? NamedCurrency.in(heading) : null);
+        numbers = written.stated(zeros, field.money() ? NamedCurrency.in(statedCurrency) : null);
     }
 
     private String fieldUnit() {
@@ -85,10 +103,10 @@ final class PastedNumbers {
         }
         Cell cell = line.typed(column);
         NamedCurrency named = field.money() ? numbers.currency(cell) : null;
-        if (named != null && !takeCurrency(named, row)) {
+        if (named == null ? field.money() && !statedCurrency.isEmpty() : !takeCurrency(named, row)) {
             // With its currency, the text cannot pass for an amount in the field's currency.
             String text = NamedCurrency.in(cell.text().replaceAll("\\d", " ")) == null
-                    ? cell.text() + " " + named
+                    ? cell.text() + " " + Objects.toString(named, statedCurrency)
                     : cell.text();
             row.put(field.key(), text);
             report.addCell("paste.other-currency", line, field, text);

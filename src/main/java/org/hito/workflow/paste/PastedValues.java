@@ -62,7 +62,7 @@ final class PastedValues {
         List<Cell> dateCells = new ArrayList<>();
         columns.forEach((field, column) -> {
             if (field.type() == FieldType.NUMBER) {
-                numbers.add(new PastedNumbers(list, field, sheet, column, answers, report));
+                numbers.add(new PastedNumbers(list, field, sheet, columns, answers, report));
             } else if (field.type() == FieldType.DATE) {
                 dateCells.addAll(sheet.column(column));
                 askAboutSwappedDates(field, column, answers);

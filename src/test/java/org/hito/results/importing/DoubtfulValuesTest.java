@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.platform.MessageBundles;
+import org.hito.results.indicator.Indicator;
 import org.hito.spreadsheet.file.SheetReader;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.Mapping;
@@ -134,6 +135,58 @@ class DoubtfulValuesTest {
 
         assertThat(text.openQuestions()).isEmpty();
         assertThat(amounts(text)).map(it -> it.value().toPlainString()).containsExactly("4800000");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+            Indicador;Fecha;Valor (Mill US$) / Ventas;2025;4,8                | scale.C:MILLIONS  | 4800000
+            Indicador;Fecha;Valor (mill.) / Ventas;2025;4,8                   | scale.C:MILLIONS  | 4800000
+            Indicador;Fecha;Valor (M) / Ventas;2025;4,8                       | scale.C:MILLIONS  | 4800000
+            Indicador;Fecha;Valor (k) / Ventas;2025;4,8                       | scale.C:THOUSANDS | 4800
+            Indicador;Fecha;Valor (000) / Ventas;2025;4,8                     | scale.C:THOUSANDS | 4800
+            Indicador;Fecha;Valor (x1000) / Ventas;2025;4,8                   | scale.C:THOUSANDS | 4800
+            Indicador;Fecha;Valor (USD '000) / Ventas;2025;4,8                | scale.C:THOUSANDS | 4800
+            Indicador;Fecha;Valor en toneladas / Ventas;2025;4,8              | unit.C:AS_WRITTEN | 4.8
+            Indicador;Fecha;Valor;Escala / Ventas;2025;4,8;millones           | scale.C:MILLIONS  | 4800000
+            Indicador;Fecha;Valor;Escala / Ventas;2025;4,8;1000               | scale.C:THOUSANDS | 4800
+            Indicador;Fecha;Valor;Unidad;Moneda / Ventas;2025;4,8;USD;COP     | unit.C:AS_WRITTEN | 4.8
+            Indicador;Fecha;Valor / Ventas (millones);2025;4,8                | scale.C:MILLIONS  | 4800000
+            Informe;Cifras en miles; / Indicador;Fecha;Valor / Ventas;2025;48 | scale.C:THOUSANDS | 48000
+            """)
+    void aScaleOrUnitIsAskedAboutWhereverItIsStated(String file, String answer, String value) {
+        Mapping open = mapToTheIndicator(file);
+        String[] pair = answer.split(":");
+
+        assertThat(open.openQuestions()).map(Question::key).containsExactly(pair[0]);
+        assertThat(amounts(open.with(Answers.NONE.with(pair[0], pair[1]))))
+                .map(it -> it.value().toPlainString())
+                .containsExactly(value);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Indicador;Fecha;Valor;Moneda / Ventas;2025;48;COP",
+        "Indicador;Fecha;Valor / Ventas (COP);2025;48",
+        "Indicador;Fecha;Valor (MXN) / Ventas;2025;48",
+        "Indicador;Fecha;Valor (COP);Unidad / Ventas;2025;48;miles",
+        "Moneda: COP / Indicador;Fecha;Valor / Ventas;2025;48",
+        "Indicador;Fecha;Valor / Ventas;2025;48 / Cifras en pesos"
+    })
+    void anotherCurrencyIsAnErrorWhereverItIsStated(String file) {
+        assertThat(amounts(mapToTheIndicator(file))).map(Reading::error).containsExactly(ValueError.OTHER_CURRENCY);
+    }
+
+    private static Mapping mapToTheIndicator(String file) {
+        Indicator sales = TestIndicators.of("Ventas", "USD");
+        return Mapping.of(
+                new MeasurementSchema(TEXTS, List.of(sales)),
+                List.of(new SheetReader()
+                        .open("a.csv", file.replace(" / ", "\n").getBytes(StandardCharsets.UTF_8))),
+                Answers.NONE.with("indicator", sales.id().toString()));
     }
 
     private static String table(String heading, String cell, String unit) {

@@ -180,6 +180,20 @@ class PastedRowsTest {
         assertThat(before).isEqualTo(copy);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Cifras en dólares\nActor\tTipo de compromiso\tValor\nFirma\tDinero\t4800",
+                "Actor\tTipo de compromiso\tValor (USD)\nFirma\tDinero\t4800",
+                "Actor\tTipo de compromiso\tValor\tMoneda\nFirma\tDinero\t4800\tUSD"
+            })
+    void dollarsAreNeverTakenAsPesos(String text) {
+        Result result = paste(list("creation/record-commitments", "commitments"), "[]", text);
+
+        assertThat(values(result, "amount")).containsExactly("4800");
+        assertThat(values(result, "currency")).containsExactly("USD");
+    }
+
     @Test
     void aKeptAmountKeepsItsCurrency() {
         String before = "[{'contributor':'Cámara','amount':5000,'currency':'COP'}]";
@@ -434,6 +448,11 @@ class PastedRowsTest {
                     """
         Aportante\\tMonto (millones)\\nAlcaldía\\t4,8                     | scale.B   | MILLIONS   | amount | 4800000
         Aportante\\tMonto (millones)\\nAlcaldía\\t48                      | scale.B   | AS_WRITTEN | amount | 48
+        Aportante\\tMonto (mill.)\\nAlcaldía\\t4,8                        | scale.B   | MILLIONS   | amount | 4800000
+        Aportante\\tValor (millones)\\nAlcaldía\\t4,8                     | scale.B   | MILLIONS   | amount | 4800000
+        Aportante\\tValor en miles\\nAlcaldía\\t48                        | scale.B   | THOUSANDS  | amount | 48000
+        Aportante\\tMonto\\tEscala\\nAlcaldía\\t48\\tmiles                  | scale.B   | THOUSANDS  | amount | 48000
+        Cifras en dólares\\nAportante\\tMonto (k)\\nBID\\t48               | scale.B   | THOUSANDS  | currency | USD
         Cifras en miles\\nAportante\\tMonto\\nAlcaldía\\t900               | scale.B   | THOUSANDS  | amount | 900000
         Aportante\\tDisponible desde\\nAlcaldía\\t3/4/2026                | dateOrder | MDY        | from   | 2026-03-04
         """)

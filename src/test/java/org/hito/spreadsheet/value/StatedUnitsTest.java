@@ -1,0 +1,68 @@
+package org.hito.spreadsheet.value;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.hito.platform.BadInput;
+import org.hito.spreadsheet.file.SheetReader;
+import org.hito.spreadsheet.table.Sheet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class StatedUnitsTest {
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            Cifras en dólares, a una TRM de 4.000 pesos | USD
+            Aportes USD 2026                            | USD
+            Exportaciones (MM USD)                      | millones USD
+            Cifras en miles de millones de pesos        | miles de millones COP
+            Cifras en billones                          | billones
+            Valores en $000                             | miles
+            Producción en toneladas                     | toneladas
+            """)
+    void aNoteStatesAUnit(String note, String unit) {
+        assertThat(StatedUnit.ofNote(note).text()).isEqualTo(unit);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Fechas como DD/MM/AAAA",
+                "Incluye el 4x1000 y el 4 x mil",
+                "Casos por cada 100 mil habitantes",
+                "Nota: el BID giró además 5.000 USD",
+                "Saldo anterior $ 5.000.000",
+                "Peso neto de la carga",
+                "Cali A.M.",
+                "Cuenta 000"
+            })
+    void otherNotesStateNone(String note) {
+        assertThat(StatedUnit.ofNote(note)).isEqualTo(StatedUnit.NONE);
+    }
+
+    @Test
+    void theEndOfALongTitleCounts() {
+        String title = "Informe de aportes ".repeat(6) + "en dólares";
+
+        assertThat(units(title + "\nValor\tFuente\n48\tCenso", 2).ofColumn(0).text())
+                .isEqualTo("USD");
+    }
+
+    @Test
+    void rowsInDifferentScalesAreRefused() {
+        StatedUnits units = units("Valor\tEscala\n48\tmiles\n5\tmillones", 1);
+
+        assertThatThrownBy(() -> units.ofColumn(0)).isInstanceOf(BadInput.class);
+    }
+
+    private static StatedUnits units(String text, int headingRow) {
+        Sheet sheet = new SheetReader().paste(text).sheet(row -> 0, null, headingRow);
+        return new StatedUnits(sheet, it -> it > 0);
+    }
+}
