@@ -30,6 +30,7 @@ import org.hito.spreadsheet.value.NoValue;
 import org.hito.spreadsheet.value.PeriodParts;
 import org.hito.spreadsheet.value.StatedScale;
 import org.hito.spreadsheet.value.StatedUnit;
+import org.hito.spreadsheet.value.StatedUnits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +46,7 @@ final class ValueCells {
 
     private final MappedSheet mapped;
     private final MeasurementHeadings headings;
+    private final StatedUnits units;
     private final MeasurementImportWarnings measurementImportWarnings;
     private final Map<Integer, List<Cell>> labels = new HashMap<>();
     private final Map<String, StatedUnit> names = new HashMap<>();
@@ -53,6 +55,8 @@ final class ValueCells {
     ValueCells(MappedSheet mapped, MeasurementHeadings headings, MeasurementImportWarnings measurementImportWarnings) {
         this.mapped = mapped;
         this.headings = headings;
+        this.units = new StatedUnits(
+                mapped.sheet(), it -> !mapped.columns(UNIT.name()).contains(it));
         this.measurementImportWarnings = measurementImportWarnings;
     }
 
@@ -179,8 +183,8 @@ final class ValueCells {
         StatedUnit ofName = series.equals(source.series()) || headings.namesIndicator(series)
                 ? StatedUnit.NONE
                 : names.computeIfAbsent(series, StatedUnit::ofHeading);
-        StatedUnit ofRow = mapped.statedUnits().ofRow(line).or(ofName);
-        StatedUnit stated = ofRow.or(source.unit()).or(mapped.statedUnits().ofNotes());
+        StatedUnit ofRow = units.ofRow(line).or(ofName);
+        StatedUnit stated = ofRow.or(source.unit()).or(units.ofNotes());
         String written = mapped.cell(line, UNIT.name()).text();
         if (written.isEmpty()) {
             return stated.text();
@@ -189,8 +193,8 @@ final class ValueCells {
         String second = ofRow.or(source.unit())
                 .currency()
                 .filter(it -> NamedCurrency.differ(it, written)
-                        || StatedScale.in(written).isPresent()
-                                && NamedCurrency.code(written).isEmpty())
+                        || (StatedScale.in(written).isPresent()
+                                && NamedCurrency.code(written).isEmpty()))
                 .orElse("");
         return new StatedUnit(stated.scale(), (written + " " + second).strip()).text();
     }

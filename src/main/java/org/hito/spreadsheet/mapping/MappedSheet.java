@@ -180,10 +180,6 @@ public final class MappedSheet {
                 : Optional.empty();
     }
 
-    public StatedUnits statedUnits() {
-        return statedUnits;
-    }
-
     /** What the sheet says about the unit of all numbers of a field. */
     public StatedUnit statedUnit(String field) {
         return has(field)

@@ -150,14 +150,16 @@ public final class NumberColumn {
                 || (!namesItsOwn && NamedCurrency.differ(statedCurrency, unit))) {
             return Reading.unread(cell, ValueError.OTHER_CURRENCY);
         }
-        boolean hasOwnScale = cell.percent()
-                || StatedScale.in("(" + cell.text().replaceAll("[-\\d.,]", "").strip() + ")")
-                        .isPresent();
-        return zeros == null || hasOwnScale
+        return zeros == null || hasOwnScale(cell)
                 ? reading
                 : Reading.of(
                         TypedNumberParser.plain(value.scaleByPowerOfTen(zeros - QuantityParser.scale(unit))),
                         reading.marked());
+    }
+
+    private static boolean hasOwnScale(Cell cell) {
+        String words = cell.text().replaceAll("[-\\d.,]", "").strip();
+        return cell.percent() || StatedUnit.ofCell(words).scale() != null;
     }
 
     private Reading<BigDecimal> exact(Cell cell, String unit) {

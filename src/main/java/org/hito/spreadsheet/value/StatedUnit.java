@@ -28,7 +28,8 @@ public record StatedUnit(@Nullable StatedScale scale, String name) {
     /** In the singular, "peso" is a weight and "Euro" part of a name. */
     private static final Pattern NO_CURRENCY = Pattern.compile("(?i)\\b(peso(?! col)|euro(?= \\p{L}))\\b");
 
-    private static final Pattern AMOUNT = Pattern.compile("\\d[.,]\\d|(?<!\\d)\\d{1,3}(?!\\d)|\\d{5}");
+    private static final Pattern AMOUNT =
+            Pattern.compile("(\\$|\\b[A-Z]{3}) ?\\d{1,3}[.,]\\d{3}|(?<=\\d)[.,]\\d{3}([.,]\\d\\d)? \\S+");
 
     /** Reads a heading, or the name of a series. */
     public static StatedUnit ofHeading(String text) {
@@ -44,8 +45,8 @@ public record StatedUnit(@Nullable StatedScale scale, String name) {
 
     /** Reads a title or a footnote. The currency of an amount that it quotes is not that of the table. */
     static StatedUnit ofNote(String text) {
-        Optional<String> name = introducedIn(text)
-                .or(() -> currencyIn(text).filter(it -> !AMOUNT.matcher(text).find()));
+        Optional<String> name =
+                introducedIn(text).or(() -> currencyIn(AMOUNT.matcher(text).replaceAll("")));
         return new StatedUnit(StatedScale.in(text).orElse(null), name.orElse(""));
     }
 

@@ -1,6 +1,7 @@
 package org.hito.spreadsheet.value;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -28,13 +29,16 @@ public final class StatedUnits {
                         .matches())
                 .boxed()
                 .toList();
-        List<StatedUnit> notes = sheet.notes().map(StatedUnit::ofNote).toList();
-        ofNotes = notes.stream()
-                .filter(it -> it.currency().isPresent())
+        ofNotes = first(sheet.notes().map(StatedUnit::ofNote).toList());
+    }
+
+    /** The first scale and the first name. A currency comes before other names, so that "Valor (neto)" does not hide it. */
+    private static StatedUnit first(List<StatedUnit> statements) {
+        String currency = statements.stream()
+                .flatMap(it -> it.currency().stream())
                 .findFirst()
-                .map(it -> new StatedUnit(null, it.name()))
-                .orElse(StatedUnit.NONE)
-                .or(notes.stream().reduce(StatedUnit.NONE, StatedUnit::or));
+                .orElse("");
+        return statements.stream().reduce(new StatedUnit(null, currency), StatedUnit::or);
     }
 
     /** Whether a title or a footnote changes how the numbers are read. */
@@ -62,7 +66,7 @@ public final class StatedUnits {
                 .map(this::ofRow)
                 .distinct()
                 .toList();
-        if (rows.stream().map(StatedUnit::scale).distinct().count() > 1
+        if (rows.stream().map(it -> Optional.ofNullable(it.scale())).distinct().count() > 1
                 || rows.stream()
                                 .flatMap(it -> it.currency().stream())
                                 .distinct()
@@ -70,9 +74,6 @@ public final class StatedUnits {
                         > 1) {
             throw new BadInput("problem.sheet-mixed-units", sheet.header().get(column));
         }
-        return rows.stream()
-                .reduce(StatedUnit.NONE, StatedUnit::or)
-                .or(StatedUnit.ofHeading(sheet.header().get(column)))
-                .or(ofNotes);
+        return first(List.of(first(rows), StatedUnit.ofHeading(sheet.header().get(column)), ofNotes));
     }
 }

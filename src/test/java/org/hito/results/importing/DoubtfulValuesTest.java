@@ -180,6 +180,15 @@ class DoubtfulValuesTest {
         assertThat(amounts(mapToTheIndicator(file))).map(Reading::error).containsExactly(ValueError.OTHER_CURRENCY);
     }
 
+    @Test
+    void aCurrencyThatDividesASeriesStillCounts() {
+        Mapping mapping = mapToTheIndicator("Indicador;Fecha;Valor;Moneda / Ventas;2025;48;COP / Ventas;2025;12;USD");
+
+        assertThat(amounts(mapping.with(Answers.NONE.with("group", "COP"))))
+                .map(Reading::error)
+                .containsExactly(ValueError.OTHER_CURRENCY);
+    }
+
     private static Mapping mapToTheIndicator(String file) {
         Indicator sales = TestIndicators.of("Ventas", "USD");
         return Mapping.of(

@@ -19,6 +19,7 @@ class StatedUnitsTest {
             textBlock =
                     """
             Cifras en dólares, a una TRM de 4.000 pesos | USD
+            Cuenta 123456 USD al 31/03/2026             | USD
             Aportes USD 2026                            | USD
             Exportaciones (MM USD)                      | millones USD
             Cifras en miles de millones de pesos        | miles de millones COP
@@ -50,7 +51,9 @@ class StatedUnitsTest {
     void theEndOfALongTitleCounts() {
         String title = "Informe de aportes ".repeat(6) + "en dólares";
 
-        assertThat(units(title + "\nValor\tFuente\n48\tCenso", 2).ofColumn(0).text())
+        assertThat(units(title + "\nValor (neto)\tFuente\n48\tCenso", 2)
+                        .ofColumn(0)
+                        .text())
                 .isEqualTo("USD");
     }
 
