@@ -9,7 +9,6 @@ import org.hito.council.body.Body;
 import org.hito.council.body.MoveInitiative;
 import org.hito.creation.direction.AddTeamMember;
 import org.hito.creation.direction.DirectedInitiative;
-import org.hito.creation.direction.DirectorChangeAccess;
 import org.hito.creation.direction.RemoveTeamMember;
 import org.hito.creation.direction.TeamRoster;
 import org.hito.initiative.Initiative;
@@ -28,7 +27,6 @@ import org.springframework.web.bind.annotation.RequestMapping;
 @RequestMapping("/initiatives/{id}/direction")
 class DirectionPages {
 
-    private final DirectorChangeAccess directorChangeAccess;
     private final DirectionViews views;
     private final InitiativeAccess access;
     private final InitiativeFrames frames;
@@ -39,7 +37,6 @@ class DirectionPages {
     private final TeamGaps gaps;
 
     DirectionPages(
-            DirectorChangeAccess directorChangeAccess,
             DirectionViews views,
             InitiativeAccess access,
             InitiativeFrames frames,
@@ -48,7 +45,6 @@ class DirectionPages {
             MoveInitiative move,
             Commands commands,
             TeamGaps gaps) {
-        this.directorChangeAccess = directorChangeAccess;
         this.views = views;
         this.access = access;
         this.frames = frames;

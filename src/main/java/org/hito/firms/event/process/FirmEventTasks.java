@@ -22,12 +22,6 @@ import org.springframework.stereotype.Component;
 @Component
 class FirmEventTasks implements TaskScopes, TaskSubjects, TaskAside {
 
-    /** The working days after the event's last day in which to conclude it (Hito's own choice). */
-    private static final int TO_TELL = 3;
-
-    /** The form of the task before the event. The other task comes after it. */
-    private static final String PLAN = "plan-meetings";
-
     private final FirmEvents firmEvents;
     private final FirmEventDeadlines deadlines;
     private final MessageSource messages;
