@@ -37,6 +37,9 @@ public record Sheet(
     /** How many rows are searched for the headings. */
     public static final int MOST_TITLES = 30;
 
+    private static final Pattern ABOUT_FIGURES =
+            Pattern.compile("(?i)\\(?((cifras|valores|montos|datos|figures|values|amounts) (\\S+ )?)?[ei]n ");
+
     /** A row. Its cells share one string, because an object for each cell would take several times the memory. */
     public static final class Line {
 
@@ -256,14 +259,20 @@ public record Sheet(
         return left.stream().anyMatch(it -> it.kind() == IgnoredPart.Kind.OTHER_TABLE);
     }
 
-    /** The whole texts of the titles and footnotes. */
+    /** The whole texts of the titles and footnotes, the remarks on the figures between the rows, and the sheet's name. */
     public Stream<String> notes() {
         Map<Integer, Line> rows =
                 skipped.stream().collect(Collectors.toMap(Line::number, it -> it, (one, same) -> one));
-        return left.stream()
+        Stream<String> around = left.stream()
                 .filter(it -> it.kind() == IgnoredPart.Kind.TITLE || it.kind() == IgnoredPart.Kind.FOOTNOTE)
                 .flatMap(it ->
-                        Optional.ofNullable(rows.get(it.line())).map(Line::cells).orElse(List.of(it.words())).stream())
+                        Optional.ofNullable(rows.get(it.line())).map(Line::cells).orElse(List.of(it.words())).stream());
+        Stream<String> between = lines.stream()
+                .filter(it -> it.filled() == 1)
+                .map(Line::words)
+                .filter(it -> ABOUT_FIGURES.matcher(it).lookingAt());
+        return Stream.of(around, between, Stream.of(name))
+                .flatMap(it -> it)
                 .filter(it -> !it.isEmpty())
                 .distinct();
     }

@@ -53,7 +53,7 @@ class ParsedMeasurementSheetTest {
             delimiter = '|',
             textBlock =
                     """
-            three-decimals-as-thousands.csv | Aho 2026-09-30 6.16, Aho 2026-10-31 7.25, Aho 2026-11-30 0.13
+            three-decimals.csv | Aho 2026-09-30 6.16, Aho 2026-10-31 7.25, Aho 2026-11-30 0.13
             value-column-guessed-baseline.csv | Exp 2026-11-30 410, Emp 2026-11-30 31
             year-and-month-in-two-columns.csv | Exp 2025-01-31 100, Exp 2025-02-28 110, Exp 2025-03-31 120
             provisional-years.csv | Exp 2023-12-31 110, Exp 2024-12-31 120, Exp 2025-12-31 130

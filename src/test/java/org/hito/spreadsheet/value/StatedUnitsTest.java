@@ -3,6 +3,7 @@ package org.hito.spreadsheet.value;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import org.hito.platform.BadInput;
 import org.hito.spreadsheet.file.SheetReader;
 import org.hito.spreadsheet.table.Sheet;
@@ -55,6 +56,25 @@ class StatedUnitsTest {
                         .ofColumn(0)
                         .text())
                 .isEqualTo("USD");
+    }
+
+    @Test
+    void aRemarkBetweenTheRowsCountsButANameDoesNot() {
+        String table = "Valor\tFuente\n48\tCenso\n%s\n5\tDANE\n7\tCámara";
+
+        assertThat(units(table.formatted("Cifras en millones"), 1).ofColumn(0).text())
+                .isEqualTo("millones");
+        assertThat(units(table.formatted("Todo a Mil Dólares"), 1).ofColumn(0).text())
+                .isEmpty();
+    }
+
+    @Test
+    void theNameOfTheSheetCounts() {
+        Sheet table = new SheetReader().paste("Valor\tFuente\n48\tCenso").sheet(row -> 0, null, 1);
+        Sheet named =
+                new Sheet("Miles de USD", table.header(), table.headingRows(), table.lines(), List.of(), List.of());
+
+        assertThat(new StatedUnits(named, it -> it > 0).ofColumn(0).text()).isEqualTo("miles USD");
     }
 
     @Test
