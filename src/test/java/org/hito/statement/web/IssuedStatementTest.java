@@ -104,12 +104,18 @@ class IssuedStatementTest {
 
         money.correct(200, "movement", receipt, "amount", 450);
         money.spend(pledge, 50, "day", past, "concept", "Olvidado");
-        assertThat(differences()).containsExactly("RECEIPT 4500 450", "EXPENSE 0 50", "OPENING_BALANCE 4500 400");
+        assertThat(differences())
+                .containsExactly(
+                        "RECEIPT 4500 450",
+                        "EXPENSE 0 50",
+                        "OUTSTANDING 4500 8550",
+                        "OPENING_BALANCE 4500 400",
+                        "OUTSTANDING 4500 8550");
         assertThat(notices()).singleElement().asString().contains(name(funder));
         assertThat(money.page(path)).contains("Cambios en periodos emitidos");
 
         JsonNode next = issue(Map.of("from", past.plusDays(6)));
-        assertThat(JSON.readTree(file(next, "json")).path("differences")).hasSize(3);
+        assertThat(JSON.readTree(file(next, "json")).path("differences")).hasSize(5);
         PdfUa.assertConforms(file(next, "pdf"));
         assertThat(DownloadedText.of(file(next, "pdf"))).contains("Olvidado");
         assertThat(lastSheet(next, 0)).hasSizeGreaterThan(3).anyMatch(it -> it.toString()
@@ -118,7 +124,7 @@ class IssuedStatementTest {
         assertThat(notices()).isEmpty();
 
         money.annul(200, "statement", id(next));
-        assertThat(differences()).hasSize(3);
+        assertThat(differences()).hasSize(5);
         assertThat(notices()).hasSize(1);
     }
 
@@ -165,11 +171,12 @@ class IssuedStatementTest {
         String annulled = pledge(funder, "INITIATIVE");
         issue(Map.of("to", past));
         money.annul(200, "contribution", annulled);
-        assertThat(differences()).containsExactly("PLEDGED 9000 0");
+        assertThat(differences()).containsExactly("PLEDGED 9000 0", "OUTSTANDING 9000 0");
         issue(Map.of("to", past));
 
         pledge(funder, "INITIATIVE");
-        assertThat(differences()).containsExactly("PLEDGED 0 9000", "PLEDGED 0 9000");
+        assertThat(differences())
+                .containsExactly("PLEDGED 0 9000", "OUTSTANDING 0 9000", "PLEDGED 0 9000", "OUTSTANDING 0 9000");
     }
 
     @Test
