@@ -156,7 +156,7 @@ final class MarkedProjects {
         records.submit(
                 "record-spending",
                 project,
-                "/api/projects/" + project + "/spendings",
+                "/api/projects/" + project + "/spendings?confirm=DUPLICATE_INVOICE",
                 Map.of("amount", records.amount(), "evidence", List.of(records.file("invoice"))),
                 EXPENSE);
     }
