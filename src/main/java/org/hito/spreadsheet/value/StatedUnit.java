@@ -31,6 +31,12 @@ public record StatedUnit(@Nullable StatedScale scale, String name) {
     private static final Pattern AMOUNT =
             Pattern.compile("(\\$|\\b[A-Z]{3}) ?\\d{1,3}[.,]\\d{3}|(?<=\\d)[.,]\\d{3}([.,]\\d\\d)? \\S+");
 
+    /** An exchange rate, a quoted amount such as "50 millones", or a name such as "Mil Empresas" or "Ruta del Millón". */
+    private static final Pattern MENTION = Pattern.compile(
+            "(?iu)\\b(trm|cambio|precio|cotizaci[oó]n) del (d[oó]lar|euro)\\b"
+                    + "|\\bde \\$? ?\\d[\\d.,]* (mil )?millones( de (pesos|d[oó]lares|euros))?"
+                    + "|(?<!\\ben )\\bmil (?!mill|de |pesos|d[oó]lares|euros|cop|usd|eur)(?=\\p{L})|\\bdel mill[oó]n\\b");
+
     /** Reads a heading, or the name of a series. */
     public static StatedUnit ofHeading(String text) {
         Optional<String> name = Optional.of("%")
@@ -44,7 +50,8 @@ public record StatedUnit(@Nullable StatedScale scale, String name) {
     }
 
     /** Reads a title or a footnote. The currency of an amount that it quotes is not that of the table. */
-    static StatedUnit ofNote(String text) {
+    static StatedUnit ofNote(String note) {
+        String text = MENTION.matcher(note).replaceAll(" ");
         Optional<String> name =
                 introducedIn(text).or(() -> currencyIn(AMOUNT.matcher(text).replaceAll("")));
         return new StatedUnit(StatedScale.in(text).orElse(null), name.orElse(""));

@@ -10,7 +10,9 @@ import org.hito.form.typed.DecimalSign;
 import org.hito.form.typed.QuantityParser;
 import org.hito.form.typed.TypedNumberParser;
 import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.NotationQuestions;
+import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.NamedCurrency;
 import org.hito.spreadsheet.table.Sheet;
@@ -22,6 +24,7 @@ import org.hito.spreadsheet.value.StatedScale;
 import org.hito.spreadsheet.value.StatedUnit;
 import org.hito.spreadsheet.value.StatedUnits;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Reads one pasted column of numbers or amounts, with the currencies that its cells or its heading name. */
@@ -52,12 +55,16 @@ final class PastedNumbers {
         String decimalKey = Answers.DECIMAL + "." + Sheet.letter(column);
         NumberColumn written = NumberColumn.of(cells, answers.get(decimalKey, DecimalSign.class));
         // Beside a quantity, a column of units describes each row, as a list of indicators shows it.
-        StatedUnit unit = new StatedUnits(
-                        sheet,
-                        it -> !columns.containsValue(it)
-                                && (field.money() || !sheet.header().get(it).matches("(?i)uni.*")))
-                .ofColumn(column);
-        statedCurrency = unit.currency().orElse("");
+        StatedUnits units = new StatedUnits(
+                sheet,
+                it -> !columns.containsValue(it)
+                        && (field.money() || !sheet.header().get(it).matches("(?i)uni.*")));
+        StatedUnit unit = units.ofColumn(column);
+        boolean onlyInNote = unit.currency().equals(units.ofNotes().currency())
+                && StatedUnit.ofHeading(heading).currency().isEmpty();
+        statedCurrency = unit.currency()
+                .filter(it -> !onlyInNote || noteApplies(it, name, answers))
+                .orElse("");
         Optional<StatedScale> scale = Optional.ofNullable(unit.scale()).filter(it -> it.zeros() != fieldScale());
         // An amount or a count cannot have three decimals, so its separator is not in doubt.
         if (scale.isPresent() || (!field.money() && field.validation().decimalDigits() > 0)) {
@@ -76,6 +83,25 @@ final class PastedNumbers {
                 .orElse(null);
         scaled = zeros != null;
         numbers = written.stated(zeros, field.money() ? NamedCurrency.in(statedCurrency) : null);
+    }
+
+    /** A title or a footnote may name a currency for another reason, so one that is not the form's own is asked about. */
+    private boolean noteApplies(String currency, String columnName, Answers answers) {
+        Optional<String> usual = field.currency().or(() -> Optional.ofNullable(currencyField)
+                .flatMap(FormField::preselected)
+                .map(JsonNode::asString));
+        if (!field.money() || usual.equals(Optional.of(currency))) {
+            return true;
+        }
+        Question question = Question.of(
+                "currency." + Sheet.letter(column),
+                Message.of("paste.question.currency", currency, columnName),
+                List.of(
+                        new Question.Option(currency, Message.of("paste.question.currency.yes", currency)),
+                        new Question.Option("NONE", Message.of("paste.question.currency.no"))),
+                answers);
+        report.ask(question);
+        return currency.equals(question.answer());
     }
 
     private String fieldUnit() {

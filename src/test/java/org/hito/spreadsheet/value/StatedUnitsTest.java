@@ -41,6 +41,10 @@ class StatedUnitsTest {
                 "Nota: el BID giró además 5.000 USD",
                 "Saldo anterior $ 5.000.000",
                 "Peso neto de la carga",
+                "Nota: TRM del dólar 4.100",
+                "Nota: el convenio total es de 50 millones",
+                "Programa Mil Empresas",
+                "Convenio Ruta del Millón",
                 "Cali A.M.",
                 "Cuenta 000"
             })

@@ -183,7 +183,7 @@ class PastedRowsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "Cifras en dólares\nActor\tTipo de compromiso\tValor\nFirma\tDinero\t4800",
+                "Cifras en pesos\nActor\tTipo de compromiso\tValor (USD)\nFirma\tDinero\t4800",
                 "Actor\tTipo de compromiso\tValor (USD)\nFirma\tDinero\t4800",
                 "Actor\tTipo de compromiso\tValor\tMoneda\nFirma\tDinero\t4800\tUSD"
             })
@@ -452,7 +452,9 @@ class PastedRowsTest {
         Aportante\\tValor (millones)\\nAlcaldía\\t4,8                     | scale.B   | MILLIONS   | amount | 4800000
         Aportante\\tValor en miles\\nAlcaldía\\t48                        | scale.B   | THOUSANDS  | amount | 48000
         Aportante\\tMonto\\tEscala\\nAlcaldía\\t48\\tmiles                  | scale.B   | THOUSANDS  | amount | 48000
-        Cifras en dólares\\nAportante\\tMonto (k)\\nBID\\t48               | scale.B   | THOUSANDS  | currency | USD
+        Cifras en pesos\\nAportante\\tMonto (k)\\nBID\\t48                 | scale.B   | THOUSANDS  | currency | COP
+        Cifras en dólares\\nAportante\\tMonto\\nBID\\t48                   | currency.B | USD       | currency | USD
+        Los dólares van aparte\\nAportante\\tMonto\\nBID\\t48              | currency.B | NONE      | currency | COP
         Cifras en miles\\nAportante\\tMonto\\nAlcaldía\\t900               | scale.B   | THOUSANDS  | amount | 900000
         Aportante\\tDisponible desde\\nAlcaldía\\t3/4/2026                | dateOrder | MDY        | from   | 2026-03-04
         """)
