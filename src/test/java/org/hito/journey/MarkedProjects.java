@@ -76,7 +76,10 @@ final class MarkedProjects {
         String shared = newest("project=" + project);
         String direct = newest("contribution=" + pledge);
         act("/records/movement/" + shared + "/annul", "annulment", Map.of());
-        act("/records/movement/" + direct + "/correct", "correction", Map.of("data", Map.of("amount", 1_500)));
+        act(
+                "/records/movement/" + direct + "/correct?confirm=DUPLICATE_INVOICE",
+                "correction",
+                Map.of("data", Map.of("amount", 1_500)));
         act("/records/contribution/" + pledge + "/correct", "terms", Map.of("data", Map.of("amount", 95_000_000)));
         act("/contributions/" + pledge + "/write-off", "waiver", Map.of("amount", 1_000));
         act("/contributions/" + pledge + "/reschedule", "delay", Map.of("due", "2035-01-01"));
@@ -199,7 +202,7 @@ final class MarkedProjects {
         records.submit(
                 "spend-contribution",
                 pledge,
-                "/api/contributions/" + pledge + "/spendings",
+                "/api/contributions/" + pledge + "/spendings?confirm=DUPLICATE_INVOICE",
                 Map.of("amount", amount, "evidence", List.of(records.file("invoice"))),
                 EXPENSE);
     }
