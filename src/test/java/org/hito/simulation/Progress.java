@@ -23,7 +23,9 @@ import tools.jackson.databind.JsonNode;
  */
 final class Progress {
 
-    private static final int MOST_SWEEPS = 45;
+    /** Ends an endless loop. One director takes the thirty or so initiatives of a release's data to their launch in fewer. */
+    private static final int MOST_SWEEPS = 90;
+
     private static final int TASKS_IN_A_ROW = 12;
     private static final int TRIES_PER_REMEDY = 12;
     private static final int DAYS_OF_WAITING = 30;
