@@ -17,6 +17,7 @@ import org.hito.platform.NameNormaliser;
 import org.hito.platform.Sha256;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.mapping.NotationQuestions;
 import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.table.Sheet;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class RowSources {
 
     static final String SOURCE = "source";
-    static final String CURRENCY = "currency";
+    static final String CURRENCY = NotationQuestions.CURRENCY;
 
     /** The answer for rows of several contributions, after which each row has a question of its own. */
     static final String EACH = "EACH";
@@ -195,14 +196,7 @@ final class RowSources {
         String stated = cells.currency(line);
         if (fits && cells.statedCurrency() != null && !stated.equals(source.currency())) {
             Question question = questions.computeIfAbsent(
-                    CURRENCY,
-                    key -> Question.of(
-                            key,
-                            Message.of("accounting.question.currency", stated),
-                            Stream.of(stated, source.currency())
-                                    .map(it -> new Question.Option(it, Message.text(it)))
-                                    .toList(),
-                            sheet.answers()));
+                    CURRENCY, key -> NotationQuestions.currencyOfNote(key, stated, source.currency(), sheet.answers()));
             fits = source.currency().equals(question.answer());
         }
         if (!fits) {

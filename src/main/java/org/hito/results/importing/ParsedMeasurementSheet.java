@@ -16,6 +16,7 @@ import org.hito.results.indicator.Indicator;
 import org.hito.results.measurement.UsualRange;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.mapping.NotationQuestions;
 import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.mapping.Remark;
 import org.hito.spreadsheet.table.Cell;
@@ -46,6 +47,10 @@ public final class ParsedMeasurementSheet {
         questions.addAll(series.questions());
         questions.addAll(mapped.dateQuestions(dateColumns, dates));
         units = new UnitChoice(mapped, cells, series);
+        table.currencyOfNotes()
+                .filter(it -> mapped.answers().get(NotationQuestions.CURRENCY) != null || units.rejects(it))
+                .ifPresent(it -> questions.add(NotationQuestions.currencyOfNote(
+                        NotationQuestions.CURRENCY, it, NotationQuestions.NO_CURRENCY, mapped.answers())));
         questions.addAll(units.questions());
         Map<Cell, Reading<DateRange>> days = new HashMap<>();
         Function<Cell, Reading<DateRange>> periods = it -> days.computeIfAbsent(it, dates::read);

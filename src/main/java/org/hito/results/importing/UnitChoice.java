@@ -42,11 +42,11 @@ final class UnitChoice {
     }
 
     private final MappedSheet mapped;
+    private final Map<Difference, List<ValueCell>> all = new LinkedHashMap<>();
     private final Map<Difference, Question> questions = new LinkedHashMap<>();
 
     UnitChoice(MappedSheet mapped, List<ValueCell> cells, SeriesChoice series) {
         this.mapped = mapped;
-        Map<Difference, List<ValueCell>> all = new LinkedHashMap<>();
         for (ValueCell cell : cells) {
             Indicator indicator = series.indicator(cell);
             if (indicator != null && cell.column() != null && !series.skips(cell)) {
@@ -112,6 +112,13 @@ final class UnitChoice {
 
     Collection<Question> questions() {
         return questions.values();
+    }
+
+    /** Whether a value is an error because it is in this currency. */
+    boolean rejects(String currency) {
+        return all.keySet().stream()
+                .anyMatch(
+                        it -> NamedCurrency.differ(it.written, it.unit) && !NamedCurrency.differ(it.written, currency));
     }
 
     /** Other values of the same row stay. */

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
 import org.hito.platform.TooLarge;
 import org.hito.spreadsheet.mapping.ImportField;
 import org.hito.spreadsheet.mapping.MappedSheet;
+import org.hito.spreadsheet.mapping.NotationQuestions;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.NamedCurrency;
 import org.hito.spreadsheet.table.Sheet;
@@ -178,13 +180,25 @@ final class ValueCells {
                 StatedUnit.ofHeading(headings.namesIndicator(heading) ? "" : besideName));
     }
 
+    /** The currency that a title or a footnote names. */
+    Optional<String> currencyOfNotes() {
+        return units.ofNotes().currency();
+    }
+
+    private StatedUnit ofNotes() {
+        boolean denied = NotationQuestions.NO_CURRENCY.equals(mapped.answers().get(NotationQuestions.CURRENCY));
+        return denied && currencyOfNotes().isPresent()
+                ? new StatedUnit(units.ofNotes().scale(), "")
+                : units.ofNotes();
+    }
+
     /** The unit of a row comes before that of its column or sheet, but does not cancel their scale. */
     private String unit(Sheet.Line line, String series, Source source) {
         StatedUnit ofName = series.equals(source.series()) || headings.namesIndicator(series)
                 ? StatedUnit.NONE
                 : names.computeIfAbsent(series, StatedUnit::ofHeading);
         StatedUnit ofRow = units.ofRow(line).or(ofName);
-        StatedUnit stated = ofRow.or(source.unit()).or(units.ofNotes());
+        StatedUnit stated = ofRow.or(source.unit()).or(ofNotes());
         String written = mapped.cell(line, UNIT.name()).text();
         if (written.isEmpty()) {
             return stated.text();

@@ -16,6 +16,8 @@ import org.springframework.context.i18n.LocaleContextHolder;
 public final class NotationQuestions {
 
     public static final String SCALE = "scale";
+    public static final String CURRENCY = "currency";
+    public static final String NO_CURRENCY = "NONE";
     public static final String CONVERTED_DATES = "convertedDates";
     public static final String AS_WRITTEN = "AS_WRITTEN";
     public static final String SWAPPED = "SWAPPED";
@@ -57,6 +59,21 @@ public final class NotationQuestions {
                 List.of(
                         new Question.Option(scale.name(), Message.of("StatedScale." + scale, example)),
                         new Question.Option(AS_WRITTEN, Message.of("StatedScale.AS_WRITTEN", example))),
+                answers);
+    }
+
+    /**
+     * A title or a footnote may name a currency for another reason than to say that of the values.
+     *
+     * @param otherwise the answer if it does
+     */
+    public static Question currencyOfNote(String key, String currency, String otherwise, Answers answers) {
+        return Question.of(
+                key,
+                Message.of("import.question.currency", currency),
+                List.of(
+                        new Question.Option(currency, Message.of("import.question.currency.yes", currency)),
+                        new Question.Option(otherwise, Message.of("import.question.currency.no"))),
                 answers);
     }
 

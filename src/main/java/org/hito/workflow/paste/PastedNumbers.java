@@ -10,7 +10,6 @@ import org.hito.form.typed.DecimalSign;
 import org.hito.form.typed.QuantityParser;
 import org.hito.form.typed.TypedNumberParser;
 import org.hito.spreadsheet.mapping.Answers;
-import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.NotationQuestions;
 import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.table.Cell;
@@ -63,7 +62,7 @@ final class PastedNumbers {
         boolean onlyInNote = unit.currency().equals(units.ofNotes().currency())
                 && StatedUnit.ofHeading(heading).currency().isEmpty();
         statedCurrency = unit.currency()
-                .filter(it -> !onlyInNote || noteApplies(it, name, answers))
+                .filter(it -> !onlyInNote || noteApplies(it, answers))
                 .orElse("");
         Optional<StatedScale> scale = Optional.ofNullable(unit.scale()).filter(it -> it.zeros() != fieldScale());
         // An amount or a count cannot have three decimals, so its separator is not in doubt.
@@ -85,20 +84,18 @@ final class PastedNumbers {
         numbers = written.stated(zeros, field.money() ? NamedCurrency.in(statedCurrency) : null);
     }
 
-    /** A title or a footnote may name a currency for another reason, so one that is not the form's own is asked about. */
-    private boolean noteApplies(String currency, String columnName, Answers answers) {
+    /** A currency that is not the form's own is asked about. */
+    private boolean noteApplies(String currency, Answers answers) {
         Optional<String> usual = field.currency().or(() -> Optional.ofNullable(currencyField)
                 .flatMap(FormField::preselected)
                 .map(JsonNode::asString));
         if (!field.money() || usual.equals(Optional.of(currency))) {
             return true;
         }
-        Question question = Question.of(
-                "currency." + Sheet.letter(column),
-                Message.of("paste.question.currency", currency, columnName),
-                List.of(
-                        new Question.Option(currency, Message.of("paste.question.currency.yes", currency)),
-                        new Question.Option("NONE", Message.of("paste.question.currency.no"))),
+        Question question = NotationQuestions.currencyOfNote(
+                NotationQuestions.CURRENCY + "." + Sheet.letter(column),
+                currency,
+                NotationQuestions.NO_CURRENCY,
                 answers);
         report.ask(question);
         return currency.equals(question.answer());

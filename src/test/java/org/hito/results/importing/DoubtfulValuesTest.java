@@ -181,6 +181,19 @@ class DoubtfulValuesTest {
     }
 
     @Test
+    void aFootnoteInAnotherCurrencyIsAskedAbout() {
+        Mapping open = mapToTheIndicator("Indicador;Fecha;Valor / Ventas;2025;48 / Nota: la meta en pesos se revisa");
+        Mapping denied = open.with(Answers.NONE.with("currency", "NONE"));
+
+        assertThat(open.openQuestions()).map(Question::key).containsExactly("currency");
+        assertThat(denied.openQuestions()).isEmpty();
+        assertThat(amounts(denied)).map(it -> it.value().toPlainString()).containsExactly("48");
+        assertThat(amounts(open.with(Answers.NONE.with("currency", "COP"))))
+                .map(Reading::error)
+                .containsExactly(ValueError.OTHER_CURRENCY);
+    }
+
+    @Test
     void aCurrencyThatDividesASeriesStillCounts() {
         Mapping mapping = mapToTheIndicator("Indicador;Fecha;Valor;Moneda / Ventas;2025;48;COP / Ventas;2025;12;USD");
 
