@@ -3,6 +3,7 @@ package org.hito.form;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.springframework.context.MessageSource;
 import tools.jackson.databind.JsonNode;
@@ -10,8 +11,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Shows advisory seats that hold {@link SeatPlaceholders} as open, without a person or position. Stored answers never
- * change. Forms are recognised by their id, because deployed forms and chambers' copies cannot gain a property.
+ * Shows advisory seats that are empty or hold {@link SeatPlaceholders} as open, without a person or position.
+ * Forms are recognised by their id, because deployed forms and chambers' copies cannot gain a property.
  */
 public final class OpenSeats {
 
@@ -21,9 +22,9 @@ public final class OpenSeats {
     /** The value of a firm or person that the founding leaves for later. */
     public static final String LATER = "LATER";
 
-    private static final String DESIGN = "design-organisation";
+    private static final String DESIGN = SeatPlaceholders.FORM;
     private static final String FOUNDING = "name-advisers";
-    private static final Map<String, String> LISTS = Map.of(DESIGN, "advisorySeats", FOUNDING, "seats");
+    private static final Map<String, String> LISTS = Map.of(DESIGN, SeatPlaceholders.LIST, FOUNDING, "seats");
 
     private final SeatPlaceholders placeholders;
     private final MessageSource messages;
@@ -68,11 +69,13 @@ public final class OpenSeats {
         };
     }
 
-    /** Whether the path is the position in a seat that has no person, given the other answers by path. */
+    /** Whether the path is the position that was stored with a placeholder, given the other answers by path. */
     public boolean isPositionOfNobody(FormSchema form, String path, Function<String, String> answers) {
         return form.id().equals(DESIGN)
                 && path.endsWith("].position")
-                && placeholders.isHolder(answers.apply(path.replace("].position", "].holder")));
+                && Optional.of(answers.apply(path.replace("].position", "].holder")))
+                        .filter(it -> !it.isEmpty() && placeholders.isOpenHolder(it))
+                        .isPresent();
     }
 
     /** Rewords a text that consists of a seat's firm, the separator and its person. */
@@ -91,9 +94,9 @@ public final class OpenSeats {
         String holder = seat.path("holder").asString("");
         if (isWhollyOpen(firm, holder)) {
             seat.put("firm", holder(holder)).remove(List.of("holder", "position"));
-        } else if (placeholders.isHolder(holder)) {
+        } else if (placeholders.isOpenHolder(holder)) {
             seat.put("holder", holder(holder)).remove("position");
-        } else if (placeholders.isFirm(firm)) {
+        } else if (placeholders.isOpenFirm(firm)) {
             seat.put("firm", firm(firm));
         }
     }
@@ -108,17 +111,17 @@ public final class OpenSeats {
     }
 
     private boolean isWhollyOpen(String firm, String holder) {
-        return placeholders.isFirm(firm) && placeholders.isHolder(holder);
+        return placeholders.isOpenFirm(firm) && placeholders.isOpenHolder(holder);
     }
 
     private String firm(String stored) {
-        return placeholders.isFirm(stored)
+        return placeholders.isOpenFirm(stored)
                 ? messages.getMessage("creation.organisation.open-firm", null, locale)
                 : stored;
     }
 
     private String holder(String stored) {
-        return placeholders.isHolder(stored)
+        return placeholders.isOpenHolder(stored)
                 ? messages.getMessage("creation.organisation.open-seat", null, locale)
                 : stored;
     }

@@ -101,8 +101,7 @@ class NothingInventedTest {
         assertThat(director.form().parameters().toString()).doesNotContain(PLACEHOLDERS);
         Answers.submit(director, director.form().pick("advisorySeats[0].position", "Gerente"));
 
-        assertThat(stored(DESIGN).at("/advisorySeats/8").toString())
-                .contains("Empresa por invitar 9", "Persona por designar 9", "PRESIDENT");
+        assertThat(stored(DESIGN).at("/advisorySeats/8").toString()).isEqualTo("{}");
         creation.completeAllSteps(stage);
         String submitted = "?phase=STRUCTURING&round=1";
         byte[] pdf =
@@ -122,13 +121,14 @@ class NothingInventedTest {
         assertThat(apiData("name-advisers").at("/seats/1").has("post")).isFalse();
         director.send(director.form(), "complete");
         assertThat(creation.openSteps(stage)).doesNotContain("name-advisers");
+        assertThat(stored("name-advisers").toString()).doesNotContain("PRESIDENT");
 
         assertThat(form("propose-groups").parameters()).doesNotContainKey("groups[0].members");
         assertThat(apiData("propose-groups").at("/groups/0/members")).isEmpty();
     }
 
     @Test
-    void aCorrectionShowsStoredPlaceholdersAsEmptyAndChangesOnlyWhatWasTyped() {
+    void aCorrectionOfAnOpenSeatChangesOnlyWhatWasTyped() {
         reachTheDesign();
         creation.workOn(stage, DESIGN);
         JsonNode before = stored(DESIGN).path("advisorySeats");
@@ -151,7 +151,7 @@ class NothingInventedTest {
                 .findFirst()
                 .orElseThrow();
         assertThat(director.open(home + "/history/" + entry.path("seq").asInt()).text())
-                .contains("Puesto abierto", "Ana Mesa", "Gerente")
+                .contains("Ana Mesa", "Gerente")
                 .doesNotContain("Presidente");
     }
 
@@ -161,9 +161,7 @@ class NothingInventedTest {
 
         creation.workOn(stage, DESIGN, data -> data.remove("advisorySeats"));
 
-        assertThat(stored(DESIGN).path("advisorySeats").findValuesAsString("firm"))
-                .hasSize(9)
-                .allMatch(it -> it.startsWith(PLACEHOLDERS[0]));
+        assertThat(stored(DESIGN).path("advisorySeats")).hasSize(9).allMatch(JsonNode::isEmpty);
     }
 
     private void reachTheDesign() {

@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Validates the proposed members of an initiative's advisory council: nine people from nine different firms. Each firm
- * must belong to the cluster, or be a placeholder for a firm that is still to be invited.
+ * must belong to the cluster, or be left open.
  */
 @Component
 public class AdvisorySeats {
@@ -34,7 +34,7 @@ public class AdvisorySeats {
      * values are passed as empty.
      */
     public List<FieldError> errors(UUID initiative, List<String> firms, List<String> holders) {
-        return errors(this.firms.known(initiative), placeholders::isFirm, firms, holders);
+        return errors(this.firms.known(initiative), placeholders::isOpenFirm, firms, holders);
     }
 
     static List<FieldError> errors(

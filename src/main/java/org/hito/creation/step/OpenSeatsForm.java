@@ -32,33 +32,33 @@ public class OpenSeatsForm {
 
     /** The form without required answers in its seats. A note that asks the user to type placeholders is replaced. */
     public FormSchema allowingOpenSeats(FormSchema form) {
-        if (form.field(SeatAnswers.LIST).isEmpty()) {
+        if (form.field(SeatPlaceholders.LIST).isEmpty()) {
             return form;
         }
-        FormSchema open = form.withHelp(SeatAnswers.LIST, text("open-seat.help"));
-        for (String key : List.of(SeatAnswers.FIRM, SeatAnswers.HOLDER, SeatAnswers.POSITION)) {
-            open = open.allowingEmpty(SeatAnswers.LIST + "." + key);
+        FormSchema open = form.withHelp(SeatPlaceholders.LIST, text("open-seat.help"));
+        for (String key : List.of("firm", "holder", "position")) {
+            open = open.allowingEmpty(SeatPlaceholders.LIST + "." + key);
         }
         return form.field(NOTE).filter(it -> placeholders.isQuotedIn(it.text())).isPresent()
                 ? open.withText(NOTE, text("seats-note"))
                 : open;
     }
 
-    /** Returns the submitted answers with placeholders in the seats that were left open. Without the list, all are open. */
+    /** Returns the submitted answers as they are stored. Without the list, all seats are open. */
     public ObjectNode completed(UUID initiative, FormSchema form, ObjectNode sent) {
-        SeatAnswers answers = new SeatAnswers(placeholders, LocaleContextHolder.getLocale());
-        boolean leftOut = !sent.hasNonNull(SeatAnswers.LIST)
-                && form.field(SeatAnswers.LIST)
+        SeatAnswers answers = new SeatAnswers(placeholders);
+        boolean leftOut = !sent.hasNonNull(SeatPlaceholders.LIST)
+                && form.field(SeatPlaceholders.LIST)
                         .filter(it -> it.hide().isEmpty())
                         .isPresent();
-        JsonNode given = leftOut ? answers.forForm(MissingNode.getInstance()) : sent.get(SeatAnswers.LIST);
+        JsonNode given = leftOut ? answers.forForm(MissingNode.getInstance()) : sent.get(SeatPlaceholders.LIST);
         if (!(given instanceof ArrayNode seats) || seats.size() > SeatPlaceholders.SEATS) {
             return sent;
         }
-        JsonNode stored = dossiers.newest(initiative, Phase.STRUCTURING, OrganisationFormPrefill.FORM)
-                .map(it -> it.data().path(SeatAnswers.LIST))
+        JsonNode stored = dossiers.newest(initiative, Phase.STRUCTURING, SeatPlaceholders.FORM)
+                .map(it -> it.data().path(SeatPlaceholders.LIST))
                 .orElse(MissingNode.getInstance());
-        return sent.deepCopy().set(SeatAnswers.LIST, answers.forStorage(seats, stored));
+        return sent.deepCopy().set(SeatPlaceholders.LIST, answers.forStorage(seats, stored));
     }
 
     private String text(String key) {

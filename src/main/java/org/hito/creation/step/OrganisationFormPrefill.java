@@ -11,7 +11,6 @@ import org.hito.initiative.Phase;
 import org.hito.initiative.TeamRole;
 import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.context.MessageSource;
-import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -19,8 +18,6 @@ import tools.jackson.databind.node.ObjectNode;
 /** Prefills the form that designs how an initiative is organised with the current team and its earlier advisory seats. */
 @Component
 public class OrganisationFormPrefill {
-
-    static final String FORM = "design-organisation";
 
     private final SeatPlaceholders placeholders;
     private final Dossiers dossiers;
@@ -36,12 +33,12 @@ public class OrganisationFormPrefill {
 
     public FormPrefill of(UUID initiative) {
         ObjectNode data = json.createObjectNode();
-        Optional<ObjectNode> before =
-                dossiers.newest(initiative, Phase.STRUCTURING, FORM).map(it -> it.data());
+        Optional<ObjectNode> before = dossiers.newest(initiative, Phase.STRUCTURING, SeatPlaceholders.FORM)
+                .map(it -> it.data());
         data.set(
-                SeatAnswers.LIST,
-                new SeatAnswers(placeholders, LocaleContextHolder.getLocale())
-                        .forForm(before.orElseGet(json::createObjectNode).path(SeatAnswers.LIST)));
+                SeatPlaceholders.LIST,
+                new SeatAnswers(placeholders)
+                        .forForm(before.orElseGet(json::createObjectNode).path(SeatPlaceholders.LIST)));
         if (before.isEmpty()) {
             put(data, "directorName", initiative, TeamRole.DIRECTOR, PersonView::displayName);
             put(data, "professional", initiative, TeamRole.PROFESSIONAL, PersonView::username);

@@ -110,7 +110,7 @@ public class AdvisersDraft {
                 boolean seated = firm != null && firmsLeft.remove(firm);
                 places.add(new Place(
                         seat.firm() + OpenSeats.SEPARATOR + seat.holder(),
-                        seatPlaceholders.isHolder(seat.holder()) ? "" : seat.holder(),
+                        seatPlaceholders.isOpenHolder(seat.holder()) ? "" : seat.holder(),
                         seated ? firm : null,
                         seated ? byName.remove(FirmsOfCluster.normalise(seat.holder())) : null,
                         post(seat.post())));

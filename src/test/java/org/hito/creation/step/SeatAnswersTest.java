@@ -2,7 +2,6 @@ package org.hito.creation.step;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Locale;
 import org.hito.form.SeatPlaceholders;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.support.ResourceBundleMessageSource;
@@ -20,7 +19,7 @@ class SeatAnswersTest {
              {"firm":"Firm to invite 1","holder":"PERSON TO NAME 3","position":"DIRECTOR"},
              {"firm":"Empresa por invitar 2","holder":"Luis Gil","position":"PRESIDENT"}]""");
 
-    private final SeatAnswers answers = new SeatAnswers(placeholders(), Locale.forLanguageTag("es"));
+    private final SeatAnswers answers = new SeatAnswers(placeholders());
 
     @Test
     void theFormGetsNineSeatsWithoutThePlaceholdersOfEitherLanguage() {
@@ -41,11 +40,12 @@ class SeatAnswersTest {
     }
 
     @Test
-    void aPlaceholderIsNeverUsedTwice() {
-        ArrayNode sent = seats("[{},{\"firm\":\"empresa por invitar 1\",\"holder\":\" \"},{\"firm\":null}]");
+    void anOpenSeatIsStoredAsEmpty() {
+        ArrayNode sent = seats(
+                """
+                [{},{"firm":"empresa por invitar 1","holder":" ","position":"PRESIDENT"},{"firm":"Telas","holder":null}]""");
 
-        assertThat(answers.forStorage(sent, seats("[]")).findValuesAsString("firm"))
-                .containsExactly("Empresa por invitar 2", "empresa por invitar 1", "Empresa por invitar 3");
+        assertThat((Object) answers.forStorage(sent, seats("[]"))).isEqualTo(seats("[{},{},{\"firm\":\"Telas\"}]"));
     }
 
     @Test

@@ -21,7 +21,7 @@ record DesignOrganisationForm(
         @Nullable String organisationReady,
         @Nullable List<String> organisationChart) {
 
-    record Seat(String firm, String holder, String position) {}
+    record Seat(@Nullable String firm, @Nullable String holder, @Nullable String position) {}
 
     record Group(String theme, @Nullable String members) {}
 }

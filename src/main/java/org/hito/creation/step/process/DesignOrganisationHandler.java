@@ -56,12 +56,11 @@ class DesignOrganisationHandler implements FormHandler<DesignOrganisationForm> {
 
     @Override
     public List<FieldError> validateAcrossFields(TaskFacts task, Answers answers) {
-        List<FieldError> errors =
-                new ArrayList<>(seats.errors(task.initiativeId(), named(answers, "firm"), named(answers, "holder")));
+        List<String> holders = named(answers, "holder");
+        List<FieldError> errors = new ArrayList<>(seats.errors(task.initiativeId(), named(answers, "firm"), holders));
         List<String> positions = named(answers, "position");
-        // Open seats have been given a position by now.
         IntStream.range(0, positions.size())
-                .filter(it -> positions.get(it).isEmpty())
+                .filter(it -> positions.get(it).isEmpty() && !holders.get(it).isEmpty())
                 .forEach(it -> errors.add(FieldError.of("advisorySeats[%d].position".formatted(it), "required")));
         return errors;
     }

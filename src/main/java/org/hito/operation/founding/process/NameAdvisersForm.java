@@ -8,5 +8,5 @@ import org.jspecify.annotations.Nullable;
 record NameAdvisersForm(List<Row> seats) {
 
     /** @param firm an id, or {@link NameAdvisersHandler#LATER}; {@code holder} likewise */
-    record Row(@Nullable String designed, String firm, String holder, FirmPost post) {}
+    record Row(@Nullable String designed, String firm, String holder, @Nullable FirmPost post) {}
 }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.council.body.FirmPost;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
@@ -20,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -79,20 +77,6 @@ class NameAdvisersHandler implements FormHandler<NameAdvisersForm> {
                 : form.allowingEmpty(POST)
                         .withHelp(
                                 POST, messages.getMessage("founding.post.help", null, LocaleContextHolder.getLocale()));
-    }
-
-    /** Every stored seat has a post, even if its person is left for later. */
-    @Override
-    public ObjectNode completed(TaskFacts task, FormSchema form, ObjectNode sent) {
-        ObjectNode completed = sent.deepCopy();
-        for (JsonNode row : completed.path("seats")) {
-            if (row instanceof ObjectNode seat
-                    && LATER.equals(seat.path("holder").stringValue(null))
-                    && !seat.hasNonNull("post")) {
-                seat.put("post", FirmPost.PRESIDENT.name());
-            }
-        }
-        return completed;
     }
 
     private static String orLater(@Nullable UUID id) {
