@@ -21,8 +21,8 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
+import org.hito.organisation.register.ParticipantCount;
 import org.hito.organisation.register.ParticipantRegister;
-import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.platform.PageLimit;
 import org.hito.platform.WorkingDays;
 import org.hito.platform.web.DateFormatter;
@@ -139,9 +139,8 @@ public class InitiativeOverview {
     }
 
     private Metrics figures(Initiative initiative, Sight sight) {
-        long participants = participantRegister.of(initiative.id()).stream()
-                .filter(RegisteredParticipant::takesPart)
-                .count();
+        long participants =
+                ParticipantCount.of(participantRegister.of(initiative.id())).total();
         return new Metrics(
                 participants, sight.submittedOnly() ? null : documents.count(initiative.id()), days(initiative));
     }

@@ -248,6 +248,10 @@ class AuditSentences {
         if (entry.event().equals(CouncilAuditEvents.ROUND_ADJOURNED) && data.get("session") != null) {
             return "trail.council.round-adjourned.to-session";
         }
+        if (entry.event().equals(SharedAuditEvents.INITIATIVE_CHECK_COMPLETED)
+                && data.get("met") instanceof Boolean met) {
+            return met ? "trail.initiative.check-met" : "trail.initiative.check-not-met";
+        }
         String variant = VARIANTS.get(entry.event());
         if (variant != null && data.get(variant) != null) {
             return "trail." + entry.event() + "." + variant;

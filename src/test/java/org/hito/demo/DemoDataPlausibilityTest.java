@@ -52,6 +52,20 @@ class DemoDataPlausibilityTest {
     }
 
     @Test
+    void aDossierSaysThatAllAdvisorySeatsAreEmpty() {
+        String id = jdbc.sql("SELECT id FROM initiative WHERE name = 'Construcción'")
+                .query(String.class)
+                .single();
+
+        assertThat(new ApiClient(port, as)
+                        .get("auditor", "/api/initiatives/" + id + "/dossier?phase=STRUCTURING&round=1")
+                        .must(200)
+                        .body()
+                        .toString())
+                .contains("0 de 9 asesores nombrados");
+    }
+
+    @Test
     void aProjectOnHoldIsARiskAndAHoldExplainsTheMovedMilestones() {
         JsonNode health =
                 items("director", "/api/portfolio?q=tecnologias").get(0).path("health");

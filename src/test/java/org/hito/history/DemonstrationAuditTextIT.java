@@ -225,7 +225,7 @@ class DemonstrationAuditTextIT {
                                         && !it.key().endsWith("taxId"))
                         .forEach(it -> raw.add(entry.event() + ": " + it.key() + " = " + it.after()))));
 
-        assertThat(seen).hasSizeGreaterThan(100).contains("access.refused", "initiative.check-met");
+        assertThat(seen).hasSizeGreaterThan(100).contains("access.refused", "initiative.check-completed");
         assertThat(raw).isEmpty();
     }
 

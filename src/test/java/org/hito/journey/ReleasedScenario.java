@@ -53,10 +53,16 @@ abstract class ReleasedScenario extends ReleasedIntegrations {
         String initiative = named("openJustification");
         JsonNode task = onlyTask("director", initiative, "justify-gaps");
 
-        assertThat(rows(get("director", "/api/tasks/" + id(task) + "/form").at("/data/gaps"), "/gap"))
-                .containsExactly(
-                        tuple("No hay instituciones académicas entre los participantes."),
-                        tuple("No hay instituciones de apoyo entre los participantes."));
+        assertThat(get("director", "/api/tasks/" + id(task) + "/form")
+                        .at("/data/gaps")
+                        .findValuesAsString("gap"))
+                .satisfiesExactly(
+                        it -> assertThat(it)
+                                .startsWith("No hay instituciones académicas")
+                                .contains("0 instituciones académicas"),
+                        it -> assertThat(it)
+                                .startsWith("No hay instituciones de apoyo")
+                                .contains("0 instituciones de apoyo"));
 
         player.complete("director", initiative, task, Map.of());
 
@@ -145,6 +151,11 @@ abstract class ReleasedScenario extends ReleasedIntegrations {
                 .hasSize(9)
                 .startsWith(tuple("Comercializadora El Guadual", ""))
                 .containsOnly(tuple("Comercializadora El Guadual", ""), tuple("", ""));
+        assertThat(get("director", "/api/initiatives/" + named("placeholderSeats") + "/dossier?phase=STRUCTURING")
+                        .findValue("advisorySeats")
+                        .toString())
+                .contains("Comercializadora El Guadual")
+                .doesNotContain("por designar", "por invitar", "PRESIDENT");
     }
 
     @Test

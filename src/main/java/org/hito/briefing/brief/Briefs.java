@@ -97,6 +97,8 @@ public class Briefs {
                 changedFigures(previous),
                 new Section(texts.get("brief.gaps"), facts.map(Facts::gaps).orElse(List.of())),
                 new Section(
+                        texts.get("brief.counted"), facts.map(Facts::counted).orElse(List.of())),
+                new Section(
                         texts.get("brief.outdated"),
                         facts.map(Facts::outdatedReviews).orElse(List.of())),
                 section("brief.risks", facts.map(this::risks).orElse(List.of())),

@@ -2,7 +2,6 @@ package org.hito.briefing.brief;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -18,12 +17,10 @@ import org.hito.creation.dossier.DossierRemarks;
 import org.hito.creation.dossier.DossierView;
 import org.hito.creation.dossier.FrozenDossier;
 import org.hito.creation.dossier.FrozenDossiers;
+import org.hito.creation.dossier.ReadDossier;
 import org.hito.creation.dossier.VisibleDossiers;
 import org.hito.creation.phase.FormTitles;
 import org.hito.workflow.task.answer.AnswerDifferences;
-import org.springframework.context.MessageSource;
-import org.springframework.context.i18n.LocaleContextHolder;
-import org.springframework.context.support.DefaultMessageSourceResolvable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -43,7 +40,7 @@ class MilestoneReader implements SubmissionReader {
     private final FormTitles forms;
     private final DossierRemarks remarks;
     private final JsonMapper json;
-    private final MessageSource messages;
+    private final ReadDossier reader;
     private final BriefTexts texts;
     private final FrozenDossiers frozen;
     private final AnswerDifferences differences;
@@ -54,7 +51,7 @@ class MilestoneReader implements SubmissionReader {
             FormTitles forms,
             DossierRemarks remarks,
             JsonMapper json,
-            MessageSource messages,
+            ReadDossier reader,
             BriefTexts texts,
             FrozenDossiers frozen,
             AnswerDifferences differences) {
@@ -63,7 +60,7 @@ class MilestoneReader implements SubmissionReader {
         this.forms = forms;
         this.remarks = remarks;
         this.json = json;
-        this.messages = messages;
+        this.reader = reader;
         this.texts = texts;
         this.frozen = frozen;
         this.differences = differences;
@@ -89,9 +86,14 @@ class MilestoneReader implements SubmissionReader {
         JsonNode content = json.readTree(current.content());
         FrozenDossier earlier =
                 frozen.lastDecided(initiative, current.phase(), current.round()).orElse(null);
+        List<DossierView.Check> checks = reader.checks(content);
         return Optional.of(new Facts(
                 List.of(),
-                gaps(content),
+                gaps(content, checks),
+                checks.stream()
+                        .filter(it -> !it.figures().isEmpty())
+                        .map(it -> Line.of(it.counted()))
+                        .toList(),
                 outdatedReviews(initiative, content),
                 risks(content),
                 it -> it.phase() == item.phase(),
@@ -99,30 +101,23 @@ class MilestoneReader implements SubmissionReader {
     }
 
     /** The justified gaps and then the others. An older dossier without a justification has only the findings of its failed checks. */
-    private List<Line> gaps(JsonNode dossier) {
-        List<JsonNode> failed = dossier.path("checks")
-                .valueStream()
-                .filter(it -> !it.path("met").asBoolean(true))
-                .toList();
+    private List<Line> gaps(JsonNode dossier, List<DossierView.Check> checks) {
+        List<DossierView.Check> failed = checks.stream().filter(it -> !it.met()).toList();
         List<Line> justified = data(dossier, "justify-gaps")
                 .path("gaps")
                 .valueStream()
                 .map(it -> Line.of(it.path("gap").asString("")))
                 .toList();
         List<Line> unjustified = failed.stream()
-                .flatMap(it -> it.path("unjustified").valueStream())
-                .map(it -> Line.of(texts.get(
-                        "creation.gaps.unjustified",
-                        new DefaultMessageSourceResolvable(new String[] {it.asString("")}, it.asString("")))))
+                .flatMap(it -> it.unjustified().stream().map(it::sentence))
+                .map(it -> Line.of(texts.get("creation.gaps.unjustified", it)))
                 .toList();
         if (!failed.isEmpty() && !(justified.isEmpty() && unjustified.isEmpty())) {
             return Stream.concat(justified.stream(), unjustified.stream()).toList();
         }
         return failed.stream()
-                .flatMap(it -> it.path("reasons").valueStream())
-                .map(it -> it.asString(""))
-                .map(key -> Line.of(
-                        Objects.requireNonNull(messages.getMessage(key, null, key, LocaleContextHolder.getLocale()))))
+                .flatMap(it -> it.reasons().stream().map(it::sentence))
+                .map(Line::of)
                 .toList();
     }
 

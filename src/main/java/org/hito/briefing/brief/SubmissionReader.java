@@ -21,6 +21,7 @@ interface SubmissionReader {
 
     /**
      * @param gaps what the method checks found missing
+     * @param counted the figures of each of those checks
      * @param outdatedReviews the reviews that no longer cover the submitted answers, each with what has changed
      * @param risks the most serious first
      * @param consultation selects the consultations of the advisers that concern this submission
@@ -29,10 +30,23 @@ interface SubmissionReader {
     record Facts(
             List<Line> amounts,
             List<Line> gaps,
+            List<Line> counted,
             List<Line> outdatedReviews,
             List<Line> risks,
             Predicate<OpinionRequest> consultation,
-            @Nullable Previous previous) {}
+            @Nullable Previous previous) {
+
+        /** For a matter without method checks. */
+        Facts(
+                List<Line> amounts,
+                List<Line> gaps,
+                List<Line> outdatedReviews,
+                List<Line> risks,
+                Predicate<OpinionRequest> consultation,
+                @Nullable Previous previous) {
+            this(amounts, gaps, List.of(), outdatedReviews, risks, consultation, previous);
+        }
+    }
 
     /** Documents that earlier releases froze may lack the steps. */
     static List<Line> outdated(@Nullable List<DoneStep> steps) {

@@ -22,16 +22,14 @@ class CheckFoundations {
     CheckResult evaluate(UUID initiative) {
         List<CheckResult.Point> points = bodiesAndPosts.stream()
                 .flatMap(it -> it.planned(initiative).stream())
-                .map(it ->
-                        new CheckResult.Point(RuleMessage.of(it.messageKey()), it.exists(), CheckSubject.FOUNDATIONS))
+                .map(it -> new CheckResult.Point(
+                        RuleMessage.of(it.messageKey()),
+                        it.exists(),
+                        CheckSubject.FOUNDATIONS,
+                        List.of(Figures.of("founded." + it.name(), it.found(), it.planned()))))
                 .toList();
-        List<RuleMessage> missing = points.stream()
-                .filter(it -> !it.met())
-                .map(CheckResult.Point::reason)
-                .toList();
-        List<RuleMessage> reasons = missing.isEmpty() ? List.of(RuleMessage.of("founding.all-there")) : missing;
-        PhaseCheck check = new PhaseCheck(
-                PhaseCheck.Kind.READINESS, missing.isEmpty(), reasons, missing, "designed-things", List.of());
-        return new CheckResult(check, List.of(), points);
+        PhaseCheck check = PhaseCheck.of(PhaseCheck.Kind.READINESS, points, "designed-things", List.of());
+        return new CheckResult(
+                check.met() ? check.precededBy(RuleMessage.of("founding.all-there")) : check, List.of(), points);
     }
 }

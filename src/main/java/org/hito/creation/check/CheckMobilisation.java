@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.council.rule.RuleMessage;
-import org.hito.organisation.register.ParticipantKindsPolicy;
+import org.hito.creation.check.CheckResult.Point;
+import org.hito.organisation.register.ParticipantCount;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.workflow.engine.Decisions;
 import org.jspecify.annotations.Nullable;
@@ -33,35 +34,31 @@ class CheckMobilisation {
     }
 
     private CheckResult kinds(UUID initiative, boolean answered) {
-        var kinds = ParticipantKindsPolicy.check(register.participants(initiative));
-        List<RuleMessage> missing = kinds.met() || answered
-                ? kinds.reasons().stream().map(RuleMessage::of).toList()
-                : List.of(NotAssessedReason.of("MEMBER_KINDS"));
-        PhaseCheck check =
-                new PhaseCheck(PhaseCheck.Kind.ACTOR_KINDS, kinds.met(), missing, missing, "actor-kinds", List.of());
-        return result(check, Map.of("missing", kinds.missing()), CheckSubject.MEMBER_KINDS);
+        CheckSubject subject = CheckSubject.MEMBER_KINDS;
+        ParticipantCount count = ParticipantCount.of(register.of(initiative));
+        List<Point> points;
+        if (count.missing().isEmpty()) {
+            points = List.of(new Point(subject.requirement(), true, subject, Figures.of(count)));
+        } else if (answered) {
+            points = count.missing().stream()
+                    .map(it ->
+                            new Point(RuleMessage.of("actor.kinds.missing." + it), false, subject, Figures.of(count)))
+                    .toList();
+        } else {
+            points = List.of(Point.notAssessed(subject.name(), subject));
+        }
+        PhaseCheck check = PhaseCheck.of(PhaseCheck.Kind.ACTOR_KINDS, points, "actor-kinds", List.of());
+        return new CheckResult(check, Map.of("missing", count.missing()), points);
     }
 
     private CheckResult environment(String definition, @Nullable JsonNode assessment) {
         if (assessment == null) {
-            List<RuleMessage> unknown = List.of(NotAssessedReason.of("environment"));
-            PhaseCheck check = new PhaseCheck(
-                    PhaseCheck.Kind.ENVIRONMENT, false, unknown, unknown, EnvironmentViability.DECISION, List.of());
-            return result(check, Map.of(), CheckSubject.ENVIRONMENT);
+            List<Point> points = List.of(Point.notAssessed("environment", CheckSubject.ENVIRONMENT));
+            PhaseCheck check =
+                    PhaseCheck.of(PhaseCheck.Kind.ENVIRONMENT, points, EnvironmentViability.DECISION, List.of());
+            return new CheckResult(check, Map.of(), points);
         }
-        var evaluation =
-                decisions.evaluate(definition, EnvironmentViability.DECISION, EnvironmentViability.inputs(assessment));
-        return result(EnvironmentViability.check(evaluation), evaluation.inputs(), CheckSubject.ENVIRONMENT);
-    }
-
-    /** A check that is met may give no reason, and is then listed under its subject. */
-    private static CheckResult result(PhaseCheck check, Object inputs, CheckSubject subject) {
-        List<RuleMessage> reasons = check.reasons().isEmpty() ? List.of(subject.requirement()) : check.reasons();
-        return new CheckResult(
-                check,
-                inputs,
-                reasons.stream()
-                        .map(it -> new CheckResult.Point(it, check.met(), subject))
-                        .toList());
+        return EnvironmentViability.check(
+                decisions.evaluate(definition, EnvironmentViability.DECISION, EnvironmentViability.inputs(assessment)));
     }
 }

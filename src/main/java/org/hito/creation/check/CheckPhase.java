@@ -51,20 +51,15 @@ public class CheckPhase {
     @Transactional(propagation = Propagation.MANDATORY)
     public CheckedGaps execute(UUID initiative, Phase phase, int round, String definition) {
         List<CheckResult> results = evaluate(initiative, phase, definition, answers(initiative));
-        List<PhaseCheck> stored = checks.of(initiative, phase, round);
-        results.stream()
-                .filter(it -> !stored.contains(it.check()))
-                .forEach(it -> checks.save(initiative, phase, round, it.check(), it.inputs()));
-        return gaps(round, results);
+        checks.save(initiative, phase, round, results);
+        return CheckedGaps.of(round, results.stream().map(CheckResult::check).toList());
     }
 
     /** What {@link #execute} would find. */
-    public CheckedGaps preview(UUID initiative, Phase phase, int round, String definition) {
-        return gaps(round, evaluate(initiative, phase, definition, answers(initiative)));
-    }
-
-    private static CheckedGaps gaps(int round, List<CheckResult> results) {
-        return CheckedGaps.of(round, results.stream().map(CheckResult::check).toList());
+    public List<PhaseCheck> preview(UUID initiative, Phase phase, String definition) {
+        return evaluate(initiative, phase, definition, answers(initiative)).stream()
+                .map(CheckResult::check)
+                .toList();
     }
 
     boolean isInModel(Phase phase, String definition) {

@@ -1,13 +1,24 @@
 package org.hito.creation.check;
 
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
-import org.hito.council.rule.RuleMessage;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.hito.finance.contribution.Contributions;
+import org.hito.form.SeatPlaceholders;
+import org.hito.organisation.register.FormerNames;
 import org.hito.organisation.register.ParticipantRegister;
+import org.hito.organisation.register.RegisteredParticipant;
+import org.hito.platform.NameNormaliser;
 import org.hito.workflow.engine.Decisions;
+import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
+import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
 
 /**
  * Checks, before an initiative submits its third milestone, that it is ready to operate: its commitments, institutions,
@@ -17,20 +28,48 @@ import tools.jackson.databind.node.MissingNode;
 class CheckReadiness {
 
     private final ParticipantRegister register;
+    private final FormerNames formerNames;
+    private final Contributions contributions;
     private final Decisions decisions;
+    private final SeatPlaceholders placeholders;
 
-    CheckReadiness(ParticipantRegister register, Decisions decisions) {
+    CheckReadiness(
+            ParticipantRegister register,
+            FormerNames formerNames,
+            Contributions contributions,
+            Decisions decisions,
+            MessageSource messages) {
         this.register = register;
+        this.formerNames = formerNames;
+        this.contributions = contributions;
         this.decisions = decisions;
+        this.placeholders = new SeatPlaceholders(messages);
     }
 
-    CheckResult evaluate(UUID initiative, String definition, Map<String, JsonNode> answers) {
-        var inputs = PhaseReadiness.inputs(
-                register.of(initiative), form -> answers.getOrDefault(form, MissingNode.getInstance()));
-        var evaluation = decisions.evaluate(definition, PhaseReadiness.DECISION, inputs);
-        PhaseCheck found = PhaseReadiness.check(evaluation, answers::containsKey);
-        boolean complete = found.gaps().stream().noneMatch(it -> NotAssessedReason.is(it.key()));
-        PhaseCheck readiness = complete ? found : found.precededBy(RuleMessage.of("creation.check.steps-not-entered"));
-        return new CheckResult(readiness, inputs, PhaseReadiness.points(evaluation, answers::containsKey));
+    CheckResult evaluate(UUID initiative, String definition, Map<String, JsonNode> stored) {
+        Map<String, JsonNode> answers = new HashMap<>(stored);
+        answers.replaceAll(placeholders::removedFrom);
+        List<RegisteredParticipant> registered = register.of(initiative);
+        PhaseReadiness readiness =
+                new PhaseReadiness(registered, pledges(initiative), answers, outsiders(initiative, registered));
+        return readiness.check(decisions.evaluate(definition, PhaseReadiness.DECISION, readiness.inputs()));
+    }
+
+    /** The answers would still list a pledge that was withdrawn, annulled or written off. */
+    private List<PhaseReadiness.Pledge> pledges(UUID initiative) {
+        return contributions.of(initiative).stream()
+                .filter(it -> it.project() == null && it.pledged().signum() > 0)
+                .map(it -> new PhaseReadiness.Pledge(it.pledged(), it.currency(), it.cash()))
+                .toList();
+    }
+
+    private Predicate<String> outsiders(UUID initiative, List<RegisteredParticipant> registered) {
+        Set<String> outside = registered.stream()
+                .filter(it -> !it.takesPart())
+                .map(it -> NameNormaliser.of(it.actor().name()))
+                .collect(Collectors.toSet());
+        Supplier<Map<String, String>> renamed = SingletonSupplier.of(() -> formerNames.currentNames(initiative));
+        return typed -> !outside.isEmpty()
+                && outside.contains(NameNormaliser.of(renamed.get().getOrDefault(NameNormaliser.of(typed), typed)));
     }
 }

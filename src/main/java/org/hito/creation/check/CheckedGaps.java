@@ -17,7 +17,7 @@ public record CheckedGaps(int round, List<String> keys) {
         return keys.isEmpty();
     }
 
-    static CheckedGaps of(int round, List<PhaseCheck> checks) {
+    public static CheckedGaps of(int round, List<PhaseCheck> checks) {
         return new CheckedGaps(
                 round,
                 checks.stream()

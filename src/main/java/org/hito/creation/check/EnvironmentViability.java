@@ -29,18 +29,28 @@ public final class EnvironmentViability {
         return inputs;
     }
 
-    static PhaseCheck check(Evaluation evaluation) {
-        List<RuleMessage> reasons =
-                evaluation.rows().stream().map(row -> reason(evaluation, row)).toList();
+    static CheckResult check(Evaluation evaluation) {
+        // A chamber's table may give no reason. The check is then met, and is listed under its subject.
+        List<RuleMessage> reasons = evaluation.rows().isEmpty()
+                ? List.of(CheckSubject.ENVIRONMENT.requirement())
+                : evaluation.rows().stream().map(row -> reason(evaluation, row)).toList();
         boolean met =
                 evaluation.rows().stream().allMatch(row -> row.text("verdict").equals("FAVOURABLE"));
-        return new PhaseCheck(
-                PhaseCheck.Kind.ENVIRONMENT,
-                met,
-                reasons,
-                met ? List.of() : reasons,
-                evaluation.reference(),
-                evaluation.rules());
+        long good = CONDITIONS.stream()
+                .filter(it -> isGood(String.valueOf(evaluation.inputs().get(it))))
+                .count();
+        List<RuleMessage> figures = List.of(Figures.of("conditions", good, CONDITIONS.size()));
+        List<CheckResult.Point> points = reasons.stream()
+                .map(it -> new CheckResult.Point(it, met, CheckSubject.ENVIRONMENT, figures))
+                .toList();
+        return new CheckResult(
+                PhaseCheck.of(PhaseCheck.Kind.ENVIRONMENT, points, evaluation.reference(), evaluation.rules()),
+                evaluation.inputs(),
+                points);
+    }
+
+    static boolean isGood(String rating) {
+        return rating.equals("HIGH") || rating.equals("MEDIUM");
     }
 
     static RuleMessage reason(Evaluation evaluation, Decisions.Row row) {

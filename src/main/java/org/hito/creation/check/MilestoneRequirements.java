@@ -75,8 +75,8 @@ public class MilestoneRequirements {
                     phase,
                     processDefinition,
                     failure);
-            return List.of(
-                    new Requirement(text(RuleMessage.of("phase.check.unavailable")), State.UNANSWERED, null, null));
+            return List.of(new Requirement(
+                    text(RuleMessage.of("phase.check.unavailable")), List.of(), State.UNANSWERED, null, null));
         }
         List<CheckResult.Point> points =
                 results.stream().flatMap(it -> it.points().stream()).toList();
@@ -113,17 +113,18 @@ public class MilestoneRequirements {
         CheckSubject subject = point.subject();
         State state = point.met() ? State.MET : State.MISSING;
         String text = text(point.reason());
+        List<String> figures = Figures.texts(point.figures(), messages);
         if (subject == null || !initiative.milestone(phase).status().open()) {
-            return new Requirement(text, state, null, null);
+            return new Requirement(text, figures, state, null, null);
         }
         if (awaited.contains(subject)) {
-            return new Requirement(text(subject.requirement()), State.UNANSWERED, subject.form, null);
+            return new Requirement(text(subject.requirement()), List.of(), State.UNANSWERED, subject.form, null);
         }
         if (answered.contains(subject.form) && isCorrectable(initiative, subject)) {
-            return new Requirement(text, state, subject.form, null);
+            return new Requirement(text, figures, state, subject.form, null);
         }
         String url = subject.page == null ? null : "/initiatives/" + initiative.id() + "/" + subject.page;
-        return new Requirement(text, state, null, url);
+        return new Requirement(text, figures, state, null, url);
     }
 
     /** No answer founds a council, and a plan stays as its advisers read it until the council returns it. */

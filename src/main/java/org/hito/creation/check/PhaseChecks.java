@@ -9,7 +9,6 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.audit.SharedAuditEvents;
 import org.hito.council.rule.RuleMessage;
-import org.hito.creation.CreationAuditEvents;
 import org.hito.initiative.Phase;
 import org.hito.platform.Sha256;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -33,9 +32,18 @@ public class PhaseChecks {
         this.auditLog = auditLog;
     }
 
-    /** Stores and logs the result. */
-    void save(UUID initiative, Phase phase, int round, PhaseCheck check, Object inputs) {
-        String finding = json.writeValueAsString(check);
+    /** Stores and logs each result whose verdict or figures have changed. */
+    void save(UUID initiative, Phase phase, int round, List<CheckResult> results) {
+        List<String> stored = findings(initiative, phase, round);
+        for (CheckResult result : results) {
+            String finding = json.writeValueAsString(result.check());
+            if (!stored.contains(finding)) {
+                save(initiative, phase, round, result.check(), finding, result.inputs());
+            }
+        }
+    }
+
+    private void save(UUID initiative, Phase phase, int round, PhaseCheck check, String finding, Object inputs) {
         jdbc.sql(
                         """
                         INSERT INTO creation_check (initiative, phase, round, kind, finding) VALUES (?, ?, ?, ?, ?)
@@ -43,9 +51,7 @@ public class PhaseChecks {
                         """)
                 .params(initiative, phase.name(), round, check.kind().name(), finding)
                 .update();
-        auditLog.record(AuditEntry.of(
-                        AuditStream.initiative(initiative),
-                        check.met() ? CreationAuditEvents.CHECK_MET : SharedAuditEvents.INITIATIVE_CHECK_NOT_MET)
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), SharedAuditEvents.INITIATIVE_CHECK_COMPLETED)
                 .with("check", check.kind().name())
                 .with("phase", phase.name())
                 .with("round", round)
@@ -58,10 +64,16 @@ public class PhaseChecks {
     }
 
     public List<PhaseCheck> of(UUID initiative, Phase phase, int round) {
+        return findings(initiative, phase, round).stream()
+                .map(it -> json.readValue(it, PhaseCheck.class))
+                .toList();
+    }
+
+    private List<String> findings(UUID initiative, Phase phase, int round) {
         return jdbc.sql(
                         "SELECT finding FROM creation_check WHERE initiative = ? AND phase = ? AND round = ? ORDER BY kind")
                 .params(initiative, phase.name(), round)
-                .query((row, n) -> json.readValue(row.getString(1), PhaseCheck.class))
+                .query((row, n) -> row.getString(1))
                 .list();
     }
 

@@ -2,11 +2,13 @@ package org.hito.creation.dossier;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.hito.council.rule.RuleMessage;
-import org.hito.creation.check.PhaseChecks;
+import org.hito.creation.check.PhaseCheck;
+import org.hito.creation.gap.CurrentChecks;
 import org.hito.creation.gap.Justifications;
 import org.hito.creation.phase.Registrations;
 import org.hito.creation.phase.Remarks;
@@ -31,7 +33,7 @@ public class DossierContent {
 
     private final Dossiers dossiers;
     private final Registrations registrations;
-    private final PhaseChecks checks;
+    private final CurrentChecks checks;
     private final Remarks remarks;
     private final DossierOpinions opinions;
     private final Documents documents;
@@ -45,7 +47,7 @@ public class DossierContent {
     DossierContent(
             Dossiers dossiers,
             Registrations registrations,
-            PhaseChecks checks,
+            CurrentChecks checks,
             Remarks remarks,
             DossierOpinions opinions,
             Documents documents,
@@ -98,7 +100,8 @@ public class DossierContent {
         }
         ArrayNode entries = content.putArray("entries");
         List<FormEntry> all = dossiers.entries(initiative.id(), phase);
-        Justifications.Justification justification = justifications.of(initiative.id(), phase, round, all);
+        List<PhaseCheck> found = checks.of(initiative, phase, round);
+        Justifications.Justification justification = justifications.of(initiative.id(), phase, round, found, all);
         for (Dossiers.Step step : Dossiers.steps(all)) {
             ObjectNode data = step.entry().form().equals(Justifications.FORM)
                     ? justification.answers()
@@ -107,7 +110,7 @@ public class DossierContent {
                 entries.add(entry(initiative.id(), step, data, all));
             }
         }
-        content.set("checks", json.valueToTree(checks(initiative.id(), phase, round, justification.unjustified())));
+        content.set("checks", json.valueToTree(findings(found, justification.unjustified())));
         content.set(
                 "remarks",
                 json.valueToTree(frozen.lastDecided(initiative.id(), phase, round)
@@ -129,16 +132,18 @@ public class DossierContent {
             String kind,
             boolean met,
             List<String> reasons,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<RuleMessage>> figures,
             String source,
             List<String> rules,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> unjustified) {}
 
-    private List<Finding> checks(UUID initiative, Phase phase, int round, List<String> unjustified) {
-        return checks.of(initiative, phase, round).stream()
+    private static List<Finding> findings(List<PhaseCheck> checks, List<String> unjustified) {
+        return checks.stream()
                 .map(it -> new Finding(
                         it.kind().name(),
                         it.met(),
                         it.reasons().stream().map(RuleMessage::key).toList(),
+                        it.figures(),
                         it.source(),
                         it.rules(),
                         it.gaps().stream()

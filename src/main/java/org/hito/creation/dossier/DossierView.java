@@ -2,8 +2,10 @@ package org.hito.creation.dossier;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.hito.council.comparison.NamedStep;
+import org.hito.creation.check.Figures;
 import org.hito.creation.check.PhaseCheck;
 import org.hito.creation.map.ClusterMap;
 import org.hito.form.FormValue;
@@ -52,7 +54,7 @@ public record DossierView(
      * A step of the phase.
      *
      * @param values answers with the labels of the form that was filled in
-     * @param data the same as it was sent
+     * @param data the same as it was sent; an open advisory seat is empty
      * @param earlier how many versions came before
      * @param may the actions that the user may take: {@code correct}
      * @param fixed why it cannot be corrected although other steps can, or null
@@ -118,6 +120,7 @@ public record DossierView(
 
     /**
      * @param notAssessed whether the check is not met because its step was not done
+     * @param figures what was counted, by reason; empty in a dossier that was submitted before figures were stored
      * @param unjustified the reasons that are gaps without a measure
      */
     public record Check(
@@ -125,8 +128,25 @@ public record DossierView(
             boolean met,
             boolean notAssessed,
             List<String> reasons,
+            Map<String, List<String>> figures,
             String source,
-            List<String> unjustified) {}
+            List<String> unjustified) {
+
+        public String counted(String reason) {
+            return Figures.line(figures.getOrDefault(reason, List.of()));
+        }
+
+        /** The reason with its figures. */
+        public String sentence(String reason) {
+            return Figures.after(reason, figures.getOrDefault(reason, List.of()));
+        }
+
+        /** All figures of the check, each once. */
+        public String counted() {
+            return Figures.line(
+                    figures.values().stream().flatMap(List::stream).distinct().toList());
+        }
+    }
 
     /**
      * A consultation of the advisory council.

@@ -2,14 +2,18 @@ package org.hito.creation.dossier;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.hito.council.round.RoundAccess;
+import org.hito.council.rule.RuleMessage;
+import org.hito.creation.check.Figures;
 import org.hito.creation.check.NotAssessedReason;
 import org.hito.creation.check.PhaseCheck;
 import org.hito.creation.dossier.DossierView.Section;
@@ -22,6 +26,7 @@ import org.hito.form.FormDocument;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
 import org.hito.form.FormValues;
+import org.hito.form.SeatPlaceholders;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.initiative.Initiative;
@@ -196,7 +201,7 @@ public class ReadDossier {
                         id -> document(initiative, id, changed.contains(id)),
                         messages,
                         locale()),
-                data,
+                new SeatPlaceholders(messages).removedFrom(form, data),
                 dossierCharts.of(schema, data),
                 List.of(),
                 null,
@@ -217,7 +222,8 @@ public class ReadDossier {
                 });
     }
 
-    private List<DossierView.Check> checks(JsonNode dossier) {
+    /** The checks in a dossier's content, in the user's language. */
+    public List<DossierView.Check> checks(JsonNode dossier) {
         List<DossierView.Check> checks = new ArrayList<>();
         for (JsonNode check : dossier.path("checks")) {
             checks.add(new DossierView.Check(
@@ -227,16 +233,34 @@ public class ReadDossier {
                             && NotAssessedReason.is(
                                     check.path("reasons").path(0).asString("")),
                     sentences(check.path("reasons")),
+                    figures(check),
                     check.path("source").asString(""),
                     sentences(check.path("unjustified"))));
         }
         return checks;
     }
 
+    private Map<String, List<String>> figures(JsonNode check) {
+        Map<String, List<String>> figures = new LinkedHashMap<>();
+        for (JsonNode reason : check.path("reasons")) {
+            List<RuleMessage> counted = check.path("figures")
+                    .path(reason.asString(""))
+                    .valueStream()
+                    .map(it -> json.treeToValue(it, RuleMessage.class))
+                    .toList();
+            if (!counted.isEmpty()) {
+                figures.put(sentence(reason), Figures.texts(counted, messages));
+            }
+        }
+        return figures;
+    }
+
     private List<String> sentences(JsonNode keys) {
-        return keys.valueStream()
-                .map(it -> messages.getMessage(it.asString(""), null, it.asString(""), locale()))
-                .toList();
+        return keys.valueStream().map(this::sentence).toList();
+    }
+
+    private String sentence(JsonNode key) {
+        return Objects.requireNonNull(messages.getMessage(key.asString(""), null, key.asString(""), locale()));
     }
 
     private List<DossierView.WaivedStep> waivers(JsonNode dossier) {

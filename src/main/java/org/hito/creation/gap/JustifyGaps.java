@@ -5,6 +5,8 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.creation.check.CheckPhase;
 import org.hito.creation.check.CheckedGaps;
+import org.hito.creation.check.Figures;
+import org.hito.creation.check.PhaseCheck;
 import org.hito.creation.check.PhaseChecks;
 import org.hito.form.FormDataValidator;
 import org.hito.initiative.Phase;
@@ -57,14 +59,15 @@ public class JustifyGaps {
             return FormPrefill.NONE;
         }
         CheckedGaps gaps = checked(initiative, phase);
+        List<PhaseCheck> today = checkPhase.preview(initiative, phase, task.processDefinition());
         ObjectNode data = FormDataValidator.carriedOver(
                 forms.of(task.processDefinition(), task.form()).schema(),
                 writtenBefore(initiative, task).answersFor(gaps.keys()));
         for (int i = 0; i < gaps.keys().size(); i++) {
             ((ObjectNode) data.path(Measures.ROWS).get(i))
-                    .put("gap", text(gaps.keys().get(i)));
+                    .put("gap", Figures.sentence(gaps.keys().get(i), today, messages));
         }
-        boolean current = gaps.equals(checkPhase.preview(initiative, phase, gaps.round(), task.processDefinition()));
+        boolean current = gaps.equals(CheckedGaps.of(gaps.round(), today));
         Map<String, String> help = current ? Map.of() : Map.of(Measures.ROWS, text("creation.gaps.outdated"));
         return new FormPrefill(data, Map.of(), null, Map.of(), help);
     }

@@ -41,6 +41,10 @@ final class Measures {
         return byGap.containsKey(gap);
     }
 
+    List<String> notCovering(List<String> gaps) {
+        return gaps.stream().filter(it -> !covers(it)).toList();
+    }
+
     /** The answers with one row for each of these gaps. The row of a gap without a measure is empty. */
     ObjectNode answersFor(List<String> gaps) {
         ObjectNode result = answers.deepCopy();

@@ -143,8 +143,7 @@ public class RecheckGaps {
     private List<String> unjustified(Recheck found) {
         return found.after.isEmpty()
                 ? List.of()
-                : justifications
-                        .of(found.initiative, found.phase, found.after, entries.about(found.initiative.toString()))
-                        .unjustified();
+                : justifications.unjustified(
+                        found.initiative, found.phase, found.after, entries.about(found.initiative.toString()));
     }
 }

@@ -201,7 +201,10 @@ class MilestoneRecords implements RecordDeclaration {
                         .since(REMARKS),
                 new Comparison(
                                 MILESTONE,
-                                Set.of(CreationAuditEvents.CHECK_MET, SharedAuditEvents.INITIATIVE_CHECK_NOT_MET),
+                                Set.of(
+                                        SharedAuditEvents.INITIATIVE_CHECK_COMPLETED,
+                                        CreationAuditEvents.CHECK_MET,
+                                        SharedAuditEvents.INITIATIVE_CHECK_NOT_MET),
                                 List.of("check", "phase", "round"),
                                 List.of("met", "sha256"),
                                 Match.LAST,

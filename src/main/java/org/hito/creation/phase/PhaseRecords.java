@@ -55,6 +55,7 @@ class PhaseRecords implements RecordDeclaration {
         return List.of(RecordType.withoutTable("phase")
                 .readableBy(READERS)
                 .events(
+                        SharedAuditEvents.INITIATIVE_CHECK_COMPLETED,
                         CreationAuditEvents.CHECK_MET,
                         SharedAuditEvents.INITIATIVE_CHECK_NOT_MET,
                         SharedAuditEvents.INITIATIVE_CLOSED,

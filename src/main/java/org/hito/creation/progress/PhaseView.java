@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.hito.creation.check.Figures;
 import org.hito.creation.check.Requirement;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Milestone;
@@ -44,7 +45,12 @@ public record PhaseView(
      * @param step the name of the step that answers it
      * @param link where it can be closed; null if it can only be justified
      */
-    public record Check(String text, Requirement.State state, @Nullable String step, @Nullable Link link) {
+    public record Check(
+            String text, List<String> figures, Requirement.State state, @Nullable String step, @Nullable Link link) {
+
+        public String counted() {
+            return Figures.line(figures);
+        }
 
         /** Whether the page says where to close it, or that it must be justified. */
         public boolean hasAdvice() {

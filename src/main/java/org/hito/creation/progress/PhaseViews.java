@@ -132,6 +132,7 @@ public class PhaseViews {
         String label = row.map(StepRow::title).orElseGet(() -> text("phase.check.resolve"));
         return new Check(
                 requirement.text(),
+                requirement.figures(),
                 requirement.state(),
                 row.map(it -> it.step().name()).orElse(form),
                 url == null ? null : new Link(label, url));

@@ -19,7 +19,7 @@ import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.organisation.register.ClusterParticipant;
 import org.hito.organisation.register.Commitment;
 import org.hito.organisation.register.KindGroup;
-import org.hito.organisation.register.ParticipantKindsPolicy;
+import org.hito.organisation.register.ParticipantCount;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.organisation.register.Standing;
@@ -101,7 +101,7 @@ class ParticipantApi {
     Register data(@PathVariable String id) {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
         List<RegisteredParticipant> participants = register.of(initiative.id());
-        ParticipantKindsPolicy.Verdict verdict = verdict(participants);
+        List<KindGroup> missing = ParticipantCount.of(participants).missing();
         Map<UUID, List<ContributionSummary>> given = contributionsByOrganisation(initiative);
         boolean team = access.sight(initiative) == Sight.TEAM;
         return new Register(
@@ -114,7 +114,7 @@ class ParticipantApi {
                                 it.standing(),
                                 it.reasons()))
                         .toList(),
-                new Kinds(verdict.met(), verdict.missing()));
+                new Kinds(missing.isEmpty(), missing));
     }
 
     /** Groups the contributions that the user may see by contributing organisation. */
@@ -122,10 +122,5 @@ class ParticipantApi {
         return contributions.of(initiative).stream()
                 .collect(Collectors.groupingBy(
                         Contribution::organisation, Collectors.mapping(ContributionSummary::of, Collectors.toList())));
-    }
-
-    private static ParticipantKindsPolicy.Verdict verdict(List<RegisteredParticipant> participants) {
-        return ParticipantKindsPolicy.check(
-                participants.stream().map(RegisteredParticipant::actor).toList());
     }
 }

@@ -34,14 +34,7 @@ public record HistoryLine(
         HistoryEntry entry = describedEntry.entry();
         String who = describedEntry.who() == null ? null : describedEntry.who().displayName();
         return new HistoryLine(
-                entry,
-                icon(entry.event()),
-                tone(entry.event()),
-                describedEntry.sentence(),
-                who,
-                entry.at(),
-                path,
-                List.of());
+                entry, icon(entry.event()), tone(entry), describedEntry.sentence(), who, entry.at(), path, List.of());
     }
 
     HistoryLine with(String sentence, List<Other> more) {
@@ -78,8 +71,10 @@ public record HistoryLine(
         };
     }
 
-    private static String tone(String event) {
-        return switch (event) {
+    private static String tone(HistoryEntry entry) {
+        return switch (entry.event()) {
+            case SharedAuditEvents.INITIATIVE_CHECK_COMPLETED ->
+                entry.data() != null && Boolean.FALSE.equals(entry.data().get("met")) ? "warm" : "brand";
             case SharedAuditEvents.PROJECT_SPENDING_REFUSED,
                     SharedAuditEvents.CONTRIBUTION_RECEIPT_REFUSED,
                     SharedAuditEvents.CONTRIBUTION_SPENDING_REFUSED,

@@ -9,8 +9,11 @@ import java.util.UUID;
  */
 public interface MissingBodiesAndPosts {
 
-    /** @param messageKey the sentence that says whether it exists */
-    record PlannedItem(String messageKey, boolean exists) {}
+    /**
+     * @param messageKey the sentence that says whether it exists
+     * @param found how many of its {@code planned} seats, posts or groups exist
+     */
+    record PlannedItem(String name, String messageKey, boolean exists, int found, int planned) {}
 
     List<PlannedItem> planned(UUID initiative);
 

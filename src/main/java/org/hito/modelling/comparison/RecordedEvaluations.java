@@ -24,9 +24,9 @@ class RecordedEvaluations {
             """
             SELECT latest.stream, latest.seq FROM unnest(CAST(:decisions AS text[])) AS wanted (decision) CROSS JOIN LATERAL (
               SELECT stream, seq FROM audit_entry
-              WHERE event IN ('initiative.check-met', 'initiative.check-not-met', 'project.scope-clear', 'project.scope-flagged',
-                  'project.gate-assessed', 'actor.firm-eligible', 'actor.firm-not-eligible', 'actor.firm-admitted',
-                  'actor.firm-incomplete', 'actor.firm-to-decide', 'process.table-evaluated')
+              WHERE event IN ('initiative.check-completed', 'initiative.check-met', 'initiative.check-not-met', 'project.scope-clear',
+                  'project.scope-flagged', 'project.gate-assessed', 'actor.firm-eligible', 'actor.firm-not-eligible',
+                  'actor.firm-admitted', 'actor.firm-incomplete', 'actor.firm-to-decide', 'process.table-evaluated')
                 AND split_part(split_part(leaf, '"reference":"', 2), ':', 1) = wanted.decision
               ORDER BY at DESC LIMIT :limit) latest
             """;

@@ -59,11 +59,32 @@ class FoundingProgress implements MissingBodiesAndPosts {
     }
 
     private PlannedItem item(Initiative initiative, Founded thing) {
-        if (exists(initiative, thing)) {
-            return new PlannedItem("founding.present." + thing, true);
-        }
-        boolean partly = thing == Founded.ADVISERS && !advisers(initiative).isEmpty();
-        return new PlannedItem(partly ? "founding.missing.SOME_ADVISERS" : "founding.missing." + thing, false);
+        return switch (thing) {
+            case ADVISERS -> {
+                int seated = advisers(initiative).size();
+                boolean full = AddSeat.full(BodyKind.ADVISORY_COUNCIL, seated);
+                yield full || seated == 0
+                        ? item(thing, full, seated, AdvisersDraft.ADVISERS)
+                        : new PlannedItem(
+                                thing.name(), "founding.missing.SOME_ADVISERS", false, seated, AdvisersDraft.ADVISERS);
+            }
+            case DIRECTION -> {
+                boolean appointed = exists(initiative, thing);
+                yield item(thing, appointed, appointed ? 1 : 0, 1);
+            }
+            case GROUPS -> {
+                List<WorkingGroup> formed = groups.of(initiative.id());
+                int left = decided(initiative.id())
+                        ? 0
+                        : unformedGroups(initiative.id(), formed).size();
+                yield item(thing, left == 0, formed.size(), formed.size() + left);
+            }
+        };
+    }
+
+    private static PlannedItem item(Founded thing, boolean exists, int found, int planned) {
+        return new PlannedItem(
+                thing.name(), (exists ? "founding.present." : "founding.missing.") + thing, exists, found, planned);
     }
 
     boolean exists(Initiative initiative, Founded thing) {
@@ -95,7 +116,11 @@ class FoundingProgress implements MissingBodiesAndPosts {
 
     /** The designed groups that are not formed yet. Themes are compared ignoring spelling differences. */
     List<Design.Group> unformedGroups(UUID initiative) {
-        Set<String> formed = groups.of(initiative).stream()
+        return unformedGroups(initiative, groups.of(initiative));
+    }
+
+    private List<Design.Group> unformedGroups(UUID initiative, List<WorkingGroup> existing) {
+        Set<String> formed = existing.stream()
                 .map(WorkingGroup::theme)
                 .map(FirmsOfCluster::normalise)
                 .collect(Collectors.toSet());

@@ -207,21 +207,17 @@ public class ParticipantRegister {
                 it.name(), it.kind(), link, it.size(), it.anchor(), it.municipality(), null, null, null);
     }
 
-    /** The organisations in an initiative's register, without their commitments and standing. */
-    public List<ClusterParticipant> participants(UUID initiative) {
-        return participantTable.actors(initiative);
-    }
-
     /** All organisations in an initiative's register, by name. */
     public List<RegisteredParticipant> of(UUID initiative) {
         var commitments = participantTable.commitments(initiative).keySet();
-        Map<UUID, ParticipantTable.Part> parts = participantTable.parts(initiative);
-        return participantTable.actors(initiative).stream()
-                .map(participant -> {
-                    ParticipantTable.Part part = Objects.requireNonNull(parts.get(participant.id()));
+        return participantTable.parts(initiative).entrySet().stream()
+                .map(row -> {
+                    ClusterParticipant participant = row.getKey();
+                    ParticipantTable.Part part = row.getValue();
                     return new RegisteredParticipant(
                             participant,
                             part.organisation(),
+                            part.knownKind(),
                             commitments.stream()
                                     .filter(it -> it.actor().equals(participant.name()))
                                     .toList(),

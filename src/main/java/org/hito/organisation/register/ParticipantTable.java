@@ -17,6 +17,8 @@ import org.springframework.stereotype.Component;
 class ParticipantTable {
 
     private static final Rows<Commitment> COMMITMENT = Rows.of(Commitment.class);
+    private static final Rows<ClusterParticipant> PARTICIPANT = Rows.of(ClusterParticipant.class);
+    private static final Rows<Part> PART = Rows.of(Part.class);
 
     private final JdbcClient jdbc;
     private final InitiativeLocks locks;
@@ -38,7 +40,7 @@ class ParticipantTable {
                         FROM actor WHERE initiative = ? ORDER BY lower(name), id
                         """)
                 .param(initiative)
-                .query(Rows.of(ClusterParticipant.class))
+                .query(PARTICIPANT)
                 .list();
     }
 
@@ -96,16 +98,23 @@ class ParticipantTable {
     }
 
     /** A participant's status in its initiative. For a firm, it follows from the enrolment. */
-    record Part(UUID actor, UUID organisation, Standing standing, List<String> reasons) {}
+    record Part(UUID organisation, @Nullable ActorKind knownKind, Standing standing, List<String> reasons) {}
 
-    Map<UUID, Part> parts(UUID initiative) {
-        return jdbc
-                .sql("SELECT actor, organisation, standing, reasons FROM actor_standing WHERE initiative = ?")
+    /** In the order of their names. */
+    Map<ClusterParticipant, Part> parts(UUID initiative) {
+        Map<ClusterParticipant, Part> found = new LinkedHashMap<>();
+        jdbc.sql(
+                        """
+                        SELECT a.id, a.name, a.kind, a.chain_link, a.size, a.anchor, a.municipality, a.contact, a.why_key,
+                          a.organisation, coalesce(a.kind, o.kind) AS known_kind, s.standing, s.reasons
+                        FROM actor_standing s JOIN actor a ON a.id = s.actor JOIN organisation o ON o.id = a.organisation
+                        WHERE s.initiative = ? ORDER BY lower(a.name), a.id
+                        """)
                 .param(initiative)
-                .query(Rows.of(Part.class))
-                .list()
-                .stream()
-                .collect(Collectors.toMap(Part::actor, it -> it));
+                .query(row -> {
+                    found.put(PARTICIPANT.mapRow(row, 0), PART.mapRow(row, 0));
+                });
+        return found;
     }
 
     void joined(Collection<UUID> participants) {

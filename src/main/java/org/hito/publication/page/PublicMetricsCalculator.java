@@ -13,9 +13,8 @@ import org.hito.finance.totals.Funding;
 import org.hito.finance.totals.FundingOfInitiative;
 import org.hito.operation.year.OperatingYear;
 import org.hito.operation.year.query.VisibleYears;
-import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.ParticipantCount;
 import org.hito.organisation.register.ParticipantRegister;
-import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.platform.CommunityCalendar;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectStage;
@@ -84,14 +83,9 @@ public class PublicMetricsCalculator {
 
     /** Counts the participating organisations by kind. */
     public List<Participants> participants(UUID initiative) {
-        return counted(
-                participants.of(initiative).stream()
-                        .filter(RegisteredParticipant::takesPart)
-                        .map(it -> it.actor().kind())
-                        .filter(Objects::nonNull)
-                        .map(ActorKind::group)
-                        .toList(),
-                Participants::new);
+        return ParticipantCount.of(participants.of(initiative)).byGroup().entrySet().stream()
+                .map(it -> new Participants(it.getKey(), it.getValue()))
+                .toList();
     }
 
     /** A project counts only after it passes the gate to execution, because an idea is not an achievement. */

@@ -70,9 +70,9 @@ class BriefsTest {
         assertThat(brief(stage).summary())
                 .flatExtracting(Brief.Section::lines)
                 .extracting(Brief.Line::text)
-                .contains(
-                        "No hay entidades públicas entre los participantes.",
-                        "No hay instituciones académicas entre los participantes.");
+                .anyMatch(it -> it.startsWith("No hay entidades públicas") && it.contains("0 entidades públicas"))
+                .anyMatch(it -> it.startsWith("No hay instituciones académicas"))
+                .contains("4 de 4 condiciones del entorno medias o altas");
     }
 
     @Test

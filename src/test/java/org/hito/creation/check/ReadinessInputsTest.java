@@ -2,11 +2,16 @@ package org.hito.creation.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
+import org.hito.council.rule.RuleMessage;
+import org.hito.creation.check.PhaseReadiness.Pledge;
+import org.hito.workflow.engine.Decisions.Evaluation;
+import org.hito.workflow.engine.Decisions.Row;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.MissingNode;
 
 /**
  * Checks how form answers are counted into the inputs of the decision table that rates whether an initiative is ready
@@ -14,11 +19,28 @@ import tools.jackson.databind.node.MissingNode;
  */
 class ReadinessInputsTest {
 
-    private final JsonMapper json = JsonMapper.shared();
+    private static final Map<String, JsonNode> ANSWERS = Map.of(
+            "assess-institutions",
+            json("{'institutions':[{'capacity':'MEDIUM'},{'capacity':'LOW'},{'name':'Fuera','capacity':'HIGH'}]}"),
+            "secure-resources",
+            json("{'cash':[{'amount':999}]}"),
+            "plan-actions",
+            json("{'actions':[{},{}]}"),
+            "design-organisation",
+            json(
+                    "{'advisorySeats':[{'firm':'Hilos','holder':'Ana'},{'firm':'Fuera','holder':'Luis'},{'firm':'Telas'},{}]}"),
+            "define-governance",
+            json("{'rules':[{}],'channels':[{}]}"));
+
+    private final PhaseReadiness readiness = new PhaseReadiness(
+            List.of(),
+            List.of(new Pledge(BigDecimal.valueOf(100), "COP", true), new Pledge(BigDecimal.valueOf(30), "COP", false)),
+            ANSWERS,
+            "Fuera"::equals);
 
     @Test
     void missingAnswersCountAsZeroOrFalse() {
-        assertThat(PhaseReadiness.inputs(List.of(), form -> MissingNode.getInstance()))
+        assertThat(new PhaseReadiness(List.of(), List.of(), Map.of(), name -> false).inputs())
                 .containsEntry("committedFirms", 0)
                 .containsEntry("memberKinds", 0)
                 .containsEntry("cashAndKind", 0.0)
@@ -28,8 +50,8 @@ class ReadinessInputsTest {
     }
 
     @Test
-    void resourcesInstitutionsActionsAndRulesAreCounted() {
-        assertThat(PhaseReadiness.inputs(List.of(), this::entered))
+    void pledgesInstitutionsActionsAndRulesAreCounted() {
+        assertThat(readiness.inputs())
                 .containsEntry("ableInstitutions", 1)
                 .containsEntry("planActions", 2)
                 .containsEntry("cashAndKind", 130.0)
@@ -37,15 +59,23 @@ class ReadinessInputsTest {
                 .containsEntry("hasFunding", true);
     }
 
-    private JsonNode entered(String form) {
-        return switch (form) {
-            case "assess-institutions" ->
-                json.readTree("{\"institutions\":[{\"capacity\":\"MEDIUM\"},{\"capacity\":\"LOW\"}]}");
-            case "secure-resources" ->
-                json.readTree("{\"cash\":[{\"amount\":100}],\"inKind\":[{\"estimatedValue\":30}]}");
-            case "plan-actions" -> json.readTree("{\"actions\":[{},{}]}");
-            case "define-governance" -> json.readTree("{\"rules\":[{}],\"channels\":[{}]}");
-            default -> MissingNode.getInstance();
-        };
+    @Test
+    void anAdviserOfAFirmThatDoesNotTakePartIsNotCounted() {
+        assertThat(figures("ORGANISATION")).contains(Figures.of("advisers", 1L, 4));
+    }
+
+    @Test
+    void aChambersOwnPointHasEveryFigure() {
+        assertThat(figures("EXPORTS")).contains(Figures.of("actions", 2), Figures.of("institutions", 1, 2));
+    }
+
+    private List<RuleMessage> figures(String point) {
+        Row row = new Row("Rule_1", Map.of("point", point, "met", true, "reason", "MET"));
+        Evaluation evaluation = new Evaluation(PhaseReadiness.DECISION, 1, readiness.inputs(), List.of(row));
+        return readiness.check(evaluation).points().get(0).figures();
+    }
+
+    private static JsonNode json(String text) {
+        return JsonMapper.shared().readTree(text.replace('\'', '"'));
     }
 }

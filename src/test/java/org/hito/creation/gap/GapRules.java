@@ -80,9 +80,14 @@ final class GapRules {
     }
 
     static void addActor(ObjectNode data, String kind) {
-        data.withArrayProperty("actors")
+        ObjectNode actor = data.withArrayProperty("actors")
                 .addObject()
                 .put("name", "Entidad " + UUID.randomUUID())
                 .put("kind", kind);
+        if (kind.equals("FIRM")) {
+            actor.put("municipality", "Medellín")
+                    .put("chainLink", "FINAL_GOODS")
+                    .put("constituted", true);
+        }
     }
 }

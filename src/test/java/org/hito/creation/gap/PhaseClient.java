@@ -100,14 +100,15 @@ public record PhaseClient(Api api, UUID director, UUID initiative, Phase phase, 
                 .collect(Collectors.toMap(it -> it.path("form").asString(), it -> it.path("data")));
     }
 
-    /** By the text of the gap, in the order of the rows. */
+    /** By the text of the gap without its figures, in the order of the rows. */
     static Map<String, String> measures(@Nullable JsonNode justification) {
         Map<String, String> measures = new LinkedHashMap<>();
         if (justification != null) {
             justification
                     .path("gaps")
                     .forEach(it -> measures.put(
-                            it.path("gap").asString(), it.path("measure").asString("")));
+                            it.path("gap").asString().replaceFirst(" \\(.*\\)$", ""),
+                            it.path("measure").asString("")));
         }
         return measures;
     }

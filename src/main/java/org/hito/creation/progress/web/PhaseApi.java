@@ -67,7 +67,11 @@ class PhaseApi {
     }
 
     @Schema(name = "MilestoneRequirement")
-    record CheckJson(String text, Requirement.State state, @Nullable String step) {}
+    record CheckJson(
+            String text,
+            @Schema(description = "What was counted, such as \"0 of 9 advisers named\"") List<String> figures,
+            Requirement.State state,
+            @Nullable String step) {}
 
     @Schema(name = "StepForm")
     record FormJson(@Schema(implementation = FormDefinition.class) ObjectNode schema, ObjectNode data) {}
@@ -96,7 +100,7 @@ class PhaseApi {
                         .map(StepJson::of)
                         .toList(),
                 view.checks().stream()
-                        .map(it -> new CheckJson(it.text(), it.state(), it.step()))
+                        .map(it -> new CheckJson(it.text(), it.figures(), it.state(), it.step()))
                         .toList());
     }
 

@@ -4,7 +4,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import org.hito.command.Commands;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
@@ -15,7 +14,8 @@ import org.hito.organisation.enrolment.BulkEnrolment;
 import org.hito.organisation.enrolment.Enrolment;
 import org.hito.organisation.enrolment.Enrolments;
 import org.hito.organisation.enrolment.RequestEnrolment;
-import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.KindGroup;
+import org.hito.organisation.register.ParticipantCount;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.platform.Ids;
@@ -38,12 +38,9 @@ class ParticipantPages {
     record Counts(long firms, long others, long pending, long outside) {
 
         static Counts of(List<RegisteredParticipant> register, List<ParticipantRow> rows) {
-            Map<Boolean, Long> byIsFirm = register.stream()
-                    .filter(RegisteredParticipant::takesPart)
-                    .collect(Collectors.partitioningBy(
-                            it -> it.actor().kind() == ActorKind.FIRM, Collectors.counting()));
-            long firms = byIsFirm.getOrDefault(true, 0L);
-            long others = byIsFirm.getOrDefault(false, 0L);
+            ParticipantCount count = ParticipantCount.of(register);
+            long firms = count.in(KindGroup.FIRMS);
+            long others = count.total() - firms;
             long pending = rows.stream()
                     .filter(it -> it.status() == ParticipantStatus.REQUESTED)
                     .count();
