@@ -23,9 +23,10 @@ function panelOf(cell) {
 /** The cell may have been replaced since, so its list is looked up again. */
 function sendPasted(list, cellName, text) {
   const panel = document.getElementById(list).querySelector(".hf-paste");
-  panel.querySelector("textarea").value = text;
-  panel.querySelector("[name=_cell]")?.remove();
-  panel.append(Object.assign(document.createElement("input"), { type: "hidden", name: "_cell", value: cellName }));
+  for (const [name, value] of [["_cell", cellName], ["_clipboard", text]]) {
+    panel.querySelector(`[name=${name}]`)?.remove();
+    panel.append(Object.assign(document.createElement("input"), { type: "hidden", name, value }));
+  }
   panel.closest("form").requestSubmit(panel.querySelector("button"));
 }
 

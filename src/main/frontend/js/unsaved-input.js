@@ -1,4 +1,4 @@
-// Protects what was typed into forms that have no draft.
+// Protects what was typed into forms that have no draft, and into fields that are no part of one.
 import { author, onReturn, resumeSession } from "./session.js";
 
 /** A refused form exists only in the page that shows it again. */
@@ -8,7 +8,7 @@ const unsaved = new Set(
 
 for (const type of ["input", "change", "hito:rows"]) {
   document.addEventListener(type, ({ target }) => {
-    const form = target.closest("form") ?? target.form;
+    const form = target.matches("[form]") ? target.form : target.closest("form");
     const isKept = form?.getAttribute("method") === "post" && !form.querySelector("[type=password]");
     if (isKept && !form.dataset.autosaveUrl && target.type !== "file") {
       unsaved.add(form);
@@ -18,8 +18,18 @@ for (const type of ["input", "change", "hito:rows"]) {
 
 document.addEventListener("submit", (event) => event.defaultPrevented || unsaved.delete(event.target));
 
+let submission;
+
+document.addEventListener("submit", (event) => (submission = event));
+document.addEventListener("input", () => (submission = undefined));
+
+/** A draft has neither a comment nor the text of a paste box. They are kept only if their form is submitted. */
+function isUnsent(field) {
+  return field.value.trim() !== "" && (submission?.target !== field.form || submission.defaultPrevented);
+}
+
 function hasUnsavedInput() {
-  return [...unsaved].some((form) => form.isConnected);
+  return [...unsaved].some((form) => form.isConnected) || [...document.querySelectorAll("[data-unsent]")].some(isUnsent);
 }
 
 window.addEventListener("beforeunload", (event) => hasUnsavedInput() && event.preventDefault());

@@ -17,13 +17,17 @@ import org.jspecify.annotations.Nullable;
  * @param offers the rows of earlier forms that the list does not have
  * @param expectsAll whether the list usually has all of them, so that a missing one is worth showing
  * @param report the result of adding rows in this request, if any were
+ * @param pasted the text in its paste box
+ * @param importPath the import of organisations, if the list has no room for more and the user may import them
  */
 public record FormListView(
         Map<Integer, Verdict> verdicts,
         Map<Integer, String> origins,
         List<Offers> offers,
         boolean expectsAll,
-        @Nullable Report report) {
+        @Nullable Report report,
+        String pasted,
+        @Nullable String importPath) {
 
     /** @param tone {@code good}, {@code warm} or {@code bad} */
     public record Verdict(String label, String tone, List<String> reasons) {}
@@ -39,11 +43,17 @@ public record FormListView(
     public record Offer(String id, String name, String details) {}
 
     /**
-     * @param pasted the text that could not be taken, so that the user can correct it
+     * @param full whether the rows did not fit into the list
+     * @param pasted the text that was not taken, so that the user can correct it or add it later
      * @param before the earlier rows, with which the page can undo the addition; null if it cannot
      */
     public record Report(
-            boolean failed, List<String> messages, String pasted, @Nullable String before, @Nullable Reading reading) {}
+            boolean failed,
+            boolean full,
+            List<String> messages,
+            String pasted,
+            @Nullable String before,
+            @Nullable Reading reading) {}
 
     /**
      * How a paste was read. The page sends it back with its user's corrections.

@@ -27,6 +27,12 @@ public final class RowNames {
         return firstText(FormField.flatten(list.children()));
     }
 
+    /** Whether each row of the list is an organisation. */
+    public static boolean namesOrganisations(FormField list) {
+        return list.listsParticipants()
+                || field(list).filter(FormField::holdsOrganisation).isPresent();
+    }
+
     static Optional<FormField> firstText(List<FormField> fields) {
         return Stream.of(FieldType.TEXTFIELD, FieldType.TEXTAREA)
                 .flatMap(type -> fields.stream().filter(it -> it.type() == type))

@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Helpers that modify the JSON of a validated form schema. */
 final class SchemaEdits {
     static final int TEXTFIELD_LENGTH = 300;
-    static final int TEXTAREA_LENGTH = 5000;
+    static final int TEXTAREA_LENGTH = 10_000;
 
     private SchemaEdits() {}
 

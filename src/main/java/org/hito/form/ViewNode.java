@@ -170,6 +170,10 @@ public record ViewNode(
         return field.hasOwnRows() && rows.size() < RowRule.MAX_ROWS;
     }
 
+    public boolean namesOrganisations() {
+        return RowNames.namesOrganisations(field);
+    }
+
     public boolean canRemove() {
         return field.hasOwnRows();
     }

@@ -138,7 +138,7 @@ class DraftsAndApiTest {
 
     @Test
     void aTextThatIsTooLongForTheApiIsDiscardedOnlyOnRequest() throws Exception {
-        his.type("whyHere", "Suelos. ".repeat(1000)).autosave();
+        his.type("whyHere", "Suelos. ".repeat(1300)).autosave();
 
         assertThat(send(409, complete().header("If-Match", tag()), answers()))
                 .contains("confirmation-required", "DRAFT_TEXT_DISCARDED", "whyHere");

@@ -153,7 +153,7 @@ class PastedTextTest {
 
         director.send(director.form().fill("hypothesis", pasted), "complete");
 
-        assertThat(director.errors()).contains("como máximo 1.000 caracteres; lleva 12.918");
+        assertThat(director.errors()).contains("como máximo 10.000 caracteres; lleva 12.918");
         assertThat(director.form().parameters().getFirst("hypothesis")).isEqualTo(pasted);
         assertThat(director.open(task).form().parameters().getFirst("hypothesis"))
                 .isEqualTo(pasted);

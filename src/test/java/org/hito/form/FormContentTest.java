@@ -147,6 +147,27 @@ class FormContentTest {
     }
 
     @Test
+    void everyProseAnswerOfTheCreationFormsHasRoomOutsideLists() throws IOException {
+        List<JsonNode> prose = forms().stream()
+                .filter(it -> it.module().equals("creation"))
+                .flatMap(it -> proseOutsideLists(it.json()))
+                .toList();
+
+        assertThat(prose).hasSizeGreaterThan(50).allSatisfy(it -> assertThat(
+                        it.at("/validate/maxLength").asInt())
+                .as(it.path("id").asString())
+                .isGreaterThanOrEqualTo(10_000));
+    }
+
+    private static Stream<JsonNode> proseOutsideLists(JsonNode component) {
+        return switch (component.path("type").asString("")) {
+            case "textarea" -> Stream.of(component);
+            case "dynamiclist" -> Stream.empty();
+            default -> component.path("components").valueStream().flatMap(FormContentTest::proseOutsideLists);
+        };
+    }
+
+    @Test
     void theStartFormRequiresNoFile() throws IOException {
         Form start = one("register-initiative");
         walk(start, component -> assertThat(component.path("type").asString()).isNotEqualTo("filepicker"));

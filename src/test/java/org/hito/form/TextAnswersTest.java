@@ -145,7 +145,7 @@ class TextAnswersTest {
         assertThat(schema.json()
                         .at("/components/1/components/0/validate/maxLength")
                         .intValue())
-                .isEqualTo(5000);
+                .isEqualTo(10_000);
         assertThat(errors(complete(schema, "{'a':'" + "x".repeat(301) + "'}"))).containsExactly("a maxLength");
     }
 }

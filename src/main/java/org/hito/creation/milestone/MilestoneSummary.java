@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemSummarySource;
 import org.hito.creation.dossier.FrozenDossiers;
+import org.hito.platform.Excerpts;
 import org.hito.platform.web.Amounts;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -19,6 +20,9 @@ import tools.jackson.databind.json.JsonMapper;
 /** Summarises a submitted milestone: the director's request, and the cash contributions that its dossier lists. */
 @Component
 class MilestoneSummary implements ItemSummarySource {
+
+    /** A notification quotes the summary. The page of the vote has the whole request. */
+    private static final int LONGEST_REQUEST = 1_000;
 
     private final FrozenDossiers dossiers;
     private final JsonMapper json;
@@ -54,9 +58,10 @@ class MilestoneSummary implements ItemSummarySource {
                     BigDecimal::add);
         }
         List<String> lines = new ArrayList<>();
-        lines.add(MilestoneItemTexts.entry(dossier, "submit-milestone")
+        String request = MilestoneItemTexts.entry(dossier, "submit-milestone")
                 .path("request")
-                .asString(""));
+                .asString("");
+        lines.add(Excerpts.wholeWordsWithin(request, LONGEST_REQUEST));
         cash.forEach((currency, total) -> lines.add(messages.getMessage(
                 "creation.item.cash", new Object[] {amounts.of(total, currency)}, LocaleContextHolder.getLocale())));
         lines.removeIf(String::isBlank);

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
+import org.hito.platform.Excerpts;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskRow;
@@ -19,6 +20,9 @@ import org.springframework.stereotype.Component;
 /** Says in one sentence whom a phase waits for, or when it can be written. */
 @Component
 class PhaseStatusTexts {
+
+    /** The status is one line. The step has the whole text. */
+    private static final int QUOTED = 500;
 
     private final TaskOperations tasks;
     private final ObjectProvider<NextStepFinder.AssigneeNames> assigneeNames;
@@ -76,7 +80,7 @@ class PhaseStatusTexts {
                 + entries.newest(step.initiative(), step.form())
                         .map(it -> it.data().path("whatToChange").asString(""))
                         .filter(it -> !it.isBlank())
-                        .map(it -> " " + text("phase.status.review", it))
+                        .map(it -> " " + text("phase.status.review", Excerpts.wholeWordsWithin(it, QUOTED)))
                         .orElse("");
     }
 

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.hito.form.FormField;
 import org.hito.form.FormListView;
 import org.hito.organisation.enrolment.AdmissionPreview;
+import org.hito.organisation.enrolment.BulkEnrolment;
 import org.hito.organisation.enrolment.Eligibility;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ChainLink;
@@ -28,11 +29,12 @@ import tools.jackson.databind.JsonNode;
 class AdmissionVerdicts implements ParticipantVerdicts {
 
     private final AdmissionPreview admission;
+    private final BulkEnrolment bulkEnrolment;
     private final MessageSource messages;
 
-    AdmissionVerdicts(AdmissionPreview admission, MessageSource messages) {
-
+    AdmissionVerdicts(AdmissionPreview admission, BulkEnrolment bulkEnrolment, MessageSource messages) {
         this.admission = admission;
+        this.bulkEnrolment = bulkEnrolment;
         this.messages = messages;
     }
 
@@ -55,6 +57,11 @@ class AdmissionVerdicts implements ParticipantVerdicts {
             }
         }
         return verdicts;
+    }
+
+    @Override
+    public boolean mayImport(UUID initiative) {
+        return bulkEnrolment.initiatives().stream().anyMatch(it -> it.id().equals(initiative));
     }
 
     private static OrganisationFacts facts(JsonNode row, boolean firmsOnly) {

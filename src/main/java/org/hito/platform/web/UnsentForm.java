@@ -31,6 +31,9 @@ public record UnsentForm(String author, String target, boolean multipart, Map<St
     /** A form with one of these fields is never shown again. */
     private static final Pattern SECRET = Pattern.compile("(?i).*(password|secret|token)|current");
 
+    /** Names with an underscore control the page, apart from a list's paste box and the comment beside a task. */
+    private static final Pattern CONTROL = Pattern.compile("_(?!pasted\\.|comment\\.text).*");
+
     /** Ids, constants and paths come from hidden fields and choices. */
     private static final Pattern NOT_TYPED = Pattern.compile("\\s*|[0-9a-f-]{36}|[A-Z]+(_[A-Z]+)*|true|false|on|/\\S*");
 
@@ -74,7 +77,7 @@ public record UnsentForm(String author, String target, boolean multipart, Map<St
     /** What the user wrote, in the order of the form. */
     public List<String> texts() {
         return input.entrySet().stream()
-                .filter(it -> !it.getKey().startsWith("_"))
+                .filter(it -> !CONTROL.matcher(it.getKey()).matches())
                 .flatMap(it -> it.getValue().stream())
                 .filter(NOT_TYPED.asMatchPredicate().negate())
                 .toList();

@@ -13,6 +13,8 @@ final class Section {
 
     private static final Pattern BULLET = Pattern.compile("(?:[•◦▪■●·*–—-]|o(?=\\t))\\h+(\\S.*)");
 
+    private static final int LONGEST_QUOTE = 1000;
+
     private final String key;
     private final String title;
     private final Approval approval;
@@ -65,8 +67,9 @@ final class Section {
         return add(parts);
     }
 
+    /** A statement stands out in large type, unless it would fill pages that way. */
     Section quote(String text) {
-        return paragraph(Block.Style.QUOTE, text);
+        return paragraph(text.length() <= LONGEST_QUOTE ? Block.Style.QUOTE : Block.Style.BODY, text);
     }
 
     Section note(String text) {

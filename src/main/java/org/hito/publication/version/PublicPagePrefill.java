@@ -6,6 +6,7 @@ import java.util.UUID;
 import org.hito.initiative.Initiative;
 import org.hito.operation.year.OperatingYear;
 import org.hito.operation.year.query.VisibleYears;
+import org.hito.platform.Excerpts;
 import org.hito.workflow.prefill.AnswersInForce;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -17,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 @Component
 class PublicPagePrefill {
 
-    /** The longest text that is prefilled. A longer one must be rewritten for the page. */
+    /** The longest text of the page. A longer one must be rewritten for it. */
     private static final int READABLE = 2000;
 
     private final AnswersInForce inForce;
@@ -36,7 +37,8 @@ class PublicPagePrefill {
         UUID id = initiative.id();
         ObjectNode known = json.createObjectNode();
         earlierAnswer(id, "write-narrative", "tagline").ifPresent(it -> known.put("tagline", it));
-        earlierAnswer(id, "register-initiative", "opportunity").ifPresent(it -> known.put("about", it));
+        earlierAnswer(id, "register-initiative", "opportunity")
+                .ifPresent(it -> known.put("about", Excerpts.wholeWordsWithin(it, READABLE)));
         earlierAnswer(id, "write-narrative", "narrative")
                 .map(it -> (known.path("about").asString("") + "\n\n" + it).strip())
                 .filter(it -> it.length() <= READABLE)

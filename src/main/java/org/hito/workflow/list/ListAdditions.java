@@ -3,6 +3,7 @@ package org.hito.workflow.list;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.command.FormVersion;
@@ -55,19 +56,23 @@ public class ListAdditions {
         this.request = request;
     }
 
-    public void apply(
+    /** Returns whether the page has a result to show, so that a pressed submit button must not leave it. */
+    public boolean apply(
             FormSchema schema,
             ObjectNode initial,
             MultiValueMap<String, String> params,
             MultiValueMap<String, MultipartFile> files,
             @Nullable UUID initiative) {
         if ("discard".equals(params.getFirst(HtmlFormDecoder.ACTION))) {
-            return;
+            return false;
         }
         boolean reported = false;
         for (FormField list : schema.lists()) {
             MultipartFile file = files.getFirst(FILE + list.path());
             ListRequest asked = new ListRequest(list, params, file == null || file.isEmpty() ? null : file);
+            if (asked.isForAnotherControl()) {
+                continue;
+            }
             Report report = null;
             if (asked.carries() || asked.pastes() || asked.pressed("undo")) {
                 report = add(
@@ -82,9 +87,20 @@ public class ListAdditions {
                 reported = true;
             }
         }
-        if (reported) {
+        if (reported
+                && Objects.toString(params.getFirst(HtmlFormDecoder.ACTION), ":")
+                        .contains(":")) {
             params.set(HtmlFormDecoder.ACTION, "refresh");
         }
+        return reported;
+    }
+
+    /** The text of a list's paste box. It stays there until its rows are in the list. */
+    String pasted(FormField list) {
+        Report report = report(list);
+        return report == null
+                ? Objects.toString(request.getParameter(ListRequest.BOX + list.path()), "")
+                : report.pasted();
     }
 
     /** What the current request has done to a list. */
@@ -99,7 +115,7 @@ public class ListAdditions {
             ArrayNode before = asked.earlierRows().orElse(shown);
             if (asked.pressed("undo")) {
                 write(asked, before);
-                return new Report(false, List.of(text("list.undone")), "", null, null);
+                return new Report(false, false, List.of(text("list.undone")), asked.unusedText(), null, null);
             }
             Optional<CarriedRows> carried = CarriedList.of(asked.list())
                     .filter(it -> asked.list().hasOwnRows())
@@ -119,10 +135,19 @@ public class ListAdditions {
             carried.ifPresent(it -> it.completeNew(result.rows()));
             lines.addAll(result.messages());
             write(asked, result.rows());
-            return new Report(false, lines, "", before.toString(), reading(asked, result.source()));
+            PasteSource source = result.source();
+            String waiting = source == null || source.openQuestions().isEmpty() ? "" : source.text();
+            return new Report(false, false, lines, box(asked, waiting), before.toString(), reading(asked, source));
         } catch (ProblemException problem) {
-            return new Report(true, List.of(text(problem.messageKey(), problem.args())), asked.text(), null, null);
+            List<String> lines = List.of(text(problem.messageKey(), problem.args()));
+            boolean full = problem.messageKey().equals("problem.paste-rows");
+            return new Report(true, full, lines, box(asked, asked.text()), null, null);
         }
+    }
+
+    /** What the user has typed into the box comes first. Text from a cell or a file is still where it was copied from. */
+    private static String box(ListRequest asked, String notTaken) {
+        return asked.unusedText().isBlank() ? notTaken : asked.unusedText();
     }
 
     private PastedRows.Result paste(ListRequest asked, ArrayNode rows) {
@@ -162,7 +187,7 @@ public class ListAdditions {
                 }
             }
         }
-        return lines.isEmpty() ? null : new Report(false, lines, "", null, null);
+        return lines.isEmpty() ? null : new Report(false, false, lines, "", null, null);
     }
 
     private String text(String key, Object... args) {

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.form.FormField;
 import org.hito.form.HtmlFormDecoder;
 import org.hito.form.RowRule;
@@ -29,6 +30,11 @@ record ListRequest(FormField list, MultiValueMap<String, String> params, @Nullab
     /** The parameter with the name of the cell into which the user pasted. */
     private static final String CELL = "_cell";
 
+    /** The parameter with the text that was pasted into that cell. */
+    private static final String CLIPBOARD = "_clipboard";
+
+    static final String BOX = "_pasted.";
+
     private static final Pattern CELL_NAME = Pattern.compile(".*\\[(\\d{1,3})]\\.(\\w+)");
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
@@ -44,6 +50,33 @@ record ListRequest(FormField list, MultiValueMap<String, String> params, @Nullab
 
     boolean pastes() {
         return file != null || !text().isBlank() || pressed("import");
+    }
+
+    /** Whether the pressed button does something else to a list or a field, and must not add rows on the way. */
+    boolean isForAnotherControl() {
+        return action().contains(":")
+                && Stream.of("import", "carry", "reread", "undo", "settle").noneMatch(this::pressed);
+    }
+
+    private String action() {
+        return Objects.toString(params.getFirst(HtmlFormDecoder.ACTION), "");
+    }
+
+    /** The text that stays in the paste box after this list's request, because the request is about another text. */
+    String unusedText() {
+        String box = joined(BOX);
+        if (pressed("reread") || pressed("undo")) {
+            return lines(box).equals(lines(joined("_text."))) ? "" : box;
+        }
+        return pastesIntoCell() ? box : "";
+    }
+
+    private static List<String> lines(String text) {
+        return text.strip().lines().toList();
+    }
+
+    private boolean pastesIntoCell() {
+        return params.containsKey(CLIPBOARD) && !cell().isEmpty();
     }
 
     /** Whether the user has said what an unknown choice means. */
@@ -62,7 +95,14 @@ record ListRequest(FormField list, MultiValueMap<String, String> params, @Nullab
     }
 
     String text() {
-        return String.join("", all(pressed("reread") ? "_text." : "_pasted."));
+        if (pressed("reread")) {
+            return joined("_text.");
+        }
+        return pastesIntoCell() ? Objects.toString(params.getFirst(CLIPBOARD), "") : joined(BOX);
+    }
+
+    private String joined(String prefix) {
+        return String.join("", all(prefix));
     }
 
     String cell() {
@@ -102,7 +142,7 @@ record ListRequest(FormField list, MultiValueMap<String, String> params, @Nullab
             return Optional.empty();
         }
         try {
-            JsonNode rows = JSON.readTree(String.join("", all("_before.")));
+            JsonNode rows = JSON.readTree(joined("_before."));
             if (rows instanceof ArrayNode array && rows.size() <= RowRule.MAX_ROWS + 1) {
                 return Optional.of(array);
             }

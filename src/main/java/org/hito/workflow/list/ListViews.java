@@ -18,6 +18,8 @@ import org.hito.form.FormListView;
 import org.hito.form.FormSchema;
 import org.hito.form.FormView;
 import org.hito.form.RowIds;
+import org.hito.form.RowNames;
+import org.hito.form.RowRule;
 import org.hito.workflow.prefill.EarlierAnswers;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -70,9 +72,19 @@ public class ListViews {
                             carriedList
                                     .filter(it -> it.mode() == CarriedList.Mode.ALL)
                                     .isPresent(),
-                            additions.report(list)));
+                            additions.report(list),
+                            additions.pasted(list),
+                            importPath(list, rows, initiative)));
         }
         return view.withLists(lists, earlier == null ? Map.of() : suggestions(schema, data, earlier));
+    }
+
+    private @Nullable String importPath(FormField list, JsonNode rows, @Nullable UUID initiative) {
+        FormListView.Report report = additions.report(list);
+        boolean full = rows.size() >= RowRule.MAX_ROWS || (report != null && report.full());
+        return full && initiative != null && RowNames.namesOrganisations(list) && verdicts.mayImport(initiative)
+                ? "/actors/imports?initiative=" + initiative
+                : null;
     }
 
     /** The sources of the rows that a list has, by row index, and the rows of those sources that it lacks. */

@@ -11,4 +11,7 @@ public interface ParticipantVerdicts {
 
     /** The verdicts by row index. The rows are not validated yet, and nothing is stored. */
     Map<Integer, FormListView.Verdict> of(UUID initiative, FormField list, JsonNode rows);
+
+    /** Whether the current user may import participants from a file, which takes more of them than a list. */
+    boolean mayImport(UUID initiative);
 }

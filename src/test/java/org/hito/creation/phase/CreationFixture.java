@@ -89,6 +89,11 @@ public class CreationFixture {
 
     /** A director has just registered an initiative. */
     public Stage registered() {
+        return registered(data -> {});
+    }
+
+    /** @param change modifies the answers of the registration */
+    public Stage registered(Consumer<ObjectNode> change) {
         UUID council = council();
         UUID director = person("director", "DIRECTOR");
         person("professional", "PROFESSIONAL");
@@ -98,6 +103,7 @@ public class CreationFixture {
                     inTransaction(() -> commands.form(RegisterInitiativeCommand.class, null));
             ObjectNode data = new SchemaClient("").answer(preparedForm.schema(), preparedForm.initial());
             data.put("name", "Iniciativa " + UUID.randomUUID());
+            change.accept(data);
             return commands.submit(RegisterInitiativeCommand.class, (UUID) null, data)
                     .id();
         });

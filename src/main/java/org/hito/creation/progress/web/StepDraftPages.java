@@ -109,8 +109,10 @@ class StepDraftPages {
             return taskPage.late(lost.get(), typed, model);
         }
         StepDraft draft = drafts.readToWrite(found);
+        boolean addedRows;
         try {
-            browser.addUploads(draft.form(), typed, files, found.initiative().id());
+            addedRows = browser.addUploads(
+                    draft.form(), typed, files, found.initiative().id());
         } catch (FormInvalid invalid) {
             response.setStatus(invalid.status().value());
             return view.edited(found, draft, typed, invalid.fieldErrors(), model);
@@ -124,7 +126,10 @@ class StepDraftPages {
         }
         Merged merged =
                 Idempotency.preparing(() -> drafts.save(id, step, typed, false)).merged();
-        if (merged.hasNews()) {
+        if (addedRows) {
+            TaskBrowserForm.explainAddedRows(typed, model);
+        }
+        if (addedRows || merged.hasNews()) {
             return view.reviewed(found, merged, List.of(), model);
         }
         String button = typed.getFirst(HtmlFormDecoder.ACTION);

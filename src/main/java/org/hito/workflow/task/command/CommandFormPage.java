@@ -98,7 +98,11 @@ public class CommandFormPage {
             Function<ObjectNode, String> act) {
         CommandFormRequest sent = CommandFormRequest.of(pageLayout, form, request);
         try {
-            browser.addUploads(sent.form(), sent.typed(), sent.files(), pageLayout.initiative());
+            if (browser.addUploads(sent.form(), sent.typed(), sent.files(), pageLayout.initiative())) {
+                drafts.saveAfterRejection(sent);
+                TaskBrowserForm.explainAddedRows(sent.typed(), model);
+                return showAgain(sent, List.of(), model);
+            }
             if (HtmlFormDecoder.isEdit(sent.typed())) {
                 return showAgain(sent, List.of(), model);
             }

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
+import org.springframework.ui.Model;
 import org.springframework.util.MultiValueMap;
 import org.springframework.web.multipart.MultipartFile;
 import tools.jackson.databind.JsonNode;
@@ -69,8 +70,12 @@ public class TaskBrowserForm {
         return TypedForm.plain(params);
     }
 
-    /** Stores the uploaded files, and adds each to the parameters under its field. Pasted and ticked rows are added too. */
-    public void addUploads(
+    /**
+     * Stores the uploaded files, and adds each to the parameters under its field. Pasted and ticked rows are added too.
+     *
+     * @return whether a button that saves or submits has found such rows. The caller then saves the draft and shows the form again
+     */
+    public boolean addUploads(
             PreparedForm preparedForm,
             MultiValueMap<String, String> typed,
             MultiValueMap<String, MultipartFile> files,
@@ -81,7 +86,15 @@ public class TaskBrowserForm {
                     .forEach(file ->
                             typed.add(field, Idempotency.preparing(() -> store(preparedForm, initiative, file)))));
         }
-        additions.apply(preparedForm.schema(), preparedForm.initial(), typed, files, initiative);
+        return additions.apply(preparedForm.schema(), preparedForm.initial(), typed, files, initiative)
+                && !HtmlFormDecoder.isEdit(typed);
+    }
+
+    /** Says why the form is shown again, at the top of the page, because the list can be far below. */
+    public static void explainAddedRows(MultiValueMap<String, String> typed, Model model) {
+        boolean onlySaves = "draft".equals(typed.getFirst(HtmlFormDecoder.ACTION));
+        model.addAttribute("notice", onlySaves ? "list.waiting.saved" : "list.waiting.stopped");
+        model.addAttribute("noticeTone", "warm");
     }
 
     public ObjectNode decode(FormSchema schema, MultiValueMap<String, String> params, ObjectNode initial) {

@@ -37,6 +37,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.ui.Model;
+import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -55,6 +56,7 @@ class TaskSubmissionPages {
             TaskDetails task,
             TaskDrafts.Opened opened,
             MultiValueMap<String, String> typed,
+            TaskSideForms.Side side,
             HttpServletResponse response,
             Model model) {
 
@@ -87,6 +89,7 @@ class TaskSubmissionPages {
     private final TransactionTemplate transaction;
     private final TaskContext context;
     private final OutdatedTasks outdated;
+    private final TaskSideForms sideForms;
 
     TaskSubmissionPages(
             TaskPage taskPage,
@@ -98,7 +101,8 @@ class TaskSubmissionPages {
             TaskConfirmations confirmations,
             TransactionTemplate transaction,
             TaskContext context,
-            OutdatedTasks outdated) {
+            OutdatedTasks outdated,
+            TaskSideForms sideForms) {
         this.taskPage = taskPage;
         this.drafts = drafts;
         this.view = view;
@@ -109,6 +113,7 @@ class TaskSubmissionPages {
         this.transaction = transaction;
         this.context = context;
         this.outdated = outdated;
+        this.sideForms = sideForms;
     }
 
     @PostMapping("/tasks/{id}")
@@ -123,8 +128,11 @@ class TaskSubmissionPages {
             RedirectAttributes flash) {
         TaskDetails task = taskPage.show(id);
         MultiValueMap<String, String> typed = TypedForm.plain(params);
+        MultiValueMap<String, MultipartFile> uploads = new LinkedMultiValueMap<>(files);
+        TaskSideForms.Side side = sideForms.take(task, typed, uploads, model);
         try {
-            return handle(new Submission(id, task, drafts.open(id), typed, response, model), files, reviewed, flash);
+            Submission sent = new Submission(id, task, drafts.open(id), typed, side, response, model);
+            return sideForms.keepComment(side, handle(sent, uploads, reviewed, flash), model, flash);
         } catch (ProblemException refused) {
             TaskDetails now = taskPage.show(id);
             if (refused.status() != HttpStatus.CONFLICT || !now.state().isWithOthers()) {
@@ -142,7 +150,10 @@ class TaskSubmissionPages {
             @Nullable Instant reviewed,
             RedirectAttributes flash) {
         try {
-            browser.addUploads(sent.form(), sent.typed, files, TaskFormView.initiative(sent.task));
+            boolean addedRows = browser.addUploads(sent.form(), sent.typed, files, TaskFormView.initiative(sent.task));
+            if (addedRows || sent.side.isPressed()) {
+                return saveWithoutCompleting(sent, addedRows, flash);
+            }
             return HtmlFormDecoder.isEdit(sent.typed)
                     ? view.edited(sent.task, sent.opened, sent.typed, List.of(), sent.model)
                     : saveAndComplete(sent, reviewed, flash);
@@ -166,6 +177,16 @@ class TaskSubmissionPages {
             save(sent, sent.input().savedAutomatically());
             return again(sent, List.of());
         }
+    }
+
+    private String saveWithoutCompleting(Submission sent, boolean addedRows, RedirectAttributes flash) {
+        save(sent, sent.input().savedAutomatically());
+        Optional<String> next =
+                sent.side.isPressed() ? sideForms.press(sent.side, sent.response, sent.model, flash) : Optional.empty();
+        if (addedRows) {
+            TaskBrowserForm.explainAddedRows(sent.typed, sent.model);
+        }
+        return next.filter(it -> !addedRows).orElseGet(() -> again(sent, List.of()));
     }
 
     /** The input is stored as a draft until it is accepted, so that a user who leaves after a rejection loses nothing. */

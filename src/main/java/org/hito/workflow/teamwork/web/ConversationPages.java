@@ -1,30 +1,17 @@
 package org.hito.workflow.teamwork.web;
 
 import jakarta.servlet.http.HttpServletResponse;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import org.hito.command.Commands;
+import java.util.Optional;
 import org.hito.command.Redirect;
-import org.hito.command.Target;
-import org.hito.document.DocumentView;
-import org.hito.document.Documents;
-import org.hito.form.FormInvalid;
-import org.hito.initiative.document.UploadDocument;
 import org.hito.initiative.page.InitiativeFrames;
-import org.hito.platform.BadInput;
-import org.hito.platform.InvalidData;
 import org.hito.platform.RequestCache;
-import org.hito.platform.StateConflict;
-import org.hito.platform.TooLarge;
-import org.hito.platform.file.WrongFileType;
 import org.hito.workflow.teamwork.AddComment;
+import org.hito.workflow.teamwork.CommentDraft;
+import org.hito.workflow.teamwork.CommentForms;
 import org.hito.workflow.teamwork.CommentSubject;
 import org.hito.workflow.teamwork.TeamComments;
 import org.jspecify.annotations.Nullable;
-import org.springframework.context.MessageSource;
-import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -45,33 +32,14 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @RequestMapping("/comments/{kind}/{id}")
 class ConversationPages {
 
-    /** A rejected comment, which is shown again as it was typed. Its accepted files stay attached. */
-    record Draft(
-            @Nullable String text, List<String> mentions, List<DocumentView> files, List<InvalidData.Error> errors) {}
-
     private final TeamComments comments;
-    private final AddComment addComment;
-    private final Commands commands;
-    private final UploadDocument uploads;
-    private final Documents documents;
+    private final CommentForms forms;
     private final InitiativeFrames frames;
-    private final MessageSource messages;
 
-    ConversationPages(
-            TeamComments comments,
-            AddComment addComment,
-            Commands commands,
-            UploadDocument uploads,
-            Documents documents,
-            InitiativeFrames frames,
-            MessageSource messages) {
+    ConversationPages(TeamComments comments, CommentForms forms, InitiativeFrames frames) {
         this.comments = comments;
-        this.addComment = addComment;
-        this.commands = commands;
-        this.uploads = uploads;
-        this.documents = documents;
+        this.forms = forms;
         this.frames = frames;
-        this.messages = messages;
     }
 
     @GetMapping
@@ -83,7 +51,7 @@ class ConversationPages {
         return show(comments.subject(kind, id), after, model);
     }
 
-    /** @param back the page of the record, if the comment was written there */
+    /** @param back the page of the record if the comment was written there, or the page to which its writer was going */
     @PostMapping
     String add(
             @PathVariable String kind,
@@ -95,45 +63,17 @@ class ConversationPages {
             Model model,
             RedirectAttributes flash) {
         CommentSubject subject = comments.subject(kind, id);
-        List<String> mentions = Objects.requireNonNullElse(sent.mentions(), List.of());
-        List<String> files = new ArrayList<>(Objects.requireNonNullElse(sent.files(), List.of()));
-        List<InvalidData.Error> errors = attachment == null ? List.of() : upload(subject, attachment, files);
-        if (errors.isEmpty()) {
-            try {
-                commands.run(
-                        AddComment.class,
-                        Target.of(subject.id()).with("kind", kind),
-                        new AddComment.TeamCommentInput(sent.text(), mentions, files));
-                boolean recordPage = back.matches("/\\w[\\w/-]*/" + subject.id());
-                return new Redirect(recordPage ? back + "#team-comments" : subject.thread(), Map.of())
-                        .notice("comment.added", "good")
-                        .send(flash);
-            } catch (FormInvalid invalid) {
-                errors = invalid.errors();
-            }
+        Optional<CommentDraft> rejected = forms.post(subject, sent, attachment);
+        if (rejected.isEmpty()) {
+            String page = back.endsWith("/" + subject.id()) ? back + "#team-comments" : back;
+            return new Redirect(back.matches("/\\w[\\w/-]*") ? page : subject.thread(), Map.of())
+                    .notice("comment.added", "good")
+                    .send(flash);
         }
         response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
-        model.addAttribute(
-                "draft", new Draft(sent.text(), mentions, documents.views(subject.initiative(), files), errors));
+        model.addAttribute(CommentForms.DRAFT, rejected.get());
         model.addAttribute("back", back);
         return RequestCache.during(() -> show(subject, null, model));
-    }
-
-    /** Stores a chosen file and adds its id to the list, or returns why it was rejected. */
-    private List<InvalidData.Error> upload(CommentSubject subject, MultipartFile file, List<String> ids) {
-        String name = file.getOriginalFilename();
-        if (name == null || name.isEmpty()) {
-            return List.of();
-        }
-        addComment.permission(subject).require();
-        try {
-            ids.add(uploads.stream(subject.initiative(), name, file, null).id().toString());
-            return List.of();
-        } catch (WrongFileType | BadInput | TooLarge | StateConflict rejected) {
-            String reason =
-                    messages.getMessage(rejected.messageKey(), rejected.args(), LocaleContextHolder.getLocale());
-            return List.of(new InvalidData.Error("files", "document", reason));
-        }
     }
 
     private String show(CommentSubject subject, @Nullable String after, Model model) {
