@@ -45,8 +45,9 @@ public record CarriedList(FormField list, List<String> sources, Mode mode, Optio
     /**
      * @param values with this list's keys, and the id of the source row
      * @param wordings its name in each source
+     * @param ids its id in each source
      */
-    public record Row(ObjectNode values, String source, boolean drafted, List<String> wordings) {}
+    public record Row(ObjectNode values, String source, boolean drafted, List<String> wordings, List<String> ids) {}
 
     public static Optional<CarriedList> of(FormField list) {
         Map<String, String> properties = list.properties();
@@ -88,9 +89,10 @@ public record CarriedList(FormField list, List<String> sources, Mode mode, Optio
                 Integer same = known.get(i);
                 ObjectNode values = converted.get(i);
                 Row row = same == null
-                        ? new Row(values, source.source(), source.drafted(), new ArrayList<>())
+                        ? new Row(values, source.source(), source.drafted(), new ArrayList<>(), new ArrayList<>())
                         : rows.get(same);
                 name().ifPresent(it -> row.wordings().add(values.path(it.key()).asString("")));
+                row.ids().add(RowIds.of(values));
                 if (same == null) {
                     rows.add(row);
                 } else if (source.drafted() == row.drafted()) {
@@ -103,11 +105,15 @@ public record CarriedList(FormField list, List<String> sources, Mode mode, Optio
 
     /** Those of the {@link #rows} with which the list starts. */
     public List<ObjectNode> initialRows(List<Row> rows) {
-        return rows.stream()
-                .filter(it -> mode != Mode.TICKED && !it.drafted())
-                .filter(it -> it.source().equals(rows.get(0).source()))
-                .map(Row::values)
-                .toList();
+        return rows.stream().filter(it -> isInitial(it, rows)).map(Row::values).toList();
+    }
+
+    /** Whether the list takes this one of the {@link #rows} without being asked. A list inside a group starts empty. */
+    public boolean isInitial(Row row, List<Row> rows) {
+        return mode != Mode.TICKED
+                && list.path().equals(list.key())
+                && !row.drafted()
+                && row.source().equals(rows.get(0).source());
     }
 
     /** For each of the list's rows that is a carried one, the index of that. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -13,12 +14,19 @@ import tools.jackson.databind.node.ObjectNode;
  * The {@link RowIds} of all lists in a form's answers, as they are stored beside them.
  *
  * @param byList in the order of the rows, by the list's path with a leading dot. A row without an id has an empty one
+ * @param sources of submitted answers; null if the form has none, or they were not stored
  */
-public record ListIds(Map<String, List<String>> byList) {
+public record ListIds(Map<String, List<String>> byList, @Nullable SourceValues sources) {
 
     public static final ListIds NONE = new ListIds(Map.of());
 
-    private static final JsonMapper JSON = new JsonMapper();
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .build();
+
+    public ListIds(Map<String, List<String>> byList) {
+        this(byList, null);
+    }
 
     /** The ids that the rows of these answers hold. */
     public static ListIds of(ObjectNode answers) {
@@ -42,9 +50,9 @@ public record ListIds(Map<String, List<String>> byList) {
         return row < ids.size() ? ids.get(row) : "";
     }
 
-    /** Null if there are no ids. */
+    /** Null if there is nothing to store. */
     public @Nullable String stored() {
-        return byList.isEmpty() ? null : JSON.writeValueAsString(this);
+        return byList.isEmpty() && sources == null ? null : JSON.writeValueAsString(this);
     }
 
     /** Returns a copy of the answers whose rows have these ids, unless they have one or their list has another length. */

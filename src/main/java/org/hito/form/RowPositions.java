@@ -27,7 +27,7 @@ public final class RowPositions {
     }
 
     /** Removes the positions that a page does not show. */
-    static void dropHidden(FormField list, JsonNode rows) {
+    public static void dropHidden(FormField list, JsonNode rows) {
         field(list).filter(it -> countRows(list, rows)).ifPresent(it -> RowIds.rows(rows)
                 .forEach(row -> row.remove(it.key())));
     }

@@ -12,7 +12,8 @@ public final class ConfirmationRequired extends ProblemException {
     /** The query parameter that confirms codes. */
     public static final String PARAMETER = "confirm";
 
-    /** The warnings that come too late after saving: money or a person would count twice, records would be merged, or text lost. */
+    /** The warnings that come too late after saving: money or a person would count twice, records would be merged, text lost,
+     * or an outdated row submitted. */
     public static final List<String> CODES = List.of(
             "DUPLICATE_INVOICE",
             "PAYMENT_ALREADY_RECORDED",
@@ -20,7 +21,9 @@ public final class ConfirmationRequired extends ProblemException {
             "SEVERAL_PLEDGES",
             "ORGANISATIONS_MERGED",
             "PERSON_WITH_SAME_NAME",
-            "DRAFT_TEXT_DISCARDED");
+            "DRAFT_TEXT_DISCARDED",
+            "SOURCE_ROW_REMOVED",
+            "SOURCE_VALUE_CHANGED");
 
     private final transient List<ApiWarning> questions;
 

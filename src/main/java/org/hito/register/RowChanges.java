@@ -27,6 +27,7 @@ import org.hito.audit.record.RecordLookup;
 import org.hito.audit.record.RecordType;
 import org.hito.form.FormField;
 import org.hito.form.FormSchema;
+import org.hito.form.FormSources;
 import org.hito.form.ListIds;
 import org.hito.identity.People;
 import org.hito.identity.Role;
@@ -146,7 +147,14 @@ class RowChanges {
         stored.retain(
                 FormField.flatten(schema.fields()).stream().map(FormField::key).toList());
         return new TaskForms.PreparedForm(
-                blank.form(), schema, stored, stored.deepCopy(), blank.topic(), Map.of(), ListIds.NONE);
+                blank.form(),
+                schema,
+                stored,
+                stored.deepCopy(),
+                blank.topic(),
+                Map.of(),
+                ListIds.NONE,
+                FormSources.NONE);
     }
 
     /** Returns the row, regardless of the current user. */

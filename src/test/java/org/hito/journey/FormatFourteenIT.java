@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.assertj.core.groups.Tuple;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
@@ -73,6 +74,8 @@ class FormatFourteenIT extends ReleasedScenario {
                         tuple("Comprar tostadora", "INNOVATION"),
                         tuple("Mesa de catadores", "NETWORKS_COOPERATION"));
         assertThat(priorities.at("/2/priority").asString()).isEqualTo("HIGH");
+        assertThat(marks("/tasks/" + id(task("director", initiative, "prioritise-activities"))))
+                .containsExactlyInAnyOrder("CONTESTED Feria de Seattle", "ORPHANED Comprar tostadora");
     }
 
     @Test
@@ -83,6 +86,8 @@ class FormatFourteenIT extends ReleasedScenario {
                 .containsExactly(tuple("Alcaldía de Riomar", "80000000"), tuple("Corporación de Riomar", "50000000"));
         assertThat(cash.at("/0/status").asString()).isEqualTo("SIGNED");
         assertThat(contribution("withdrawnPledge").path("status").asString()).isEqualTo("WITHDRAWN");
+        assertThat(marks("/initiatives/" + named("draftedResources") + "/steps/secure-resources/draft"))
+                .containsExactly("ORPHANED Corporación de Riomar");
     }
 
     @Test
@@ -298,6 +303,15 @@ class FormatFourteenIT extends ReleasedScenario {
     private JsonNode draft(String initiative, String step) {
         return get("professional", "/api/initiatives/" + initiative + "/steps/" + step + "/form")
                 .path("data");
+    }
+
+    /** The kind and the row of each question that a form's page asks about its sources. */
+    private List<String> marks(String path) {
+        return Pattern.compile("data-source-question=\"(\\w+)\"[^«]*«([^»]*)»")
+                .matcher(read(path, as.session("director")).body())
+                .results()
+                .map(it -> it.group(1) + " " + it.group(2))
+                .toList();
     }
 
     private JsonNode round(String id) {

@@ -51,7 +51,7 @@ public record DraftedStep(
     }
 
     public State state() {
-        if (!errors.isEmpty()) {
+        if (!errors.isEmpty() || !draft.draft().sourceQuestions().isEmpty()) {
             return State.INCOMPLETE;
         }
         if (content.first()) {

@@ -10,6 +10,8 @@ import org.hito.form.FormField;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
 import org.hito.platform.InvalidData;
+import org.hito.workflow.draft.Draft;
+import org.hito.workflow.draft.SourceWarnings;
 import org.hito.workflow.prefill.AnswersInForce;
 import org.hito.workflow.step.StepDraft;
 import org.hito.workflow.step.StepDrafts;
@@ -29,6 +31,7 @@ public class RevisionDrafts {
     private final RevisionSteps steps;
     private final StepDrafts drafts;
     private final PlannedTasks plannedTasks;
+    private final SourceWarnings sourceWarnings;
     private final AnswersInForce answers;
     private final RevisedAnswers revised;
     private final RevisionComparison comparison;
@@ -38,6 +41,7 @@ public class RevisionDrafts {
             RevisionSteps steps,
             StepDrafts drafts,
             PlannedTasks plannedTasks,
+            SourceWarnings sourceWarnings,
             AnswersInForce answers,
             RevisedAnswers revised,
             RevisionComparison comparison,
@@ -45,6 +49,7 @@ public class RevisionDrafts {
         this.steps = steps;
         this.drafts = drafts;
         this.plannedTasks = plannedTasks;
+        this.sourceWarnings = sourceWarnings;
         this.answers = answers;
         this.revised = revised;
         this.comparison = comparison;
@@ -70,6 +75,10 @@ public class RevisionDrafts {
                 drafted.stream().filter(it -> !it.errors().isEmpty()).toList();
         if (!invalid.isEmpty()) {
             throw new RevisionIncomplete(invalid);
+        }
+        for (DraftedStep step : drafted) {
+            Draft draft = step.draft().draft();
+            sourceWarnings.raise(step.draft().form().schema(), draft.answers(), draft.sources());
         }
         return new RevisionContent(
                 grounds,
@@ -111,7 +120,9 @@ public class RevisionDrafts {
                 answered ? form.readable(form.initial()) : form.initial().objectNode(),
                 form.readable(sent(draft)),
                 Map.of());
-        boolean changed = draft.stored() != null && comparison.differs(initiative.id(), content);
+        boolean changed =
+                (draft.stored() != null || !draft.draft().sourceChanges().isEmpty())
+                        && comparison.differs(initiative.id(), content);
         return new DraftedStep(steps.title(step), draft, content, changed, errors(draft));
     }
 

@@ -25,6 +25,10 @@ record Conflict(String path, String field, JsonNode value, Author author) {
 
     /** Changes with the value, so that a choice never applies to a text that its page did not show. */
     String id() {
+        return id(path, value);
+    }
+
+    static String id(String path, JsonNode value) {
         return Sha256.hex(FormVersion.of(List.of(Map.entry(path, value))).toString())
                 .substring(0, ID_LENGTH);
     }

@@ -7,15 +7,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.command.FormVersion;
 import org.hito.form.FormSchema;
+import org.hito.form.FormSources;
 import org.hito.form.ListIds;
 import org.hito.form.RowIds;
 import org.hito.form.RowNames;
 import org.hito.form.RowRule;
 import org.hito.form.ShownAnswers;
+import org.hito.form.SourceValues;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
@@ -25,8 +28,12 @@ import tools.jackson.databind.node.ObjectNode;
 /** The answers of a form that is being written, with the ids of their rows, their authors and the open conflicts. */
 public final class Draft {
 
-    /** What is stored beside the answers. All keys are paths of cells. */
-    private record MergeState(Map<String, List<String>> rows, Map<String, Author> authors, List<Conflict> conflicts) {}
+    /** What is stored beside the answers. The keys are paths of cells. Release 0.6.0 stored no sources. */
+    private record MergeState(
+            Map<String, List<String>> rows,
+            Map<String, Author> authors,
+            List<Conflict> conflicts,
+            @Nullable SourceValues sources) {}
 
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
@@ -38,6 +45,8 @@ public final class Draft {
     private final Map<String, Author> authors;
     private final List<Conflict> conflicts;
     private final boolean storedIds;
+    private final FormSources sources;
+    private final List<SourceChange> sourceChanges;
 
     Draft(
             FormSchema schema,
@@ -46,6 +55,20 @@ public final class Draft {
             Map<String, Author> authors,
             List<Conflict> conflicts,
             boolean storedIds) {
+        this(schema, initial, answers, authors, conflicts, storedIds, FormSources.NONE, List.of());
+    }
+
+    private Draft(
+            FormSchema schema,
+            ObjectNode initial,
+            ObjectNode answers,
+            Map<String, Author> authors,
+            List<Conflict> conflicts,
+            boolean storedIds,
+            FormSources sources,
+            List<SourceChange> sourceChanges) {
+        this.sources = sources;
+        this.sourceChanges = List.copyOf(sourceChanges);
         this.schema = schema;
         this.initial = initial;
         this.answers = answers.deepCopy();
@@ -76,6 +99,61 @@ public final class Draft {
         MergeState state = JSON.readValue(mergeState, MergeState.class);
         ObjectNode answers = new ListIds(state.rows()).applyTo(data);
         return new Draft(schema, initial, answers, state.authors(), state.conflicts(), true);
+    }
+
+    /** Returns a copy that has followed its sources. */
+    public Draft following(FormSources followed) {
+        return following(followed, Set.of(), it -> SourceMerge.Decision.OPEN);
+    }
+
+    /** A value that came from a source has no author, so that an open page takes it for another's change. */
+    Draft following(FormSources followed, Set<String> carried, Function<SourceChange, SourceMerge.Decision> decisions) {
+        SourceMerge merge = followed.isEmpty()
+                ? new SourceMerge(answers, followed, List.of())
+                : SourceMerge.of(schema, answers, followed, carried, decisions);
+        Map<String, Author> remaining = new HashMap<>(authors);
+        for (SourceChange change : merge.changes()) {
+            switch (change.kind()) {
+                case FOLLOWED -> remaining.remove(change.path());
+                case MOVED -> remaining.remove(change.path() + "[]");
+                case ADDED, LEFT -> remaining.keySet().removeIf(it -> it.startsWith(change.path()));
+                default -> {}
+            }
+        }
+        return new Draft(
+                schema, initial, merge.answers(), remaining, conflicts, storedIds, merge.sources(), merge.changes());
+    }
+
+    /** Its sources, with the values that it has followed. */
+    public FormSources sources() {
+        return sources;
+    }
+
+    /** What it found when it last followed its sources. */
+    public List<SourceChange> sourceChanges() {
+        return sourceChanges;
+    }
+
+    /** The differences from its sources that a person must decide. */
+    public List<SourceChange> sourceQuestions() {
+        return sourceChanges.stream().filter(SourceChange::isQuestion).toList();
+    }
+
+    /** The top-level keys of the lists that have followed their sources differently, as when a person has kept a row. */
+    public List<String> keysWithOtherOriginsThan(Draft other) {
+        Map<String, List<SourceValues.Origin>> theirs = other.sources.seen().lists();
+        return sources.seen().lists().entrySet().stream()
+                .filter(it -> !it.getValue().equals(theirs.get(it.getKey())))
+                .map(it -> Cell.topLevelKey("." + it.getKey()))
+                .toList();
+    }
+
+    /** The source values in a stored {@link #mergeState()}. */
+    static SourceValues sourceValues(@Nullable String mergeState) {
+        SourceValues stored = mergeState == null
+                ? null
+                : JSON.readValue(mergeState, MergeState.class).sources();
+        return stored == null ? SourceValues.UNKNOWN : stored;
     }
 
     /** The initial data with the {@linkplain #changedKeys changed answers} in their place. A null removes an answer. */
@@ -110,12 +188,15 @@ public final class Draft {
                 all.put(path, author);
             }
         });
-        return new Draft(schema, initial, written.answers, all, conflicts, storedIds);
+        return new Draft(schema, initial, written.answers, all, conflicts, storedIds).following(sources);
     }
 
-    /** The {@link #mergeState()} of answers that replace this draft whole. Null if they repeat nothing that others wrote. */
+    /** The {@link #mergeState()} of answers that replace this draft whole. Null if there is nothing to remember. */
     public @Nullable String mergeStateOf(ObjectNode replacement, UUID person) {
         Draft written = writtenBy(person, replacement);
+        if (!sources.isEmpty()) {
+            return written.following(sources).mergeState();
+        }
         return written.authors.values().stream().allMatch(it -> person.equals(it.person()))
                 ? null
                 : written.mergeState();
@@ -150,7 +231,9 @@ public final class Draft {
 
     /** The text to store beside {@link #data()}. */
     public String mergeState() {
-        return JSON.writeValueAsString(new MergeState(ListIds.of(answers).byList(), authors, conflicts));
+        SourceValues seen = sources.seen();
+        return JSON.writeValueAsString(new MergeState(
+                ListIds.of(answers).byList(), authors, conflicts, seen.equals(SourceValues.UNKNOWN) ? null : seen));
     }
 
     /** The ids of the rows in a stored {@link #mergeState()}. */
@@ -183,7 +266,7 @@ public final class Draft {
         List<Conflict> own = conflicts.stream()
                 .filter(it -> person.equals(it.author().person()))
                 .toList();
-        return new Draft(schema, initial, answers, authors, own, storedIds);
+        return new Draft(schema, initial, answers, authors, own, storedIds, sources, sourceChanges);
     }
 
     /** The version of a page that shows these answers. */

@@ -29,7 +29,8 @@ public record DraftInput(Draft sent, @Nullable PageState page, boolean automatic
 
     /** @param stored null if there is no draft yet */
     public Merged mergeInto(@Nullable Draft stored, UUID person) {
-        return page == null ? Merged.replacing(sent) : DraftMerge.of(sent, stored, page, person);
+        Merged merged = page == null ? Merged.replacing(sent) : DraftMerge.of(sent, stored, page, person);
+        return stored == null ? merged : merged.following(stored.sources(), page);
     }
 
     /** Whether the page has loaded or saved exactly these answers. */

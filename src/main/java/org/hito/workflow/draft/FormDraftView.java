@@ -18,7 +18,9 @@ public record FormDraftView(
         boolean unsaved,
         boolean interrupted,
         List<ChangeView> changes,
-        List<ConflictView> conflicts) {
+        List<ConflictView> conflicts,
+        List<SourceQuestion> sourceQuestions,
+        List<SourceNotice> sourceNotices) {
 
     /** @param heading says who changed what */
     public record ChangeView(String heading, FormValue value) {}
@@ -31,10 +33,34 @@ public record FormDraftView(
     public record ConflictView(
             String parameter, String label, Side current, Side other, boolean applies, boolean joinable) {}
 
-    /** @param heading says who wrote the value */
-    public record Side(String heading, FormValue value) {}
+    /**
+     * @param heading says who wrote the value
+     * @param value null if the heading says it all
+     */
+    public record Side(String heading, @Nullable FormValue value) {}
+
+    /**
+     * A carried row or cell that differs from its source.
+     *
+     * @param parameter the name of the choice
+     */
+    public record SourceQuestion(
+            SourceChange.Kind kind,
+            String row,
+            String field,
+            String parameter,
+            String text,
+            Side current,
+            Side other) {}
+
+    /** @param value the row, if it has left the list */
+    public record SourceNotice(SourceChange.Kind kind, String row, String text, @Nullable FormValue value) {}
+
+    public boolean needsChoice() {
+        return !conflicts.isEmpty() || !sourceQuestions.isEmpty();
+    }
 
     public boolean needsReview() {
-        return interrupted || !changes.isEmpty() || !conflicts.isEmpty();
+        return interrupted || !changes.isEmpty() || needsChoice();
     }
 }

@@ -20,6 +20,8 @@ import org.hito.platform.web.DateFormatter;
 import org.hito.workflow.draft.FormDraftView.ChangeView;
 import org.hito.workflow.draft.FormDraftView.ConflictView;
 import org.hito.workflow.draft.FormDraftView.Side;
+import org.hito.workflow.draft.FormDraftView.SourceNotice;
+import org.hito.workflow.draft.FormDraftView.SourceQuestion;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -59,8 +61,7 @@ public class FormDraftViews {
 
     /** A page that shows the draft. */
     public FormDraftView opened(Draft draft, @Nullable Instant savedAt, FormDocuments documents) {
-        return new FormDraftView(
-                PageState.opening(draft), savedAt, false, false, List.of(), conflicts(draft, documents));
+        return view(PageState.opening(draft), savedAt, false, false, List.of(), draft, documents);
     }
 
     /** A page that shows its own input again, and therefore keeps its state. */
@@ -70,8 +71,7 @@ public class FormDraftViews {
             @Nullable Instant savedAt,
             boolean unsaved,
             FormDocuments documents) {
-        return new FormDraftView(
-                PageState.of(typed).orElse(null), savedAt, unsaved, false, List.of(), conflicts(stored, documents));
+        return view(PageState.of(typed).orElse(null), savedAt, unsaved, false, List.of(), stored, documents);
     }
 
     /** A page that shows the merged draft, and what others have changed in it. */
@@ -84,11 +84,72 @@ public class FormDraftViews {
                         text(
                                 "draft.change." + it.kind(),
                                 label(draft.schema(), it.field(), it.row()),
-                                name(it.author(), authors)),
+                                name(it, authors)),
                         value(draft.schema(), it.field().path(), it.value(), documents)))
                 .toList();
+        return view(PageState.opening(draft), savedAt, false, interrupted, changes, draft, documents);
+    }
+
+    private FormDraftView view(
+            @Nullable PageState page,
+            @Nullable Instant savedAt,
+            boolean unsaved,
+            boolean interrupted,
+            List<ChangeView> changes,
+            Draft draft,
+            FormDocuments documents) {
         return new FormDraftView(
-                PageState.opening(draft), savedAt, false, interrupted, changes, conflicts(draft, documents));
+                page,
+                savedAt,
+                unsaved,
+                interrupted,
+                changes,
+                conflicts(draft, documents),
+                draft.sourceQuestions().stream()
+                        .map(it -> question(draft, it, documents))
+                        .toList(),
+                draft.sourceChanges().stream()
+                        .filter(it -> it.kind() == SourceChange.Kind.LEFT || it.kind() == SourceChange.Kind.OFFERED)
+                        .map(it -> notice(draft, it, documents))
+                        .toList());
+    }
+
+    private SourceQuestion question(Draft draft, SourceChange change, FormDocuments documents) {
+        String field = change.field().path();
+        String source = draft.sources().title().apply(change.source());
+        boolean cell = change.kind() == SourceChange.Kind.CONTESTED;
+        return new SourceQuestion(
+                change.kind(),
+                change.row(),
+                field,
+                PageState.CHOICE + change.id(),
+                sentence(draft, change),
+                new Side(
+                        text(cell ? "draft.conflict.current.unknown" : "draft.source.keep"),
+                        value(draft.schema(), field, change.own(), documents)),
+                cell
+                        ? new Side(
+                                text("draft.source.take", source),
+                                value(draft.schema(), field, change.theirs(), documents))
+                        : new Side(text("draft.source.remove"), null));
+    }
+
+    private SourceNotice notice(Draft draft, SourceChange change, FormDocuments documents) {
+        return new SourceNotice(
+                change.kind(),
+                change.row(),
+                sentence(draft, change),
+                change.kind() == SourceChange.Kind.LEFT
+                        ? value(draft.schema(), change.field().path(), change.own(), documents)
+                        : null);
+    }
+
+    private String sentence(Draft draft, SourceChange change) {
+        return text(
+                "draft.source." + change.kind(),
+                change.name(),
+                draft.sources().title().apply(change.source()),
+                change.field().label());
     }
 
     /** The response to an automatic save. A request without a page state gets no content. */
@@ -104,13 +165,17 @@ public class FormDraftViews {
                     draft.conflicts().stream().map(it -> label(draft.schema(), it, cells.get(it.path())));
             return ResponseEntity.ok(new Autosaved(base, "conflict", text("draft.status.conflict", list(labels))));
         }
+        if (!draft.sourceQuestions().isEmpty()) {
+            Stream<String> labels = draft.sourceQuestions().stream().map(SourceChange::label);
+            return ResponseEntity.ok(new Autosaved(base, "conflict", text("draft.status.source", list(labels))));
+        }
         if (merged.unseen().isEmpty()) {
             return ResponseEntity.ok(new Autosaved(base, "saved", text("inbox.draft.at", dates.time(clock.instant()))));
         }
         Map<UUID, PersonView> authors = people(merged.unseen().stream().map(Change::author));
         String message = text(
                 "draft.status.changed",
-                list(merged.unseen().stream().map(it -> name(it.author(), authors))),
+                list(merged.unseen().stream().map(it -> name(it, authors))),
                 list(merged.unseen().stream().map(it -> label(draft.schema(), it.field(), it.row()))));
         return ResponseEntity.ok(new Autosaved(base, "changed", message));
     }
@@ -155,7 +220,12 @@ public class FormDraftViews {
         return ids.isEmpty() ? Map.of() : people.all(ids);
     }
 
-    private String name(Author author, Map<UUID, PersonView> authors) {
+    /** A change to a carried field that nobody made comes from its source. */
+    private String name(Change change, Map<UUID, PersonView> authors) {
+        Author author = change.author();
+        if (author.person() == null && change.field().properties().containsKey(FormField.FROM)) {
+            return text("draft.author.source");
+        }
         PersonView person = author.person() == null ? null : authors.get(author.person());
         if (person == null) {
             return text("draft.author.unknown");

@@ -2,6 +2,8 @@ package org.hito.workflow.draft;
 
 import java.util.List;
 import org.hito.command.FormVersion;
+import org.hito.form.FormSources;
+import org.jspecify.annotations.Nullable;
 import org.springframework.util.MultiValueMap;
 
 /** The result of a {@link DraftMerge}. */
@@ -12,7 +14,7 @@ public final class Merged {
     private final List<Change> unseen;
     private final boolean rewritten;
 
-    /** @param rewritten whether the user's choice has changed a field */
+    /** @param rewritten whether the user's choice or a source has changed a field */
     Merged(Draft draft, Draft sent, List<Change> unseen, boolean rewritten) {
         this.draft = draft;
         this.sent = sent;
@@ -23,6 +25,15 @@ public final class Merged {
     /** The result of a request that replaces the whole draft. */
     static Merged replacing(Draft sent) {
         return new Merged(sent, sent, List.of(), false);
+    }
+
+    /** Applies the page's choices about the sources, unless the draft has changes that the page has not shown. */
+    Merged following(FormSources sources, @Nullable PageState page) {
+        Draft followed = page == null
+                ? draft.following(sources)
+                : draft.following(sources, page.origins(), (unseen.isEmpty() ? page : page.withoutChoices())::decision);
+        boolean changed = !sources.isEmpty() && !followed.version().equals(draft.version());
+        return new Merged(followed, sent, unseen, rewritten || changed);
     }
 
     /** The draft to store. */
@@ -40,9 +51,9 @@ public final class Merged {
         params.set(PageState.BASE, nextBase().toString());
     }
 
-    /** Whether the draft has changes that the page has not shown, or conflicts. */
+    /** Whether the draft has changes that the page has not shown, or anything to decide. */
     public boolean hasNews() {
-        return draft.hasConflicts() || !unseen.isEmpty();
+        return draft.hasConflicts() || !draft.sourceQuestions().isEmpty() || !unseen.isEmpty();
     }
 
     /** Whether the user must see the draft again before submitting it. */

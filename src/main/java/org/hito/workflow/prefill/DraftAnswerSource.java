@@ -13,4 +13,7 @@ public interface DraftAnswerSource {
      * @param offeredIn the form that will offer them
      */
     Optional<ObjectNode> drafted(UUID initiative, String form, String offeredIn);
+
+    /** Whether the steps of this group are submitted together, so that one's draft is the source of another. */
+    boolean areSubmittedTogether(String partOf);
 }

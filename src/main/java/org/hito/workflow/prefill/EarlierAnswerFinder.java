@@ -1,5 +1,6 @@
 package org.hito.workflow.prefill;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,13 +13,16 @@ import org.hito.form.FieldType;
 import org.hito.form.FormDataValidator;
 import org.hito.form.FormField;
 import org.hito.form.FormSchema;
+import org.hito.form.FormSources;
 import org.hito.form.FormView;
 import org.hito.form.RowIds;
 import org.hito.form.RowRule;
+import org.hito.form.SourceValues;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Prefills a form with answers from the initiative's earlier forms, for fields that have {@code properties.from}. */
@@ -31,32 +35,70 @@ public class EarlierAnswerFinder {
      * @param data the answers; carried rows have the ids of their sources
      * @param rows the initial values of each new row, by field path
      * @param told the same values with the form that they come from, by path
+     * @param sources what the answers follow from now on
      */
-    public record Known(ObjectNode data, Map<String, JsonNode> rows, Map<String, FormView.PrefilledAnswer> told) {}
+    public record Known(
+            ObjectNode data,
+            Map<String, JsonNode> rows,
+            Map<String, FormView.PrefilledAnswer> told,
+            FormSources sources) {
+
+        public static final Known NOTHING = only(FormSources.NONE);
+
+        private static Known only(FormSources sources) {
+            return new Known(JsonNodeFactory.instance.objectNode(), Map.of(), Map.of(), sources);
+        }
+
+        /**
+         * A form that was submitted before starts with those answers, and only follows its sources.
+         *
+         * @param seen the source values of those answers
+         */
+        public Known after(SourceValues seen) {
+            Map<String, FormSources.Rows> lists = new HashMap<>(sources.lists());
+            lists.values().removeIf(it -> !it.list().list().hasOwnRows());
+            return only(new FormSources(lists, sources.values(), seen, sources.title()));
+        }
+    }
 
     private final EarlierAnswers answers;
+    private final DraftAnswerSource drafts;
     private final JsonMapper json;
 
-    EarlierAnswerFinder(EarlierAnswers answers, JsonMapper json) {
+    EarlierAnswerFinder(EarlierAnswers answers, DraftAnswerSource drafts, JsonMapper json) {
+        this.drafts = drafts;
         this.answers = answers;
         this.json = json;
     }
 
-    /** @param title returns a form's title in the user's language, given its id */
-    public Known find(FormSchema schema, UUID initiative, UnaryOperator<String> title) {
-        return new Search(answers.of(initiative, schema, title)).in(schema);
+    /**
+     * @param partOf the process or group of the form's step
+     * @param title returns a form's title in the user's language, given its id
+     */
+    public Known find(FormSchema schema, UUID initiative, String partOf, UnaryOperator<String> title) {
+        return new Search(answers.of(initiative, schema, title), drafts.areSubmittedTogether(partOf)).in(schema);
+    }
+
+    /** Whether the step is written with its sources, and starts from answers that are in force with theirs. */
+    public boolean followsDrafts(String partOf) {
+        return drafts.areSubmittedTogether(partOf);
     }
 
     private final class Search {
 
         private final EarlierAnswers.Reader reader;
-        private final Known known = new Known(json.createObjectNode(), new LinkedHashMap<>(), new HashMap<>());
+        private final Known known =
+                new Known(json.createObjectNode(), new LinkedHashMap<>(), new HashMap<>(), FormSources.NONE);
+        private final Map<String, FormSources.Rows> lists = new HashMap<>();
+        private final List<String> prefilled = new ArrayList<>();
+        private final boolean asDrafted;
         private final Map<String, FormView.PrefilledAnswer> offered = new HashMap<>();
 
         /** The lists that are taken as they are, because the user can correct them. */
         private final ObjectNode carried = json.createObjectNode();
 
-        Search(EarlierAnswers.Reader reader) {
+        Search(EarlierAnswers.Reader reader, boolean asDrafted) {
+            this.asDrafted = asDrafted;
             this.reader = reader;
         }
 
@@ -70,7 +112,17 @@ public class EarlierAnswerFinder {
                     .keySet()
                     .removeIf(it -> !fitting.has(it) && !known.rows().containsKey(it));
             known.told().putAll(offered);
-            return new Known(fitting.setAll(carried), known.rows(), known.told());
+            Map<String, JsonNode> values = new HashMap<>();
+            prefilled.forEach(it -> values.put(it, fitting.has(it) ? fitting.get(it) : fitting.nullNode()));
+            FormSources submitted = new FormSources(lists, values, SourceValues.UNKNOWN, reader::title).justTaken();
+            return new Known(fitting.setAll(carried), known.rows(), known.told(), withDrafts(submitted));
+        }
+
+        private FormSources withDrafts(FormSources submitted) {
+            Map<String, FormSources.Rows> all = new HashMap<>(lists);
+            all.replaceAll((path, it) -> new FormSources.Rows(
+                    it.list(), asDrafted ? reader.rowsAsDrafted(it.list()) : reader.rows(it.list())));
+            return new FormSources(all, submitted.values(), submitted.seen(), submitted.title());
         }
 
         private void among(List<FormField> fields, boolean inRows) {
@@ -81,6 +133,9 @@ public class EarlierAnswerFinder {
                     carry(list.get());
                 } else if (from.contains(".")) {
                     take(field, from, CarriedList.fitting(field, reader.first(from)), inRows);
+                    if (field.path().equals(field.key())) {
+                        prefilled.add(field.key());
+                    }
                 } else if (field.type() == FieldType.FILES && field.properties().containsKey(FormField.OFFERS)) {
                     offer(field, field.properties().getOrDefault(FormField.OFFERS, ""));
                 } else {
@@ -90,16 +145,16 @@ public class EarlierAnswerFinder {
         }
 
         private void carry(CarriedList list) {
-            if (list.mode() == CarriedList.Mode.TICKED) {
-                return;
-            }
             FormField field = list.list();
-            ArrayNode rows = json.createArrayNode().addAll(list.initialRows(reader.submittedRows(list)));
+            List<CarriedList.Row> submitted = reader.submittedRows(list);
+            if (reader.canRead(list) && !field.readonly()) {
+                lists.put(field.path(), new FormSources.Rows(list, submitted));
+            }
+            ArrayNode rows =
+                    json.createArrayNode().addAll(list.initialRows(submitted)).deepCopy();
             if (!field.hasOwnRows()) {
                 take(field, list.sources().get(0), rows, false);
-            } else if (!rows.isEmpty()
-                    && rows.size() <= RowRule.MAX_ROWS
-                    && field.path().equals(field.key())) {
+            } else if (!rows.isEmpty() && rows.size() <= RowRule.MAX_ROWS) {
                 carried.set(field.key(), rows);
             }
         }

@@ -95,7 +95,23 @@ public class EarlierAnswers {
             return list.rows(sourceRows(list, false).toList());
         }
 
-        /** The same, followed by those that only drafts have. */
+        /** The same, where a draft stands for its form as far as it has the list. */
+        List<CarriedList.Row> rowsAsDrafted(CarriedList list) {
+            return list.rows(list.sources().stream()
+                    .flatMap(from ->
+                            drafted(from).filter(it -> it.has(keys(from).get(0))).or(() -> submitted(from)).stream()
+                                    .map(it -> new CarriedList.SourceRows(from, at(it, from), false)))
+                    .toList());
+        }
+
+        /** Whether the current user may read all its sources. */
+        boolean canRead(CarriedList list) {
+            return list.sources().stream()
+                    .allMatch(it ->
+                            !records.containsKey(form(it)) || submitted(it).isPresent());
+        }
+
+        /** The submitted rows, followed by those that only drafts have. */
         public List<CarriedList.Row> rows(CarriedList list) {
             return list.rows(Stream.concat(sourceRows(list, false), sourceRows(list, true))
                     .toList());
@@ -109,9 +125,7 @@ public class EarlierAnswers {
 
         private Stream<CarriedList.SourceRows> sourceRows(CarriedList list, boolean fromDrafts) {
             return list.sources().stream().flatMap(from -> (fromDrafts ? drafted(from) : submitted(from))
-                    .stream()
-                            .map(it -> it.at("/" + String.join("/", keys(from))))
-                            .map(it -> new CarriedList.SourceRows(from, it, fromDrafts)));
+                    .stream().map(it -> at(it, from)).map(it -> new CarriedList.SourceRows(from, it, fromDrafts)));
         }
 
         private Optional<ObjectNode> submitted(String from) {
@@ -143,6 +157,10 @@ public class EarlierAnswers {
     /** The id of the form that a property names. */
     public static String form(String from) {
         return from.split("\\.", -1)[0];
+    }
+
+    private static JsonNode at(ObjectNode answers, String from) {
+        return answers.at("/" + String.join("/", keys(from)));
     }
 
     private static List<String> keys(String from) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.platform.CurrentUser;
+import org.hito.platform.RequestCache;
 import org.hito.workflow.draft.Draft;
 import org.hito.workflow.prefill.DraftAnswerSource;
 import org.springframework.stereotype.Component;
@@ -27,13 +28,21 @@ class DraftedAnswers implements DraftAnswerSource {
     }
 
     @Override
+    public boolean areSubmittedTogether(String partOf) {
+        return separate.stream().anyMatch(it -> it.partOf().equals(partOf));
+    }
+
+    private record Key(UUID initiative, String form, List<String> except) {}
+
+    @Override
     public Optional<ObjectNode> drafted(UUID initiative, String form, String offeredIn) {
         List<String> except = separate.stream()
                 .filter(it -> !it.forms().contains(offeredIn))
                 .map(SeparateDrafts::partOf)
                 .toList();
         return Optional.ofNullable(currentUser.get().person())
-                .flatMap(person -> table.ofTeam(initiative, form, person, except))
+                .flatMap(person -> RequestCache.read(
+                        new Key(initiative, form, except), () -> table.ofTeam(initiative, form, person, except)))
                 .map(it -> Draft.rowIds(it.mergeState()).identify((ObjectNode) json.readTree(it.data())));
     }
 }

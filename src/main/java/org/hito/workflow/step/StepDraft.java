@@ -24,11 +24,14 @@ public record StepDraft(
 
     /** The answers for API clients, without values of the wrong type. */
     public ObjectNode data() {
-        return stored == null ? form.initial() : form.readable(draft.data());
+        return stored == null && draft.sourceChanges().isEmpty() ? form.initial() : form.readable(draft.data());
     }
 
     /** What its ETag stands for. */
     public List<String> state() {
-        return List.of(step.form(), stored == null ? "" : stored.data());
+        return List.of(
+                step.form(),
+                stored == null ? "" : stored.data(),
+                form.sources().isEmpty() ? "" : draft.data().toString());
     }
 }

@@ -58,8 +58,7 @@ public class StepDrafts {
 
     public StepDraft read(PlannedTask step, @Nullable String task, PreparedForm form) {
         StoredDraft stored = table.find(step, task).orElse(null);
-        Draft draft = stored == null ? form.asDraft() : stored.read(form.schema(), form.initial(), form.rowIds(), json);
-        return new StepDraft(step, task, form, draft, stored);
+        return new StepDraft(step, task, form, form.draft(stored), stored);
     }
 
     /** Merges a page's changes into the draft exactly as typed, including invalid values. */
@@ -106,6 +105,7 @@ public class StepDrafts {
         }
         keys.removeIf(it -> FormVersion.isEmpty(data.path(it)));
         keys.addAll(draft.changedKeys());
+        keys.addAll(draft.keysWithOtherOriginsThan(current.form().draft(null)));
         if (keys.isEmpty() && !draft.hasConflicts()) {
             table.delete(current.step());
         } else {

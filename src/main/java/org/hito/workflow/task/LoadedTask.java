@@ -14,10 +14,6 @@ import org.jspecify.annotations.Nullable;
 public record LoadedTask(
         TaskRow row, List<String> audience, @Nullable String entered, ListIds enteredIds, @Nullable StoredDraft draft) {
 
-    public @Nullable String draftText() {
-        return draft == null ? null : draft.data();
-    }
-
     public @Nullable Instant draftSavedAt() {
         return draft == null ? null : draft.savedAt();
     }

@@ -6,6 +6,7 @@ import static org.hito.form.TestForms.json;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -341,7 +342,7 @@ class DraftMergeTest {
         /** Saves without receiving the response. */
         Merged send(Consumer<ObjectNode> change) {
             change.accept(answers);
-            PageState state = new PageState(id, ++revision, base, choices);
+            PageState state = new PageState(id, ++revision, base, choices, Set.of());
             Merged merged = DraftMerge.of(Draft.of(FORM, initial, answers), stored, state, person);
             stored = Draft.read(
                     FORM, initial, merged.draft().data(), merged.draft().mergeState(), person);

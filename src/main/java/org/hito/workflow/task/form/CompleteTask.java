@@ -9,10 +9,12 @@ import java.util.function.BiConsumer;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.form.FormSources;
 import org.hito.form.ListIds;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.WorkflowAuditEvents;
+import org.hito.workflow.draft.SourceWarnings;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.task.LoadedTask;
 import org.hito.workflow.task.MyTasks;
@@ -37,6 +39,7 @@ public class CompleteTask {
     private final MyTasks myTasks;
     private final TaskTable table;
     private final TaskForms forms;
+    private final SourceWarnings sourceWarnings;
     private final Processes processes;
     private final AuditLog auditLog;
     private final CurrentUser currentUser;
@@ -47,6 +50,7 @@ public class CompleteTask {
             MyTasks myTasks,
             TaskTable table,
             TaskForms forms,
+            SourceWarnings sourceWarnings,
             Processes processes,
             AuditLog auditLog,
             CurrentUser currentUser,
@@ -55,6 +59,7 @@ public class CompleteTask {
         this.myTasks = myTasks;
         this.table = table;
         this.forms = forms;
+        this.sourceWarnings = sourceWarnings;
         this.processes = processes;
         this.auditLog = auditLog;
         this.currentUser = currentUser;
@@ -81,7 +86,11 @@ public class CompleteTask {
         FormSubmission.Accepted accepted = forms.accept(row, preparedForm, FormSubmission.required(data));
         boolean secret = forms.secret(row);
         String kept = secret ? "{}" : accepted.data().toString();
-        ListIds rowIds = preparedForm.idsOf(accepted.data());
+        FormSources sources = preparedForm.sourcesOf(task.draft());
+        ObjectNode identified =
+                preparedForm.identified(accepted.data(), sources.isEmpty() ? null : preparedForm.draft(task.draft()));
+        sourceWarnings.raise(preparedForm.schema(), ListIds.NONE.identify(identified), sources);
+        ListIds rowIds = preparedForm.idsOf(identified, sources);
         Map<String, Object> facts = forms.runHandler(row, preparedForm, accepted.data(), rowIds);
         // Truncated to the database's precision.
         Instant now = clock.instant().truncatedTo(ChronoUnit.MICROS);

@@ -2,7 +2,6 @@ package org.hito.workflow.task.form;
 
 import java.time.Clock;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import org.hito.command.EntityTags;
 import org.hito.command.Target;
@@ -11,6 +10,7 @@ import org.hito.platform.StateConflict;
 import org.hito.workflow.draft.Draft;
 import org.hito.workflow.draft.DraftGuard;
 import org.hito.workflow.draft.DraftLocks;
+import org.hito.workflow.draft.StoredDraft;
 import org.hito.workflow.task.LoadedTask;
 import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.TaskTable;
@@ -22,8 +22,8 @@ import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Reads, drafts and completes a task's form as a whole, as the REST API does. The form's ETag stands for its draft and for the
- * answers that a review shows.
+ * Reads, drafts and completes a task's form as a whole, as the REST API does. The form's ETag stands for its draft, for what it carries
+ * and for the answers that a review shows.
  */
 @Component
 public class TaggedTaskForms {
@@ -73,8 +73,9 @@ public class TaggedTaskForms {
     public PreparedForm read(String id) {
         LoadedTask task = myTasks.load(id);
         HandleTask.requireOpen(task.row());
-        tags.send(state(task, task.draftText()));
-        return forms.prepare(task);
+        PreparedForm form = forms.prepare(task);
+        tags.send(state(task, form, task.draft()));
+        return form;
     }
 
     /** Types are checked, completeness is not. */
@@ -90,15 +91,16 @@ public class TaggedTaskForms {
             throw new StateConflict("problem.secret-draft");
         }
         PreparedForm form = forms.prepare(task);
-        tags.replace(Target.NONE.with("id", id), () -> state(task, task.draftText()), () -> {
+        tags.replace(Target.NONE.with("id", id), () -> state(task, form, task.draft()), () -> {
             ObjectNode accepted = submission.acceptDraft(form.schema(), FormSubmission.required(data), form.initial());
             requireSeen(task, form, accepted);
             UUID person = currentUser.person();
             String mergeState = drafts.stored(task, form)
                     .map(it -> it.mergeStateOf(accepted, person))
                     .orElse(null);
-            table.saveDraft(id, person, clock.instant(), accepted.toString(), mergeState);
-            return state(task, accepted.toString());
+            StoredDraft saved = new StoredDraft(accepted.toString(), mergeState, person, clock.instant(), false);
+            table.saveDraft(id, person, saved.savedAt(), saved.data(), mergeState);
+            return state(task, form, saved);
         });
     }
 
@@ -106,7 +108,7 @@ public class TaggedTaskForms {
     public void complete(String id, @Nullable ObjectNode data) {
         locks.lockTask(id);
         complete.execute(id, data, (task, form) -> {
-            tags.requireMatchIfSent(() -> state(task, task.draftText()));
+            tags.requireMatchIfSent(() -> state(task, form, task.draft()));
             requireSeen(task, form, FormSubmission.required(data));
         });
     }
@@ -116,10 +118,11 @@ public class TaggedTaskForms {
                 .ifPresent(it -> guard.requireSeen(it, Draft.of(form.schema(), form.initial(), replacement)));
     }
 
-    private List<Object> state(LoadedTask task, @Nullable String draft) {
+    private List<Object> state(LoadedTask task, PreparedForm form, @Nullable StoredDraft draft) {
         return List.of(
                 task.row().id(),
-                Objects.toString(draft, ""),
+                draft == null ? "" : draft.data(),
+                form.sources().isEmpty() ? "" : form.draft(draft).data().toString(),
                 reviews.answersUnderReview(task.row()).toString());
     }
 }

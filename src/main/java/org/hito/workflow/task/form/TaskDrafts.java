@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Reads and saves the draft of a task, which everybody who may do the task shares. */
 @Component
@@ -41,7 +40,6 @@ public class TaskDrafts {
     private final People people;
     private final CurrentUser currentUser;
     private final Clock clock;
-    private final JsonMapper json;
 
     TaskDrafts(
             MyTasks myTasks,
@@ -50,8 +48,7 @@ public class TaskDrafts {
             DraftLocks locks,
             People people,
             CurrentUser currentUser,
-            Clock clock,
-            JsonMapper json) {
+            Clock clock) {
         this.myTasks = myTasks;
         this.table = table;
         this.forms = forms;
@@ -59,14 +56,13 @@ public class TaskDrafts {
         this.people = people;
         this.currentUser = currentUser;
         this.clock = clock;
-        this.json = json;
     }
 
     @Transactional(readOnly = true)
     public Opened open(String id) {
         LoadedTask task = requireOpen(id);
         PreparedForm form = forms.prepare(task);
-        Draft draft = stored(task, form).orElseGet(form::asDraft);
+        Draft draft = form.draft(task.draft());
         return new Opened(form, draft, forms.secret(task.row()));
     }
 
@@ -113,8 +109,11 @@ public class TaskDrafts {
                 .orElse(true);
     }
 
+    /** Initial data that come from a source count as a draft, because they can change while a page is open. */
     Optional<Draft> stored(LoadedTask task, PreparedForm form) {
-        return Optional.ofNullable(task.draft()).map(it -> it.read(form.schema(), form.initial(), form.rowIds(), json));
+        return task.draft() == null && form.sources().isEmpty()
+                ? Optional.empty()
+                : Optional.of(form.draft(task.draft()));
     }
 
     private LoadedTask requireOpen(String id) {

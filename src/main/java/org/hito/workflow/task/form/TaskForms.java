@@ -3,6 +3,7 @@ package org.hito.workflow.task.form;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -13,13 +14,16 @@ import org.hito.form.FormDataValidator;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
 import org.hito.form.FormSchema.ExtraQuestion;
+import org.hito.form.FormSources;
 import org.hito.form.FormView;
 import org.hito.form.ListIds;
 import org.hito.form.RowIds;
 import org.hito.form.RowNames;
+import org.hito.form.SourceValues;
 import org.hito.platform.Permission;
 import org.hito.platform.idempotency.Idempotency;
 import org.hito.workflow.draft.Draft;
+import org.hito.workflow.draft.SourceMerge;
 import org.hito.workflow.draft.StoredDraft;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.engine.DeployedForms.DeployedForm;
@@ -35,7 +39,6 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -54,6 +57,7 @@ public class TaskForms {
      * @param topic the topic of a start form
      * @param known answers from other forms, by field path
      * @param rowIds those of the initial rows
+     * @param sources what its answers are carried from, with the values that belong to the initial data
      */
     public record PreparedForm(
             DeployedForm form,
@@ -62,17 +66,51 @@ public class TaskForms {
             ObjectNode data,
             StartFormSubject topic,
             Map<String, FormView.PrefilledAnswer> known,
-            ListIds rowIds) {
+            ListIds rowIds,
+            FormSources sources) {
 
         /** The ids of the rows that the current request's page has sent. */
         public ListIds sentIds() {
             return SentRowIds.of(schema, initial);
         }
 
-        /** The ids of submitted rows: those that their page sent, or else those of the same rows in the initial data. */
+        /** The ids and source values to store with answers that replace the initial data. */
         public ListIds idsOf(ObjectNode submitted) {
+            return idsOf(identified(submitted, null), sources);
+        }
+
+        /** @param followed with the source values of the draft that the answers were written in */
+        ListIds idsOf(ObjectNode identified, FormSources followed) {
+            return new ListIds(
+                    ListIds.of(identified).byList(),
+                    followed.isEmpty()
+                            ? null
+                            : SourceMerge.settled(schema, ListIds.NONE.identify(identified), followed));
+        }
+
+        /** Gives submitted rows the ids that their page sent, or else those of the same rows in the draft or the initial data. */
+        ObjectNode identified(ObjectNode submitted, @Nullable Draft draft) {
             ObjectNode sent = sentIds().applyTo(submitted);
-            return ListIds.of(RowNames.withIdsOf(rowIds.applyTo(initial), schema, sent));
+            return RowNames.withIdsOf(
+                    rowIds.applyTo(initial),
+                    schema,
+                    draft == null ? sent : RowNames.withIdsOf(draft.answers(), schema, sent));
+        }
+
+        /** Its sources with the values of the stored draft, or else of the initial data. */
+        FormSources sourcesOf(@Nullable StoredDraft stored) {
+            return stored == null ? sources : stored.sources(schema, sources);
+        }
+
+        /** The stored draft, or else the initial data, after following their sources. */
+        public Draft draft(@Nullable StoredDraft stored) {
+            return stored == null
+                    ? Draft.of(schema, initial, rowIds.applyTo(initial)).following(sources)
+                    : stored.read(schema, initial, rowIds, sources);
+        }
+
+        private PreparedForm withData(ObjectNode other) {
+            return new PreparedForm(form, schema, initial, other, topic, known, rowIds, sources);
         }
 
         /** Returns the form and version as the audit log refers to them. */
@@ -89,7 +127,8 @@ public class TaskForms {
                     data.deepCopy().put(field, chosen.value()),
                     topic.choosing(chosen.value()),
                     known,
-                    rowIds);
+                    rowIds,
+                    sources);
         }
 
         /** Like {@link #choosing}, but returns this form if the field has no option with that value. */
@@ -115,7 +154,8 @@ public class TaskForms {
                     among(data, field, values),
                     topic,
                     known,
-                    rowIds);
+                    rowIds,
+                    sources);
         }
 
         private static ObjectNode among(ObjectNode answers, String field, Set<String> values) {
@@ -129,7 +169,14 @@ public class TaskForms {
         /** Returns a copy that starts with these answers instead of the draft. */
         public PreparedForm withAnswers(ObjectNode answers) {
             return new PreparedForm(
-                    form, schema, initial, FormDataValidator.overlay(schema, answers, initial), topic, known, rowIds);
+                    form,
+                    schema,
+                    initial,
+                    FormDataValidator.overlay(schema, answers, initial),
+                    topic,
+                    known,
+                    rowIds,
+                    sources);
         }
 
         /** Returns a copy for a previously chosen record, starting with the known answers. */
@@ -144,22 +191,23 @@ public class TaskForms {
 
         /** Returns a copy in which these fields are read-only. */
         public PreparedForm withReadOnly(List<String> fields) {
-            return new PreparedForm(form, schema.withReadOnly(fields), initial, data, topic, known, rowIds);
+            return new PreparedForm(form, schema.withReadOnly(fields), initial, data, topic, known, rowIds, sources);
         }
 
         /** Returns a copy with one extra question. */
         public PreparedForm withQuestion(ExtraQuestion question) {
-            return new PreparedForm(form, schema.withExtraQuestion(question), initial, data, topic, known, rowIds);
+            return new PreparedForm(
+                    form, schema.withExtraQuestion(question), initial, data, topic, known, rowIds, sources);
         }
 
         /** The same form with a changed schema. */
         public PreparedForm withSchema(FormSchema other) {
-            return new PreparedForm(form, other, initial, data, topic, known, rowIds);
+            return new PreparedForm(form, other, initial, data, topic, known, rowIds, sources);
         }
 
         /** Returns a copy that uses the draft of another topic. */
         public PreparedForm on(StartFormSubject other) {
-            return new PreparedForm(form, schema, initial, data, other, known, rowIds);
+            return new PreparedForm(form, schema, initial, data, other, known, rowIds, sources);
         }
 
         /** Its data as a draft that no page has saved. */
@@ -177,8 +225,6 @@ public class TaskForms {
                     .data();
         }
     }
-
-    private static final Known NOTHING = new Known(JsonNodeFactory.instance.objectNode(), Map.of(), Map.of());
 
     private final DeployedForms forms;
     private final FormTextSource texts;
@@ -272,16 +318,29 @@ public class TaskForms {
                 .forEach(it -> initial.set(it.getKey(), it.getValue()));
         PreparedForm preparedForm =
                 handed(form, prefill, initial, task.draft(), new StartFormSubject(null, null), known);
-        return handler.map(it -> preparedForm.withSchema(it.offered(row.facts(), preparedForm.schema())))
+        PreparedForm offered = handler.map(
+                        it -> preparedForm.withSchema(it.offered(row.facts(), preparedForm.schema())))
                 .orElse(preparedForm);
+        return row.state() != TaskRow.State.OPEN || known.sources().isEmpty()
+                ? offered
+                : offered.withData(offered.draft(task.draft()).data());
     }
 
     /** Returns answers from earlier forms, unless this form was submitted before and the user has already seen them. */
     private Known known(LoadedTask task, FormSchema schema) {
         UUID initiative = task.row().initiative();
-        return task.entered() != null || initiative == null
-                ? NOTHING
-                : earlierAnswerFinder.find(schema, initiative, this::title);
+        if (initiative == null) {
+            return Known.NOTHING;
+        }
+        String partOf = task.row().partOf();
+        Known known = earlierAnswerFinder.find(schema, initiative, partOf, this::title);
+        if (task.entered() == null) {
+            return known;
+        }
+        return known.after(
+                earlierAnswerFinder.followsDrafts(partOf)
+                        ? known.sources().seen()
+                        : Objects.requireNonNullElse(task.enteredIds().sources(), SourceValues.UNKNOWN));
     }
 
     /** Validates and returns the complete answers. Throws with all errors. */
@@ -337,13 +396,13 @@ public class TaskForms {
                 json.createObjectNode(),
                 null,
                 new StartFormSubject(about, null),
-                NOTHING);
+                Known.NOTHING);
     }
 
     /** A form that was filled in before, with those answers. */
     public PreparedForm withEarlierAnswers(
             DeployedForm form, FormPrefill prefill, ObjectNode answers, StartFormSubject topic) {
-        return handed(form, prefill, FormDataValidator.carriedOver(form.schema(), answers), null, topic, NOTHING);
+        return handed(form, prefill, FormDataValidator.carriedOver(form.schema(), answers), null, topic, Known.NOTHING);
     }
 
     private PreparedForm handed(
@@ -379,7 +438,7 @@ public class TaskForms {
             }
         }
         ObjectNode data = draft == null ? initial.deepCopy() : draft.answers(schema, initial, json);
-        return new PreparedForm(form, schema, initial, data, topic, known.told(), rowIds);
+        return new PreparedForm(form, schema, initial, data, topic, known.told(), rowIds, known.sources());
     }
 
     /** A deployed form never changes, so each is translated once. */

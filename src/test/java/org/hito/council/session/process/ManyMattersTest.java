@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.hito.form.FormField;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
+import org.hito.form.FormSources;
 import org.hito.form.ListIds;
 import org.hito.workflow.task.form.TaskForms.PreparedForm;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,8 @@ class ManyMattersTest {
         ObjectNode ticked = JsonMapper.shared().createObjectNode();
         ticked.putArray("items").add("a").add("c");
 
-        PreparedForm fewer = new PreparedForm(null, schema, ticked, ticked, null, Map.of(), ListIds.NONE)
+        PreparedForm fewer = new PreparedForm(
+                        null, schema, ticked, ticked, null, Map.of(), ListIds.NONE, FormSources.NONE)
                 .offeringFirst("items", 2, "Dos de tres");
 
         FormField items = fewer.schema().field("items").orElseThrow();

@@ -1,0 +1,266 @@
+package org.hito.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.hito.council.rule.Vote;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
+import org.hito.creation.progress.StepsClient;
+import org.hito.creation.revision.RevisionClient;
+import org.hito.finance.MoneyFixture;
+import org.hito.finance.contribution.Contributions;
+import org.hito.testing.As;
+import org.hito.testing.HitoTest;
+import org.hito.workflow.task.answer.FormEntries;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
+import org.springframework.test.web.servlet.MockMvc;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A carried row follows its source until its step is completed, on pages and in the API. */
+@HitoTest
+class FollowedSourcesTest {
+
+    private static final String PLAN = "plan-actions";
+    private static final String PRIORITIES = "prioritise-activities";
+    private static final String RESOURCES = "secure-resources";
+    private static final String MARKETS = "identify-markets";
+    private static final String NARRATIVE = "write-narrative";
+
+    @Autowired
+    ApplicationContext context;
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    CreationFixture creation;
+
+    @Autowired
+    FormEntries entries;
+
+    @Autowired
+    Contributions contributions;
+
+    private MoneyFixture money;
+    private Stage stage;
+    private StepsClient steps;
+
+    @BeforeEach
+    void register() {
+        money = new MoneyFixture(context);
+        stage = money.stage;
+        steps = new StepsClient(money.api, stage);
+    }
+
+    @Test
+    void aPriorityThatWasSetDuringTheVoteFollowsTheReturnedPlan() {
+        work(PLAN, data -> {
+            copyRow(data, "actions").put("action", "Feria de Seattle").put("axis", "BUSINESS_DEVELOPMENT");
+            copyRow(data, "actions").put("action", "Comprar tostadora").put("axis", "INNOVATION");
+            data.withArray("actions").remove(0);
+        });
+        creation.completeAllSteps(stage);
+        ahead(PRIORITIES).type("priorities[0].priority", "LOW").press("draft");
+
+        creation.council(stage, Vote.RETURN);
+        work(PLAN, data -> {
+            ((ObjectNode) data.at("/actions/0")).put("axis", "INTERNATIONALISATION");
+            data.withArray("actions").remove(1);
+        });
+        FormTab priorities = task(PRIORITIES);
+
+        assertThat(priorities.text("source-notices")).contains("«Comprar tostadora» salió de");
+        assertThat(priorities.value("priorities[0].priority")).isEqualTo("LOW");
+        assertThat(priorities.answer().press("complete")).isEqualTo(302);
+        reach("plan-year");
+        JsonNode actions = apiData("plan-year").path("actions");
+        assertThat(actions.findValuesAsString("name")).containsExactly("Feria de Seattle");
+        assertThat(actions.findValuesAsString("axis")).containsExactly("INTERNATIONALISATION");
+    }
+
+    @Test
+    void aWithdrawnPledgeLeavesTheDraftAndIsNotPledgedAgain() {
+        pledge("Arranque", "Misión");
+        reach(PLAN);
+        FormTab draft = ahead(RESOURCES);
+        draft.type(cell(draft, "Arranque", "status"), "SIGNED").press("draft");
+
+        withdraw("Misión");
+
+        assertThat(steps.data(RESOURCES).path("cash").findValuesAsString("purpose"))
+                .containsExactly("Arranque");
+        assertThat(task(RESOURCES).answer().press("complete")).isEqualTo(302);
+        assertThat(stored(RESOURCES).path("cash").findValuesAsString("purpose")).containsExactly("Arranque");
+    }
+
+    @Test
+    void aPageThatStayedOpenShowsWhatChangedAndAsksAboutTheRowThatWasEdited() {
+        pledge("Arranque", "Misión", "Feria");
+        FormTab open = task(RESOURCES);
+        open.type(cell(open, "Misión", "status"), "SIGNED");
+        withdraw("Misión");
+        withdraw("Feria");
+
+        assertThat(open.press("complete")).isEqualTo(409);
+        assertThat(open.text("draft-review")).contains("no figura ahora", "filas que quitó un paso anterior");
+        assertThat(open.answer().press("complete")).isEqualTo(409);
+
+        assertThat(open.type(open.choices("OTHER").get(0), "OTHER").press("draft"))
+                .isEqualTo(302);
+        assertThat(open.answer().press("complete")).isEqualTo(302);
+        assertThat(stored(RESOURCES).path("cash").findValuesAsString("purpose")).containsExactly("Arranque");
+    }
+
+    @Test
+    void aRowThatIsKeptIsSubmitted() {
+        pledge("Arranque");
+        task(RESOURCES).type("cash[0].status", "SIGNED").autosave();
+        withdraw("Arranque");
+
+        FormTab tab = task(RESOURCES);
+
+        assertThat(tab.type(tab.choices("CURRENT").get(0), "CURRENT").answer().press("complete"))
+                .isEqualTo(302);
+        assertThat(stored(RESOURCES).path("cash").findValuesAsString("purpose")).containsExactly("Arranque");
+    }
+
+    @Test
+    void theApiAsksBeforeItSubmitsARowThatItsSourceLost() {
+        pledge("Arranque");
+        FormTab tab = task(RESOURCES);
+        tab.type("cash[0].status", "SIGNED").answer().press("draft");
+        Map<String, Object> body = Map.of("data", apiData(RESOURCES));
+        String api = "/api" + path(RESOURCES);
+        withdraw("Arranque");
+
+        JsonNode refused = money.post(409, api + "/complete", body);
+
+        assertThat(refused.path("codes").toString()).isEqualTo("[\"SOURCE_ROW_REMOVED\"]");
+        assertThat(money.api.status(stage.director(), "POST " + api + "/complete?confirm=SOURCE_ROW_REMOVED", body))
+                .isBetween(200, 204);
+    }
+
+    @Test
+    void aReworkedStepFollowsTheReworkOfItsSource() {
+        work(MARKETS, data -> ((ObjectNode) data.at("/markets/0")).put("market", "Corea"));
+        FormTab narrative = task(NARRATIVE);
+        narrative
+                .type("_carry.segments", narrative.option("_carry.segments", "Corea"))
+                .press("carry:segments");
+        narrative.type("segments[0].source", "Visita propia");
+        assertThat(narrative.answer().press("complete")).isEqualTo(302);
+        creation.completeAllSteps(stage);
+        creation.council(stage, Vote.RETURN);
+
+        FormTab markets = task(MARKETS).type("markets[0].market", "Japón").type("markets[0].source", "Aduana");
+        assertThat(markets.press("complete")).isEqualTo(302);
+        FormTab again = task(NARRATIVE);
+
+        assertThat(again.value("segments[0].market")).isEqualTo("Japón");
+        assertThat(again.text("draft-review")).contains("Visita propia", "Aduana");
+        again.type(again.choices("OTHER").get(0), "OTHER").press("draft");
+        assertThat(again.value("segments[0].source")).isEqualTo("Aduana");
+        assertThat(again.press("complete")).isEqualTo(302);
+    }
+
+    @Test
+    void aRevisionsStepFollowsTheDraftOfItsSource() {
+        work(MARKETS, data -> ((ObjectNode) data.at("/markets/0")).put("market", "Corea"));
+        work(NARRATIVE, data -> ((ObjectNode) data.at("/segments/0")).put("market", "Corea"));
+        reach(PLAN);
+        RevisionClient client = new RevisionClient(money.api, creation, stage);
+        String revision = client.open(MARKETS, NARRATIVE);
+
+        ahead(MARKETS).type("markets[0].market", "Japón").press("draft");
+        assertThat(steps.data(NARRATIVE).at("/segments/0/market").asString()).isEqualTo("Japón");
+
+        ObjectNode markets = (ObjectNode) steps.data(MARKETS);
+        ((ObjectNode) markets.at("/markets/0")).put("market", "Noruega");
+        steps.draft(MARKETS, markets);
+        JsonNode refused = client.post(409, revision + "/submit", Map.of("grounds", RevisionClient.GROUNDS));
+        assertThat(refused.path("codes").toString()).contains("SOURCE_ROW_REMOVED");
+
+        FormTab tab = ahead(NARRATIVE);
+        tab.type(tab.choices("CURRENT").get(0), "CURRENT").press("draft");
+        client.submit(revision);
+    }
+
+    private void pledge(String... purposes) {
+        work("record-commitments", data -> List.of(purposes).forEach(it -> copyRow(data, "commitments")
+                .put("kindOfCommitment", "MONEY")
+                .put("description", it)
+                .put("amount", 50_000_000)
+                .put("currency", "COP")
+                .remove("hoursPerMonth")));
+    }
+
+    private void withdraw(String purpose) {
+        contributions.of(stage.initiative()).stream()
+                .filter(it -> it.purpose().equals(purpose))
+                .forEach(it -> money.post(
+                        200, "/api/contributions/" + it.id() + "/withdraw", Map.of("grounds", MoneyFixture.GROUNDS)));
+    }
+
+    /** The name of a cell in the row of the pledge with this purpose. */
+    private static String cell(FormTab tab, String purpose, String key) {
+        return tab.fields().keySet().stream()
+                .filter(it -> it.startsWith("cash[") && tab.value(it).equals(purpose))
+                .findFirst()
+                .orElseThrow()
+                .replace("purpose", key);
+    }
+
+    private static ObjectNode copyRow(ObjectNode data, String list) {
+        return data.withArray(list).addObject().setAll((ObjectNode) data.at("/" + list + "/0"));
+    }
+
+    private void work(String step, Consumer<ObjectNode> change) {
+        reach(step);
+        creation.workOn(stage, step, change);
+    }
+
+    private void reach(String step) {
+        for (int i = 0; i < 60 && !creation.openSteps(stage).contains(step); i++) {
+            if (creation.openSteps(stage).isEmpty()) {
+                creation.council(stage, Vote.APPROVE);
+            } else {
+                creation.work(stage);
+            }
+        }
+    }
+
+    private FormTab task(String step) {
+        reach(step);
+        return new FormTab(mvc, as.visitor(stage.director()), path(step));
+    }
+
+    private FormTab ahead(String step) {
+        return new FormTab(mvc, as.visitor(stage.director()), steps.home() + "/steps/" + step + "/draft");
+    }
+
+    private String path(String step) {
+        return creation.open(stage).stream()
+                .filter(it -> it.definition().equals(step))
+                .map(it -> "/tasks/" + it.id())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private JsonNode apiData(String step) {
+        return money.get("/api" + path(step) + "/form").path("data");
+    }
+
+    private JsonNode stored(String form) {
+        return entries.newest(stage.initiative(), form).orElseThrow().data();
+    }
+}
