@@ -139,14 +139,6 @@ class ContributionTable {
         return active("id = ANY (?)", (Object) ids.toArray(UUID[]::new));
     }
 
-    /** The annulled ones that a form has entered. */
-    List<Contribution> annulled(UUID initiative, String form) {
-        return jdbc.sql(select() + " WHERE annulled AND initiative = ? AND told_by = ?")
-                .params(initiative, form)
-                .query(ROW)
-                .list();
-    }
-
     /** All that these forms have entered, oldest first, including the withdrawn and annulled ones. */
     List<Contribution> everEntered(UUID initiative, String... forms) {
         return jdbc.sql(select() + " WHERE initiative = ? AND told_by = ANY (?)"

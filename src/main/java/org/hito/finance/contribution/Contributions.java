@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.finance.ledger.Movement;
 import org.hito.finance.period.ClosedYearGuard;
 import org.hito.platform.CommunityCalendar;
@@ -165,27 +166,48 @@ public class Contributions {
     Unmatched updateListed(UUID initiative, @Nullable UUID project, String form, Collection<PledgeTerms> submitted) {
         List<Contribution> known = new ArrayList<>(table.enteredInForm(initiative, project, form));
         List<PledgeTerms> rest = new ArrayList<>(submitted);
-        Map<UUID, Set<String>> earlier =
-                pledgeChanges.earlierTerms(known.stream().map(Contribution::id).toList());
-        rest.removeIf(pledgeTerms -> removeMatch(
-                        known,
-                        pledgeTerms,
-                        (row, it) -> !row.hasSameTerms(it)
-                                && earlier.getOrDefault(it.id(), Set.of()).contains(row.terms()))
-                .isPresent());
+        BiPredicate<PledgeTerms, Contribution> edited = editedSince(form, known);
+        rest.removeIf(pledgeTerms -> removeMatch(known, pledgeTerms, edited).isPresent());
         rest.removeIf(pledgeTerms -> removeMatch(known, pledgeTerms, PledgeTerms::hasSameTerms)
                 .map(it -> received(it, form, pledgeTerms))
                 .isPresent());
-        rest.removeIf(pledgeTerms -> removeMatch(known, pledgeTerms, PledgeTerms::corrects)
-                .map(it -> changed(it, form, pledgeTerms))
-                .isPresent());
-        if (!rest.isEmpty()) {
-            List<Contribution> annulled = new ArrayList<>(table.annulled(initiative, form));
-            annulled.removeIf(it -> !Objects.equals(it.project(), project));
-            rest.removeIf(pledgeTerms -> removeMatch(annulled, pledgeTerms, PledgeTerms::hasSameTerms)
+        for (BiPredicate<PledgeTerms, Contribution> corrects : List.<BiPredicate<PledgeTerms, Contribution>>of(
+                PledgeTerms::corrects, (row, it) -> row.withSource(it.source()).corrects(it))) {
+            rest.removeIf(pledgeTerms -> removeMatch(known, pledgeTerms, corrects)
+                    .map(it -> changed(it, form, pledgeTerms))
                     .isPresent());
         }
+        if (!rest.isEmpty()) {
+            List<Contribution> ended = endedByUsers(initiative, project, form);
+            BiPredicate<PledgeTerms, Contribution> same = editedSince(form, ended)
+                    .or((row, it) -> row.withSource(it.source()).hasSameTerms(it));
+            rest.removeIf(pledgeTerms -> removeMatch(ended, pledgeTerms, same).isPresent());
+        }
         return new Unmatched(known, rest);
+    }
+
+    /** Whether a row has the terms that a contribution had until a user changed it. Phase I derives the source from a kind that can change. */
+    private BiPredicate<PledgeTerms, Contribution> editedSince(String form, List<Contribution> stored) {
+        Map<UUID, Set<String>> earlier = stored.isEmpty()
+                ? Map.of()
+                : pledgeChanges.earlierTerms(
+                        stored.stream().map(Contribution::id).toList());
+        return (row, it) -> !row.hasSameTerms(it)
+                && Stream.of(ContributionSource.values())
+                        .filter(source -> source == row.source() || form.equals(PhaseContributions.OF_PHASE_ONE))
+                        .map(row::withSource)
+                        .map(PledgeTerms::terms)
+                        .anyMatch(earlier.getOrDefault(it.id(), Set.of())::contains);
+    }
+
+    /** A form's contributions that a user has withdrawn or annulled. Their unchanged rows do not pledge them again. */
+    private List<Contribution> endedByUsers(UUID initiative, @Nullable UUID project, String form) {
+        List<Contribution> ended = new ArrayList<>(table.everEntered(initiative, form));
+        ended.removeIf(it -> !Objects.equals(it.project(), project) || !(it.withdrawn() || it.annulled()));
+        Set<UUID> dropped =
+                ended.stream().anyMatch(Contribution::withdrawn) ? table.droppedByForms(initiative) : Set.of();
+        ended.removeIf(it -> dropped.contains(it.id()) && !it.annulled());
+        return ended;
     }
 
     /** Whether it has receipts or expenses that its form did not declare. */

@@ -135,17 +135,21 @@ public record PledgeTerms(
     }
 
     PledgeTerms withAmount(BigDecimal other) {
-        return with(other, evidence);
+        return with(source, other, evidence);
     }
 
     PledgeTerms withEvidence(List<String> documents) {
-        return with(amount, documents);
+        return with(source, amount, documents);
     }
 
-    private PledgeTerms with(BigDecimal otherAmount, List<String> documents) {
+    PledgeTerms withSource(ContributionSource other) {
+        return with(other, amount, evidence);
+    }
+
+    private PledgeTerms with(ContributionSource otherSource, BigDecimal otherAmount, List<String> documents) {
         return new PledgeTerms(
                 organisation,
-                source,
+                otherSource,
                 inKind,
                 measure,
                 otherAmount,
