@@ -35,7 +35,7 @@
             "initiative :: team",
             "organisation :: correction",
             "organisation :: enrolment",
-            "organisation :: merge",
+            "organisation :: listing",
             "organisation :: register",
             "platform",
             "workflow",

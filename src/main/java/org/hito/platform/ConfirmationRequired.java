@@ -20,6 +20,8 @@ public final class ConfirmationRequired extends ProblemException {
             "PLEDGE_NOT_REPLACED",
             "SEVERAL_PLEDGES",
             "ORGANISATIONS_MERGED",
+            "ORGANISATION_RENAMED",
+            "ORGANISATION_NOT_RENAMED",
             "PERSON_WITH_SAME_NAME",
             "DRAFT_TEXT_DISCARDED",
             "SOURCE_ROW_REMOVED",

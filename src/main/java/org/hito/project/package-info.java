@@ -33,6 +33,7 @@
             "initiative :: page",
             "initiative :: team",
             "organisation :: correction",
+            "organisation :: listing",
             "organisation :: register",
             "platform",
             "register",

@@ -183,7 +183,7 @@ public class ComparedColumnsTest {
             operation_paper | at | positions, versions, search texts and times of recording
             operation_representation | mandate general_interest position meetings result evidence at | the mandate, position, meetings, result
             operation_year | begun_at | positions, versions, search texts and times of recording
-            organisation | name_key former_names named_by registered_at | former names
+            organisation | name_key former_names named_by supplied registered_at | former names
             organisation_identity | * | the primary initiative of a firm
             person_access | has_password elsewhere | connected external accounts
             project | version | positions, versions, search texts and times of recording

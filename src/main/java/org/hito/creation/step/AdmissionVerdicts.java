@@ -4,18 +4,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.hito.form.FormField;
 import org.hito.form.FormListView;
 import org.hito.organisation.enrolment.AdmissionPreview;
 import org.hito.organisation.enrolment.BulkEnrolment;
 import org.hito.organisation.enrolment.Eligibility;
+import org.hito.organisation.listing.ListedParticipants;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.OrganisationFacts;
 import org.hito.platform.NameNormaliser;
 import org.hito.workflow.list.ParticipantVerdicts;
-import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.context.support.DefaultMessageSourceResolvable;
@@ -31,24 +29,32 @@ class AdmissionVerdicts implements ParticipantVerdicts {
     private final AdmissionPreview admission;
     private final BulkEnrolment bulkEnrolment;
     private final MessageSource messages;
+    private final ListedParticipants listed;
 
-    AdmissionVerdicts(AdmissionPreview admission, BulkEnrolment bulkEnrolment, MessageSource messages) {
+    AdmissionVerdicts(
+            AdmissionPreview admission,
+            BulkEnrolment bulkEnrolment,
+            MessageSource messages,
+            ListedParticipants listed) {
         this.admission = admission;
         this.bulkEnrolment = bulkEnrolment;
         this.messages = messages;
+        this.listed = listed;
     }
 
     @Override
     public Map<Integer, FormListView.Verdict> of(UUID initiative, FormField list, JsonNode rows) {
         boolean firmsOnly = FormField.flatten(list.children()).stream()
                 .noneMatch(it -> it.key().equals("kind"));
-        List<OrganisationFacts> facts =
-                rows.valueStream().map(it -> facts(it, firmsOnly)).toList();
+        List<OrganisationFacts> facts = rows.valueStream()
+                .map(it -> OrganisationFacts.read(it.path("name").asString(""), it, firmsOnly ? ActorKind.FIRM : null))
+                .toList();
         Map<OrganisationFacts, AdmissionPreview.Outcome> outcomes = admission.of(
                 initiative,
                 facts.stream()
                         .filter(it -> !NameNormaliser.of(it.name()).isEmpty())
-                        .toList());
+                        .toList(),
+                listed.corrected(initiative, list.key(), rows));
         Map<Integer, FormListView.Verdict> verdicts = new HashMap<>();
         for (int i = 0; i < facts.size(); i++) {
             AdmissionPreview.Outcome outcome = outcomes.get(facts.get(i));
@@ -62,27 +68,6 @@ class AdmissionVerdicts implements ParticipantVerdicts {
     @Override
     public boolean mayImport(UUID initiative) {
         return bulkEnrolment.initiatives().stream().anyMatch(it -> it.id().equals(initiative));
-    }
-
-    private static OrganisationFacts facts(JsonNode row, boolean firmsOnly) {
-        String municipality = row.path("municipality").asString("").strip();
-        return new OrganisationFacts(
-                row.path("name").asString(""),
-                firmsOnly ? ActorKind.FIRM : constant(ActorKind.values(), row.path("kind")),
-                constant(ChainLink.values(), row.path("chainLink")),
-                null,
-                null,
-                municipality.isEmpty() ? null : municipality,
-                null,
-                null,
-                OrganisationFacts.ticked(row.path("constituted").asBoolean(false)));
-    }
-
-    private static <E extends Enum<E>> @Nullable E constant(E[] constants, JsonNode value) {
-        return Stream.of(constants)
-                .filter(it -> it.name().equals(value.asString("")))
-                .findFirst()
-                .orElse(null);
     }
 
     private FormListView.Verdict verdict(AdmissionPreview.Outcome outcome) {

@@ -14,7 +14,7 @@ import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 
 /**
- * Prevents a correction from reducing a pledged contribution below the money already received for it. The pledge may still
+ * Prevents a correction or a rework from reducing a pledged contribution below the money already received for it. The pledge may still
  * grow. A row of phase III can still be removed if that restores a pledge of phase I, which keeps the receipts.
  */
 @Component

@@ -61,7 +61,7 @@ class ContributionsOfFirm implements OrganisationProfileSource, ContributionHist
 
     @Override
     public String contributionsQuery() {
-        return "SELECT organisation, initiative FROM contribution it WHERE "
+        return "SELECT organisation, initiative, withdrawn_at IS NOT NULL AS withdrawn FROM contribution it WHERE "
                 + Annulments.notAnnulled(Contribution.TYPE, "it.id");
     }
 

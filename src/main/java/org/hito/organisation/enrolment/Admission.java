@@ -9,11 +9,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.initiative.Initiatives;
+import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationCorrected;
 import org.hito.organisation.register.OrganisationLocks;
 import org.hito.organisation.register.Organisations;
+import org.hito.organisation.register.ParticipantsCorrected;
 import org.hito.organisation.register.ParticipantsNamed;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.ListenerOrder;
@@ -72,6 +74,29 @@ class Admission {
         evaluate(event.initiative(), links);
     }
 
+    /** An admission that rested on the earlier answers is decided again. A decision made by a person stays. */
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(ParticipantsCorrected event) {
+        Map<UUID, Enrolment> known = enrolments.last(event.initiative());
+        Map<UUID, @Nullable ChainLink> links = new HashMap<>();
+        event.actors().forEach(it -> links.put(it.organisation(), it.link()));
+        List<Organisation> corrected = organisations.known(links.keySet());
+        List<Organisation> admitted = corrected.stream()
+                .filter(it -> isAdmittedByRules(known.get(it.id())))
+                .toList();
+        if (!admitted.isEmpty()) {
+            judge(event.initiative(), admitted, links, known);
+        }
+        corrected.stream()
+                .filter(it -> it.kind() != ActorKind.FIRM)
+                .forEach(it -> table.deleteSuperseded(event.initiative(), it.id()));
+    }
+
+    static boolean isAdmittedByRules(@Nullable Enrolment known) {
+        return known != null && known.status() == EnrolmentStatus.ENROLLED && known.decidedBy() == null;
+    }
+
     /** Evaluates the firm again, because missing or wrong data may have been corrected. */
     @EventListener
     @Order(ListenerOrder.ADMIT_FIRMS)
@@ -119,15 +144,17 @@ class Admission {
                     : givenLink;
             Decisions.Evaluation evaluation = rules.evaluate(firm, link, elsewhere.get(firm.id()));
             List<String> reasons = reasons(evaluation, elsewhere.get(firm.id()));
+            Enrolment before = known.get(firm.id());
+            Enrolment admitted = isAdmittedByRules(before) ? before : null;
             Enrolment made = new Enrolment(
-                    UUID.randomUUID(),
+                    admitted == null ? UUID.randomUUID() : admitted.id(),
                     initiative,
                     firm.id(),
                     firm.name(),
                     link,
                     null,
-                    by,
-                    clock.instant(),
+                    admitted == null ? by : admitted.requestedBy(),
+                    admitted == null ? clock.instant() : admitted.requestedAt(),
                     status(reasons),
                     reasons,
                     evaluation.reference(),
@@ -136,11 +163,15 @@ class Admission {
                     null,
                     null,
                     null);
-            Enrolment before = known.get(firm.id());
             if (before == null
                     || before.status() != made.status()
+                    || before.chainLink() != link
                     || !before.reasons().equals(reasons)) {
-                table.storeVerdict(made);
+                if (admitted == null) {
+                    table.storeVerdict(made);
+                } else {
+                    table.updateAdmission(made);
+                }
                 auditLog.judged(made, evaluation);
             }
         }

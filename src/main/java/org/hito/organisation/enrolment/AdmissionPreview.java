@@ -35,14 +35,22 @@ public class AdmissionPreview {
         this.eligibility = eligibility;
     }
 
-    /** Organisations that are not firms have no outcome. */
-    public Map<OrganisationFacts, Outcome> of(UUID initiative, List<OrganisationFacts> rows) {
+    /**
+     * Organisations that are not firms have no outcome.
+     *
+     * @param corrected those whose directory data the rows would replace, with their new data
+     */
+    public Map<OrganisationFacts, Outcome> of(
+            UUID initiative, List<OrganisationFacts> rows, List<Organisation> corrected) {
         if (rows.isEmpty()) {
             return Map.of();
         }
-        List<Organisation> organisations = register.after(initiative, rows);
-        List<Optional<Outcome>> found =
-                of(initiative, organisations, i -> rows.get(i).chainLink());
+        List<Organisation> organisations = register.after(initiative, rows, corrected);
+        List<Optional<Outcome>> found = of(
+                initiative,
+                organisations,
+                i -> rows.get(i).chainLink(),
+                corrected.stream().map(Organisation::id).toList());
         Map<OrganisationFacts, Outcome> outcomes = new HashMap<>();
         for (int i = 0; i < rows.size(); i++) {
             OrganisationFacts row = rows.get(i);
@@ -54,7 +62,16 @@ public class AdmissionPreview {
     /** @param links the chain link that was given for the organisation at an index */
     List<Optional<Outcome>> of(
             UUID initiative, List<Organisation> organisations, IntFunction<@Nullable ChainLink> links) {
-        Map<UUID, Enrolment> known = enrolments.last(initiative);
+        return of(initiative, organisations, links, List.of());
+    }
+
+    private List<Optional<Outcome>> of(
+            UUID initiative,
+            List<Organisation> organisations,
+            IntFunction<@Nullable ChainLink> links,
+            List<UUID> corrected) {
+        Map<UUID, Enrolment> known = new HashMap<>(enrolments.last(initiative));
+        known.values().removeIf(it -> corrected.contains(it.organisation()) && Admission.isAdmittedByRules(it));
         Map<UUID, AdmissionTable.OtherInitiatives> elsewhere = table.otherInitiatives(
                 initiative, organisations.stream().map(Organisation::id).toList());
         EligibilityRules.Current rules = eligibility.current();

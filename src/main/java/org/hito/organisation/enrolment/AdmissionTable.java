@@ -3,6 +3,7 @@ package org.hito.organisation.enrolment;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.platform.Rows;
@@ -112,6 +113,17 @@ class AdmissionTable {
                 .param(reasons.toArray(String[]::new))
                 .param(decisionTable)
                 .param(id)
+                .update();
+    }
+
+    /** Stores a new verdict on a firm that the rules had admitted. */
+    void updateAdmission(Enrolment it) {
+        jdbc.sql("UPDATE enrolment SET status = ?, reasons = ?, decision_table = ?, chain_link = ? WHERE id = ?")
+                .param(it.status().name())
+                .param(it.reasons().toArray(String[]::new))
+                .param(it.decisionTable())
+                .param(Objects.toString(it.chainLink(), null))
+                .param(it.id())
                 .update();
     }
 

@@ -10,6 +10,6 @@ public interface ContributionHistory {
     /** The contributions of an organisation that the current user may see, newest first. */
     PageOf<OrganisationProfileSource.Line> contributions(UUID organisation, @Nullable String after);
 
-    /** SQL that selects {@code organisation} and {@code initiative} for each contribution, to embed in another statement. */
+    /** SQL that selects {@code organisation}, {@code initiative} and {@code withdrawn} for each contribution, to embed in another statement. */
     String contributionsQuery();
 }

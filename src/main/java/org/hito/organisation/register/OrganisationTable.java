@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -50,6 +51,22 @@ class OrganisationTable {
     }
 
     private record One(UUID id) {}
+
+    /** Remembers which fields an initiative's form has filled in, for {@link FactsCorrector}. */
+    void supplied(Organisation before, Organisation after, UUID initiative) {
+        Map<String, @Nullable Object> known = facts(before);
+        String[] fields = facts(after).entrySet().stream()
+                .filter(it -> !Objects.equals(it.getValue(), known.get(it.getKey())))
+                .map(it -> initiative + " " + it.getKey())
+                .toArray(String[]::new);
+        if (fields.length > 0) {
+            jdbc.sql(
+                            "UPDATE organisation SET supplied = supplied || ?::text[] WHERE id = ? AND named_by IS DISTINCT FROM ?")
+                    .param(fields)
+                    .params(after.id(), initiative)
+                    .update();
+        }
+    }
 
     List<Organisation> all(Collection<UUID> ids) {
         return jdbc.sql("SELECT * FROM organisation WHERE id = ANY (?)")

@@ -297,6 +297,7 @@ public class Organisations implements SubjectLoader<Organisation> {
         }
         Organisation after = change.apply(before);
         change(before, after);
+        table.supplied(before, after, initiative);
         return after;
     }
 

@@ -9,6 +9,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
@@ -18,6 +20,7 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Registers the organisations that forms name as participants of an initiative. Entries with the same organisation name
@@ -34,18 +37,21 @@ public class ParticipantRegister {
     private final FormerNames formerNames;
     private final AuditLog auditLog;
     private final ApplicationEventPublisher events;
+    private final OrganisationBatchTable directory;
 
     ParticipantRegister(
             ParticipantTable participantTable,
             Organisations organisations,
             FormerNames formerNames,
             AuditLog auditLog,
-            ApplicationEventPublisher events) {
+            ApplicationEventPublisher events,
+            OrganisationBatchTable directory) {
         this.participantTable = participantTable;
         this.organisations = organisations;
         this.formerNames = formerNames;
         this.auditLog = auditLog;
         this.events = events;
+        this.directory = directory;
     }
 
     /** Registers organisations as participants, or updates the data of existing ones. */
@@ -147,12 +153,52 @@ public class ParticipantRegister {
 
     /** Resolves a current or former name to an organisation within an initiative. Registers nothing. */
     public Optional<UUID> resolve(UUID initiative, String name) {
+        return Optional.ofNullable(resolveAll(initiative, List.of(name)).get(name));
+    }
+
+    /** Like {@link #resolve}, for many names. Unknown ones are left out. */
+    public Map<String, UUID> resolveAll(UUID initiative, Collection<String> names) {
         ParticipantLookup participantLookup = known(initiative);
-        String called = organisations.withTaxId(name).orElse(name);
-        return participantLookup
-                .named(called)
-                .map(it -> participantLookup.organisations.get(it.id()))
-                .or(() -> organisations.resolve(called));
+        Supplier<Map<String, Organisation>> registered = SingletonSupplier.of(() -> directory.matching(
+                names.stream().map(ClusterParticipant::normalised).distinct().toList()));
+        Map<String, UUID> found = new HashMap<>();
+        for (String name : names) {
+            String called = organisations.withTaxId(name).orElse(name);
+            Supplier<Optional<UUID>> inDirectory = () -> called.equals(name)
+                    ? Optional.ofNullable(registered.get().get(ClusterParticipant.normalised(name)))
+                            .map(Organisation::id)
+                    : organisations.resolve(called);
+            participantLookup
+                    .named(called, inDirectory)
+                    .map(it -> participantLookup.organisations.get(it.id()))
+                    .or(inDirectory)
+                    .ifPresent(it -> found.put(name, it));
+        }
+        return found;
+    }
+
+    /** Replaces the participants' data that came from earlier answers. */
+    void correct(UUID initiative, List<FactsChange> changes) {
+        ParticipantLookup participantLookup = locked(initiative);
+        changes.stream()
+                .collect(Collectors.groupingBy(FactsChange::organisation))
+                .forEach((organisation, own) -> participantLookup
+                        .of(organisation)
+                        .ifPresent(before -> {
+                            ClusterParticipant after = before;
+                            for (FactsChange change : own) {
+                                after = change.applyTo(after);
+                            }
+                            changed(initiative, before, after);
+                        }));
+    }
+
+    /** Those of the organisations that no list has described stay only as contributors. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void keepAsContributors(UUID initiative, List<UUID> organisations) {
+        if (!organisations.isEmpty()) {
+            participantTable.keepAsContributors(initiative, organisations);
+        }
     }
 
     /** Adds a firm of the directory as a participant with this chain link. */
@@ -271,13 +317,17 @@ public class ParticipantRegister {
 
         /** Matches a former name only if no participant has that name today. */
         Optional<ClusterParticipant> named(String name) {
+            return named(name, () -> ParticipantRegister.this.organisations.resolve(name));
+        }
+
+        Optional<ClusterParticipant> named(String name, Supplier<Optional<UUID>> inDirectory) {
             String key = ClusterParticipant.normalised(name);
             ClusterParticipant existing = participants.get(key);
             if (existing != null || !former.containsKey(key)) {
                 return Optional.ofNullable(existing);
             }
             UUID participant = former.get(key);
-            return ParticipantRegister.this.organisations.resolve(name).isPresent()
+            return inDirectory.get().isPresent()
                     ? Optional.empty()
                     : participants.values().stream()
                             .filter(it -> it.id().equals(participant))

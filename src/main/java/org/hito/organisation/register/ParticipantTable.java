@@ -123,6 +123,17 @@ class ParticipantTable {
                 .update();
     }
 
+    void keepAsContributors(UUID initiative, List<UUID> organisations) {
+        jdbc.sql(
+                        """
+                        UPDATE actor a SET joined = false WHERE initiative = ? AND organisation = ANY (?) AND joined AND kind IS NULL
+                          AND NOT EXISTS (SELECT 1 FROM enrolment e WHERE e.initiative = a.initiative AND e.organisation = a.organisation)
+                        """)
+                .param(initiative)
+                .param(organisations.toArray(UUID[]::new))
+                .update();
+    }
+
     /** Inserts the organisation as a contributor, until it joins. */
     void insert(UUID initiative, UUID organisation, String key, ClusterParticipant participant) {
         jdbc.sql(

@@ -27,16 +27,23 @@ public class RegisterPreview {
         this.formerNames = formerNames;
     }
 
-    /** One organisation for each row, in order. Those that are not registered get a temporary id. */
-    public List<Organisation> after(UUID initiative, List<OrganisationFacts> rows) {
+    /**
+     * One organisation for each row, in order. Those that are not registered get a temporary id.
+     *
+     * @param corrected they stand in for the stored ones
+     */
+    public List<Organisation> after(UUID initiative, List<OrganisationFacts> rows, List<Organisation> corrected) {
         Map<String, Organisation> byName = new HashMap<>(byFormerName(initiative));
         byName.putAll(table.matching(
                 rows.stream().map(it -> NameNormaliser.of(it.name())).toList()));
         Map<String, Organisation> byTaxId = table.organisationsByTaxId(
                 rows.stream().flatMap(it -> taxId(it).stream()).toList());
+        Map<UUID, Organisation> newData = corrected.stream().collect(Collectors.toMap(Organisation::id, it -> it));
+        byName.replaceAll((name, it) -> newData.getOrDefault(it.id(), it));
         return rows.stream()
                 .map(row -> taxId(row)
                         .map(byTaxId::get)
+                        .map(it -> newData.getOrDefault(it.id(), it))
                         .orElseGet(() ->
                                 byName.getOrDefault(NameNormaliser.of(row.name()), Organisation.named(row.name())))
                         .completedWith(row))

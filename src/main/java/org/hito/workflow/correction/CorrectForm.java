@@ -26,7 +26,6 @@ import org.hito.workflow.task.form.FormSubmission;
 import org.hito.workflow.task.form.HandleTask;
 import org.hito.workflow.task.form.StartFormSubject;
 import org.hito.workflow.task.form.TaskForms;
-import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -46,7 +45,6 @@ public class CorrectForm {
     private final TaskForms forms;
     private final ProcessAnswers answers;
     private final CorrectionReasonField reason;
-    private final ApplicationEventPublisher events;
     private final AuditLog auditLog;
     private final CurrentUser currentUser;
     private final JsonMapper json;
@@ -60,7 +58,6 @@ public class CorrectForm {
             TaskForms forms,
             ProcessAnswers answers,
             CorrectionReasonField reason,
-            ApplicationEventPublisher events,
             AuditLog auditLog,
             CurrentUser currentUser,
             JsonMapper json,
@@ -72,7 +69,6 @@ public class CorrectForm {
         this.forms = forms;
         this.answers = answers;
         this.reason = reason;
-        this.events = events;
         this.auditLog = auditLog;
         this.currentUser = currentUser;
         this.json = json;
@@ -124,9 +120,7 @@ public class CorrectForm {
                     "problem.correction-decides-path",
                     preparedForm.schema().field(deciding.get(0)).orElseThrow().label());
         }
-        forms.requireCorrectable(task.row(), preparedForm, before.data(), after);
-        events.publishEvent(
-                new AnswersCorrected(before, preparedForm.schema(), after, grounds, preparedForm.sentIds()));
+
         ListIds rowIds = preparedForm.idsOf(after);
         Map<String, Object> facts = forms.runHandler(task.row(), preparedForm, after, rowIds);
         if (!facts.isEmpty()) {

@@ -204,7 +204,9 @@ class CorrectionTest {
         fixture.workUntil(stage, "record-commitments");
         fixture.work(stage, data -> data.putArray("commitments").add(money(wrong, 5_000_000)));
 
-        correct(200, "identify-actors", it -> row(it, wrong).put("name", right).put("municipality", "Jericó"));
+        ObjectNode data = standing("identify-actors");
+        row(data, wrong).put("name", right).put("municipality", "Jericó");
+        send(200, post(path("identify-actors") + "?confirm=ORGANISATION_RENAMED"), data);
         assertThat(actors()).contains(right, "Jericó").doesNotContain(wrong);
         assertThat(promised(right)).containsExactly(5_000_000);
 

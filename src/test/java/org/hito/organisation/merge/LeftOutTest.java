@@ -28,7 +28,7 @@ class LeftOutTest {
     ParticipantRegister register;
 
     @Autowired
-    OrganisationNameCorrector organisationNameCorrector;
+    ParticipantRemoval removal;
 
     @Autowired
     RecordCheck records;
@@ -49,8 +49,7 @@ class LeftOutTest {
                     List.of(new Commitment(
                             name, CommitmentKind.MONEY, "Un aporte", null, BigDecimal.TEN, "COP", "Ana", null)));
             register.commitments(initiative, List.of());
-            organisationNameCorrector.correct(
-                    initiative, new OrganisationNameCorrector.Name(name, null, true, false), "No participa");
+            removal.leave(initiative, register.resolve(initiative, name).orElseThrow(), "No participa");
         });
         assertThat(jdbc.queryForObject("SELECT count(*) FROM actor WHERE name = ?", Integer.class, name))
                 .isZero();

@@ -1,7 +1,8 @@
 package org.hito.creation.step.process;
 
 import java.util.Map;
-import org.hito.organisation.register.OrganisationFacts;
+import org.hito.form.ListIds;
+import org.hito.organisation.listing.ListedParticipants;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.workflow.task.TaskFacts;
 import org.hito.workflow.task.form.FormHandler;
@@ -12,9 +13,11 @@ import org.springframework.stereotype.Component;
 class AssessInstitutionsHandler implements FormHandler<AssessInstitutionsForm> {
 
     private final ParticipantRegister register;
+    private final ListedParticipants participants;
 
-    AssessInstitutionsHandler(ParticipantRegister register) {
+    AssessInstitutionsHandler(ParticipantRegister register, ListedParticipants participants) {
         this.register = register;
+        this.participants = participants;
     }
 
     @Override
@@ -24,11 +27,12 @@ class AssessInstitutionsHandler implements FormHandler<AssessInstitutionsForm> {
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, AssessInstitutionsForm form) {
-        register.register(
-                task.initiativeId(),
-                form.institutions().stream()
-                        .map(row -> OrganisationFacts.named(row.name(), row.kind()))
-                        .toList());
+        return submitted(task, form, ListIds.NONE);
+    }
+
+    @Override
+    public Map<String, Object> submitted(TaskFacts task, AssessInstitutionsForm form, ListIds rowIds) {
+        participants.apply(task, form, rowIds, rows -> register.register(task.initiativeId(), rows));
         return Map.of();
     }
 }

@@ -1,7 +1,9 @@
 package org.hito.creation.step.process;
 
 import java.util.Map;
-import org.hito.organisation.register.OrganisationFacts;
+import org.hito.form.FormSchema;
+import org.hito.form.ListIds;
+import org.hito.organisation.listing.ListedParticipants;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.workflow.task.TaskFacts;
 import org.hito.workflow.task.form.FormHandler;
@@ -12,9 +14,27 @@ import org.springframework.stereotype.Component;
 class IdentifyActorsHandler implements FormHandler<IdentifyActorsForm> {
 
     private final ParticipantRegister register;
+    private final ListedParticipants participants;
+    private final RecordCommitmentsHandler commitments;
+    private final StoredAnswers stored;
+    private final AdmissionFields admissionFields;
 
-    IdentifyActorsHandler(ParticipantRegister register) {
+    IdentifyActorsHandler(
+            ParticipantRegister register,
+            ListedParticipants participants,
+            RecordCommitmentsHandler commitments,
+            StoredAnswers stored,
+            AdmissionFields admissionFields) {
         this.register = register;
+        this.participants = participants;
+        this.commitments = commitments;
+        this.stored = stored;
+        this.admissionFields = admissionFields;
+    }
+
+    @Override
+    public FormSchema offered(TaskFacts task, FormSchema form) {
+        return admissionFields.marked(form, "actors");
     }
 
     @Override
@@ -24,20 +44,16 @@ class IdentifyActorsHandler implements FormHandler<IdentifyActorsForm> {
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, IdentifyActorsForm form) {
-        register.register(
-                task.initiativeId(),
-                form.actors().stream()
-                        .map(row -> new OrganisationFacts(
-                                row.name(),
-                                row.kind(),
-                                row.chainLink(),
-                                row.size(),
-                                row.anchor(),
-                                row.municipality(),
-                                null,
-                                row.whyKey(),
-                                OrganisationFacts.ticked(row.constituted())))
-                        .toList());
+        return submitted(task, form, ListIds.NONE);
+    }
+
+    @Override
+    public Map<String, Object> submitted(TaskFacts task, IdentifyActorsForm form, ListIds rowIds) {
+        participants.apply(task, form, rowIds, rows -> {
+            register.register(task.initiativeId(), rows);
+            // A pledge's source follows from its actor's kind, and a need belongs to the actor that has its name.
+            stored.of(task, commitments).ifPresent(it -> commitments.record(task.initiativeId(), it));
+        });
         return Map.of();
     }
 }

@@ -1,9 +1,9 @@
 package org.hito.creation.step.process;
 
 import java.util.Map;
-import java.util.stream.Stream;
-import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.OrganisationFacts;
+import org.hito.form.FormSchema;
+import org.hito.form.ListIds;
+import org.hito.organisation.listing.ListedParticipants;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.workflow.task.TaskFacts;
 import org.hito.workflow.task.form.FormHandler;
@@ -18,10 +18,23 @@ class LinkBeneficiariesHandler implements FormHandler<LinkBeneficiariesForm> {
 
     private final ParticipantRegister register;
     private final FormNeedsPublisher needs;
+    private final ListedParticipants participants;
+    private final AdmissionFields admissionFields;
 
-    LinkBeneficiariesHandler(ParticipantRegister register, FormNeedsPublisher needs) {
+    LinkBeneficiariesHandler(
+            ParticipantRegister register,
+            FormNeedsPublisher needs,
+            ListedParticipants participants,
+            AdmissionFields admissionFields) {
         this.register = register;
         this.needs = needs;
+        this.participants = participants;
+        this.admissionFields = admissionFields;
+    }
+
+    @Override
+    public FormSchema offered(TaskFacts task, FormSchema form) {
+        return admissionFields.marked(form, "beneficiaries");
     }
 
     @Override
@@ -31,24 +44,15 @@ class LinkBeneficiariesHandler implements FormHandler<LinkBeneficiariesForm> {
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, LinkBeneficiariesForm form) {
-        Stream<OrganisationFacts> firms = form.beneficiaries().stream()
-                .map(row -> new OrganisationFacts(
-                        row.name(),
-                        ActorKind.FIRM,
-                        row.chainLink(),
-                        row.size(),
-                        null,
-                        row.municipality(),
-                        null,
-                        null,
-                        OrganisationFacts.ticked(row.constituted())));
-        Stream<OrganisationFacts> others = form.actors() == null
-                ? Stream.empty()
-                : form.actors().stream()
-                        .map(row -> new OrganisationFacts(
-                                row.name(), row.kind(), null, null, null, row.municipality(), null, null, null));
-        register.register(task.initiativeId(), Stream.concat(firms, others).toList());
-        needs.of(task.initiativeId(), form);
+        return submitted(task, form, ListIds.NONE);
+    }
+
+    @Override
+    public Map<String, Object> submitted(TaskFacts task, LinkBeneficiariesForm form, ListIds rowIds) {
+        participants.apply(task, form, rowIds, rows -> {
+            register.register(task.initiativeId(), rows);
+            needs.of(task.initiativeId(), form);
+        });
         return Map.of();
     }
 }

@@ -3,11 +3,13 @@ package org.hito.creation.step.process;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import org.hito.creation.step.ReceivedMoneyRule;
 import org.hito.finance.contribution.PhaseContributions;
+import org.hito.form.ListIds;
+import org.hito.organisation.listing.ListedParticipants;
 import org.hito.organisation.register.Commitment;
 import org.hito.organisation.register.CommitmentKind;
-import org.hito.platform.Permission;
 import org.hito.workflow.task.TaskFacts;
 import org.hito.workflow.task.form.FormHandler;
 import org.springframework.stereotype.Component;
@@ -22,21 +24,25 @@ class RecordCommitmentsHandler implements FormHandler<RecordCommitmentsForm> {
     private final PhaseContributions contributions;
     private final ReceivedMoneyRule money;
     private final FormNeedsPublisher needs;
+    private final ListedParticipants participants;
+    private final StoredAnswers stored;
 
-    RecordCommitmentsHandler(PhaseContributions contributions, ReceivedMoneyRule money, FormNeedsPublisher needs) {
+    RecordCommitmentsHandler(
+            PhaseContributions contributions,
+            ReceivedMoneyRule money,
+            FormNeedsPublisher needs,
+            ListedParticipants participants,
+            StoredAnswers stored) {
         this.contributions = contributions;
         this.money = money;
         this.needs = needs;
+        this.participants = participants;
+        this.stored = stored;
     }
 
     @Override
     public boolean correctable() {
         return true;
-    }
-
-    @Override
-    public Permission correction(TaskFacts task, RecordCommitmentsForm before, RecordCommitmentsForm after) {
-        return money.permission(task.initiativeId(), formId(), promised(before), promised(after));
     }
 
     private static List<ReceivedMoneyRule.Promised> promised(RecordCommitmentsForm form) {
@@ -52,9 +58,23 @@ class RecordCommitmentsHandler implements FormHandler<RecordCommitmentsForm> {
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, RecordCommitmentsForm form) {
-        contributions.recordCommitments(task.initiativeId(), commitments(form));
-        needs.of(task.initiativeId(), form);
+        return submitted(task, form, ListIds.NONE);
+    }
+
+    @Override
+    public Map<String, Object> submitted(TaskFacts task, RecordCommitmentsForm form, ListIds rowIds) {
+        participants.apply(task, form, rowIds, rows -> {
+            stored.of(task, this).ifPresent(before -> money.permission(
+                            task.initiativeId(), formId(), promised(before), promised(form))
+                    .require());
+            record(task.initiativeId(), form);
+        });
         return Map.of();
+    }
+
+    void record(UUID initiative, RecordCommitmentsForm form) {
+        contributions.recordCommitments(initiative, commitments(form));
+        needs.of(initiative, form);
     }
 
     private static List<Commitment> commitments(RecordCommitmentsForm form) {

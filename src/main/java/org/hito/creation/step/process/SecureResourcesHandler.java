@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.hito.creation.step.ReceivedMoneyRule;
 import org.hito.finance.contribution.PhaseContributions;
 import org.hito.form.ListIds;
-import org.hito.platform.Permission;
+import org.hito.organisation.listing.ListedParticipants;
 import org.hito.workflow.task.TaskFacts;
 import org.hito.workflow.task.form.FormHandler;
 import org.jspecify.annotations.Nullable;
@@ -19,10 +19,18 @@ class SecureResourcesHandler implements FormHandler<SecureResourcesForm> {
 
     private final PhaseContributions contributions;
     private final ReceivedMoneyRule money;
+    private final ListedParticipants participants;
+    private final StoredAnswers stored;
 
-    SecureResourcesHandler(PhaseContributions contributions, ReceivedMoneyRule money) {
+    SecureResourcesHandler(
+            PhaseContributions contributions,
+            ReceivedMoneyRule money,
+            ListedParticipants participants,
+            StoredAnswers stored) {
         this.contributions = contributions;
         this.money = money;
+        this.participants = participants;
+        this.stored = stored;
     }
 
     /** Currency in which the form asks for the worth of contributions in kind. */
@@ -31,11 +39,6 @@ class SecureResourcesHandler implements FormHandler<SecureResourcesForm> {
     @Override
     public boolean correctable() {
         return true;
-    }
-
-    @Override
-    public Permission correction(TaskFacts task, SecureResourcesForm before, SecureResourcesForm after) {
-        return money.permission(task.initiativeId(), formId(), promised(before), promised(after));
     }
 
     private static List<ReceivedMoneyRule.Promised> promised(SecureResourcesForm form) {
@@ -51,8 +54,13 @@ class SecureResourcesHandler implements FormHandler<SecureResourcesForm> {
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, SecureResourcesForm form, ListIds rowIds) {
-        contributions.recordResources(
-                task.initiativeId(), form.yearlyBudget(), form.yearsCovered(), contributions(form, rowIds));
+        participants.apply(task, form, rowIds, rows -> {
+            stored.of(task, this).ifPresent(before -> money.permission(
+                            task.initiativeId(), formId(), promised(before), promised(form))
+                    .require());
+            contributions.recordResources(
+                    task.initiativeId(), form.yearlyBudget(), form.yearsCovered(), contributions(form, rowIds));
+        });
         return Map.of();
     }
 

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.form.FieldError;
+import org.hito.form.ListIds;
+import org.hito.organisation.listing.ListedParticipants;
 import org.hito.project.register.Budget;
 import org.hito.project.register.BudgetPart.Purpose;
 import org.hito.project.register.Projects;
@@ -29,11 +31,13 @@ class FormulateProjectHandler implements FormHandler<FormulateProjectForm> {
     private final Projects projects;
     private final WorkOnProject work;
     private final JsonMapper json;
+    private final ListedParticipants participants;
 
-    FormulateProjectHandler(Projects projects, WorkOnProject work, JsonMapper json) {
+    FormulateProjectHandler(Projects projects, WorkOnProject work, JsonMapper json, ListedParticipants participants) {
         this.projects = projects;
         this.work = work;
         this.json = json;
+        this.participants = participants;
     }
 
     /** Prefills only the unreleased budget parts, because released ones cannot change. */
@@ -83,6 +87,11 @@ class FormulateProjectHandler implements FormHandler<FormulateProjectForm> {
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, FormulateProjectForm form) {
+        return submitted(task, form, ListIds.NONE);
+    }
+
+    @Override
+    public Map<String, Object> submitted(TaskFacts task, FormulateProjectForm form, ListIds rowIds) {
         UUID project = ProjectKey.of(task);
         work.storeAnswers(
                 project,
@@ -95,7 +104,7 @@ class FormulateProjectHandler implements FormHandler<FormulateProjectForm> {
                         "contributions",
                         "partners",
                         "evidence"));
-        work.formulate(project, form.formulation());
+        participants.apply(task, form, rowIds, rows -> work.formulate(project, form.formulation()));
         return Map.of();
     }
 }

@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
 public class FormEntries implements FormAnswerSource {
 
     /** Used as the process and element of an imported entry. */
-    private static final String BROUGHT = "brought-in";
+    static final String BROUGHT = "brought-in";
 
     private final JdbcClient jdbc;
     private final JsonMapper json;
@@ -57,6 +57,18 @@ public class FormEntries implements FormAnswerSource {
                         """)
                 .param("initiative", initiative)
                 .query(row())
+                .list();
+    }
+
+    /** The initiatives in which one of these forms was submitted twice for the same record. */
+    public List<UUID> initiativesThatRevised(Collection<String> forms) {
+        return jdbc.sql(
+                        """
+                        SELECT DISTINCT initiative FROM inbox_entry WHERE initiative IS NOT NULL AND form = ANY (?)
+                        GROUP BY initiative, business_key, form HAVING count(*) > 1
+                        """)
+                .param(forms.toArray(String[]::new))
+                .query(UUID.class)
                 .list();
     }
 
@@ -139,6 +151,11 @@ public class FormEntries implements FormAnswerSource {
                 .params(businessKey, form)
                 .query(row())
                 .optional();
+    }
+
+    /** Like {@link #newestAbout}, without answers that were imported. */
+    public Optional<FormEntry> newestSubmitted(String businessKey, String form) {
+        return newestAbout(businessKey, form).filter(it -> !it.isImported());
     }
 
     /** Returns who submitted or corrected a form under this business key, and when each first did. */

@@ -81,6 +81,11 @@ public record FormEntry(
                 rowIds);
     }
 
+    /** Whether it came with an imported initiative, and not from a task. */
+    public boolean isImported() {
+        return process.equals(FormEntries.BROUGHT);
+    }
+
     /** Whether the chamber has added this step. */
     public boolean isOwnStep() {
         return !ShippedModels.hasForm(form);

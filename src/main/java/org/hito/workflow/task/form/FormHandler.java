@@ -9,7 +9,6 @@ import java.util.function.Supplier;
 import org.hito.form.FieldError;
 import org.hito.form.FormSchema;
 import org.hito.form.ListIds;
-import org.hito.platform.Permission;
 import org.hito.workflow.task.TaskFacts;
 import org.hito.workflow.task.TaskRow;
 import org.springframework.core.ResolvableType;
@@ -80,16 +79,11 @@ public interface FormHandler<F> {
     }
 
     /**
-     * Whether the form can be corrected after its task is done. {@link #submitted} is then called again with the new answers
+     * Whether the form can be corrected after its task is done. {@link #submitted} is then called again, as in a rework,
      * and must replace all effects of the old ones. Never true if a gateway reads an answer.
      */
     default boolean correctable() {
         return false;
-    }
-
-    /** Permits a correction unless it would undo something that has happened since. */
-    default Permission correction(TaskFacts task, F before, F after) {
-        return Permission.granted();
     }
 
     /**

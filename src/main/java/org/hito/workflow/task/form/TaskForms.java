@@ -20,7 +20,6 @@ import org.hito.form.ListIds;
 import org.hito.form.RowIds;
 import org.hito.form.RowNames;
 import org.hito.form.SourceValues;
-import org.hito.platform.Permission;
 import org.hito.platform.idempotency.Idempotency;
 import org.hito.workflow.draft.Draft;
 import org.hito.workflow.draft.SourceMerge;
@@ -70,7 +69,7 @@ public class TaskForms {
             FormSources sources) {
 
         /** The ids of the rows that the current request's page has sent. */
-        public ListIds sentIds() {
+        private ListIds sentIds() {
             return SentRowIds.of(schema, initial);
         }
 
@@ -367,18 +366,6 @@ public class TaskForms {
         return handler(row.form())
                 .map(it -> handle(it, row.facts(), preparedForm, data, rowIds))
                 .orElse(Map.of());
-    }
-
-    /** Rejects a correction that would undo something that has happened since the earlier answers. */
-    public void requireCorrectable(TaskRow row, PreparedForm preparedForm, ObjectNode before, ObjectNode after) {
-        handler(row.form()).ifPresent(it -> correction(
-                        it, row.facts(), FormDataValidator.carriedOver(preparedForm.schema(), before), after)
-                .require());
-    }
-
-    private <F> Permission correction(FormHandler<F> handler, TaskFacts task, ObjectNode before, ObjectNode after) {
-        return handler.correction(
-                task, submission.read(before, handler.type()), submission.read(after, handler.type()));
     }
 
     private <F> Map<String, Object> handle(

@@ -1,0 +1,19 @@
+package org.hito.creation.step.process;
+
+import java.util.Optional;
+import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.answer.FormEntries;
+import org.hito.workflow.task.form.FormHandler;
+import org.hito.workflow.task.form.FormSubmission;
+import org.springframework.stereotype.Component;
+
+/** Reads the answers that a step has until a rework or a correction replaces them. */
+@Component
+record StoredAnswers(FormEntries entries, FormSubmission submission) {
+
+    /** Those of the handler's form, in the task's initiative. */
+    <F> Optional<F> of(TaskFacts task, FormHandler<F> handler) {
+        return entries.newestSubmitted(task.businessKey(), handler.formId())
+                .map(it -> submission.read(it.data(), handler.type()));
+    }
+}
