@@ -47,6 +47,19 @@ class FormatFourteenIT extends ReleasedScenario {
         return 10;
     }
 
+    /** The rework renamed one of them and removed the other. The to-do changes nothing. */
+    @Test
+    void theDirectorGetsAToDoThatNamesTheParticipantsWhichHerListLeftOut() {
+        String initiative = named("reworkedActors");
+
+        assertThat(get("director", "/api/initiatives/" + initiative + "/todos").path("items"))
+                .singleElement()
+                .satisfies(it -> assertThat(it.path("details").asString())
+                        .contains(": Envasadora de Valleflor; Universidad de Valleflor."));
+        assertThat(get("director", "/api/initiatives/" + initiative + "/actors").toString())
+                .contains("Envasadora de Valleflor", "Universidad de Valleflor", "Mieles del Altiplano");
+    }
+
     @Test
     void aPledgeThatPhaseThreeDidNotListStays() {
         assertThat(texts(contribution("unlistedPledge"), "/amount", "/status"))
