@@ -12,6 +12,7 @@ import org.hito.creation.progress.StepsClient;
 import org.hito.creation.revision.RevisionClient;
 import org.hito.finance.MoneyFixture;
 import org.hito.finance.contribution.Contributions;
+import org.hito.initiative.Phase;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.hito.workflow.task.answer.FormEntries;
@@ -193,6 +194,90 @@ class FollowedSourcesTest {
         FormTab tab = ahead(NARRATIVE);
         tab.type(tab.choices("CURRENT").get(0), "CURRENT").press("draft");
         client.submit(revision);
+    }
+
+    @Test
+    void aCompletedStepStaysAsItIsAndItsCorrectionOffersTheDifferences() {
+        work(MARKETS, data -> ((ObjectNode) data.at("/markets/0")).put("market", "Corea"));
+        FormTab narrative = task(NARRATIVE);
+        narrative
+                .type("_carry.segments", narrative.option("_carry.segments", "Corea"))
+                .press("carry:segments");
+        narrative.type("segments[0].source", "Visita propia").answer().press("complete");
+        assertThat(changedSources(Phase.STRATEGY)).isEmpty();
+
+        correction(MARKETS)
+                .type("markets[0].market", "Japón")
+                .type("markets[0].source", "Aduana")
+                .press("complete");
+
+        assertThat(stored(NARRATIVE).at("/segments/0/market").asString()).isEqualTo("Corea");
+        assertThat(changedSources(Phase.STRATEGY)).contains(NARRATIVE + " from " + MARKETS);
+        assertThat(money.get(correctionApi(NARRATIVE))
+                        .at("/offered/segments/0/market")
+                        .asString())
+                .isEqualTo("Japón");
+        FormTab tab = correction(NARRATIVE);
+        assertThat(tab.value("segments[0].market")).isEqualTo("Corea");
+        assertThat(tab.text("source-offers")).contains("Japón", "Visita propia", "Aduana");
+
+        assertThat(tab.type(tab.choices("OTHER").get(0), "OTHER").press("follow"))
+                .isEqualTo(302);
+        assertThat(tab.press("complete")).isEqualTo(302);
+
+        assertThat(stored(NARRATIVE).at("/segments/0/market").asString()).isEqualTo("Japón");
+        assertThat(stored(NARRATIVE).at("/segments/0/source").asString()).isEqualTo("Aduana");
+        assertThat(changedSources(Phase.STRATEGY)).doesNotContain(NARRATIVE + " from " + MARKETS);
+    }
+
+    @Test
+    void aCorrectionAsksBeforeItKeepsAPledgeThatWasWithdrawn() {
+        pledge("Arranque", "Misión");
+        task(RESOURCES)
+                .type("cash[0].status", "SIGNED")
+                .type("cash[1].status", "SIGNED")
+                .answer()
+                .press("complete");
+        withdraw("Misión");
+        assertThat(changedSources(Phase.STRUCTURING)).containsExactly(RESOURCES + " from pledges");
+        JsonNode form = money.get(correctionApi(RESOURCES));
+        ((ObjectNode) form.at("/data/cash/0")).put("purpose", "Puesta en marcha");
+
+        JsonNode refused = money.post(409, correctionApi(RESOURCES), Map.of("data", form.path("data")));
+
+        assertThat(refused.path("codes").toString()).contains("SOURCE_ROW_REMOVED");
+        assertThat(form.at("/offered/cash").findValuesAsString("purpose")).containsExactly("Arranque");
+    }
+
+    @Test
+    void stepsThatAreWrittenInOrderHaveNoChangedSource() {
+        pledge("Arranque");
+        for (Phase phase : Phase.values()) {
+            while (!creation.openSteps(stage).contains("submit-milestone")) {
+                creation.work(stage);
+                assertThat(changedSources(phase)).isEmpty();
+            }
+            creation.work(stage);
+            creation.council(stage, Vote.APPROVE);
+        }
+    }
+
+    private List<String> changedSources(Phase phase) {
+        return steps.phase(phase)
+                .path("steps")
+                .valueStream()
+                .flatMap(step -> step.path("changedSources")
+                        .valueStream()
+                        .map(it -> step.path("form").asString() + " from " + it.asString()))
+                .toList();
+    }
+
+    private FormTab correction(String step) {
+        return new FormTab(mvc, as.visitor(stage.director()), steps.home() + "/dossier/" + step + "/correction");
+    }
+
+    private String correctionApi(String step) {
+        return "/api" + steps.home() + "/dossier/" + step + "/correction";
     }
 
     private void pledge(String... purposes) {

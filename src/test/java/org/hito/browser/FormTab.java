@@ -94,7 +94,7 @@ final class FormTab {
                 send(post(form.getAttributeValue("action")).params(sent));
         if (response.getRedirectedUrl() == null) {
             show(response);
-        } else if (List.of("draft", "adopt").contains(action)) {
+        } else if (List.of("draft", "adopt", "follow").contains(action)) {
             open(response.getRedirectedUrl());
         }
         return response.getStatus();

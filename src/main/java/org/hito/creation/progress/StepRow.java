@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.identity.PersonView;
+import org.hito.workflow.correction.ChangedSources;
 import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.teamwork.Todo;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param assignment the to-do by which it was given
  * @param note what else the reader should know about its state
  * @param remarks the council's remarks that name it
+ * @param changedSources those that have changed since it was completed
+ * @param correction the page that offers their differences, if the reader may correct it
  * @param candidates those to whom the reader can give it
  */
 public record StepRow(
@@ -26,6 +29,8 @@ public record StepRow(
         boolean overdue,
         String note,
         List<String> remarks,
+        List<ChangedSources.Source> changedSources,
+        @Nullable String correction,
         List<PersonView> candidates) {
 
     public PhaseStep step() {

@@ -15,12 +15,16 @@ import org.hito.creation.phase.Remarks;
 import org.hito.creation.phase.VoteDelayMessages;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
+import org.hito.platform.AsOfTime;
 import org.hito.platform.web.DateFormatter;
+import org.hito.workflow.correction.ChangedSources;
 import org.hito.workflow.step.StepDraftTable;
 import org.hito.workflow.task.TaskRow;
+import org.hito.workflow.task.page.TaskCorrections;
 import org.hito.workflow.teamwork.StepTodos;
 import org.hito.workflow.teamwork.Todo;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -35,7 +39,8 @@ class StepRows {
             Map<String, Todo> todos,
             Map<String, List<String>> remarks,
             Map<UUID, PersonView> people,
-            Map<String, String> delayNotes) {}
+            Map<String, String> delayNotes,
+            Map<String, List<ChangedSources.Source>> changedSources) {}
 
     private final TeamSteps teamSteps;
     private final StepDraftTable drafts;
@@ -46,6 +51,8 @@ class StepRows {
     private final DateFormatter dates;
     private final MessageSource messages;
     private final VoteDelayMessages voteDelays;
+    private final ChangedSources changedSources;
+    private final ObjectProvider<TaskCorrections> corrections;
 
     StepRows(
             TeamSteps teamSteps,
@@ -56,7 +63,9 @@ class StepRows {
             People people,
             DateFormatter dates,
             MessageSource messages,
-            VoteDelayMessages voteDelays) {
+            VoteDelayMessages voteDelays,
+            ChangedSources changedSources,
+            ObjectProvider<TaskCorrections> corrections) {
         this.teamSteps = teamSteps;
         this.drafts = drafts;
         this.todos = todos;
@@ -66,6 +75,8 @@ class StepRows {
         this.dates = dates;
         this.messages = messages;
         this.voteDelays = voteDelays;
+        this.changedSources = changedSources;
+        this.corrections = corrections;
     }
 
     List<StepRow> of(PhaseProgress progress) {
@@ -97,8 +108,19 @@ class StepRows {
                 returned ? remarks.byStep(initiative, progress.phase()) : Map.of(),
                 people.all(named),
                 voteDelays.notes(
-                        listed.stream().flatMap(it -> it.open().stream()).toList()));
+                        listed.stream().flatMap(it -> it.open().stream()).toList()),
+                changedSources.of(initiative, correctable(progress)));
         return steps.stream().map(it -> row(it, context)).toList();
+    }
+
+    /** The completed tasks of a phase that the council does not have. */
+    private static List<TaskRow> correctable(PhaseProgress progress) {
+        boolean open = progress.initiative().isActive()
+                && progress.milestone().status().open();
+        return progress.steps().stream()
+                .filter(it -> open && it.state() == StepState.DONE && AsOfTime.read() == null)
+                .flatMap(it -> Stream.ofNullable(it.lastDone()))
+                .toList();
     }
 
     private StepRow row(TeamStep found, Context context) {
@@ -114,6 +136,7 @@ class StepRows {
                         .sorted(Comparator.comparing(PersonView::displayName))
                         .toList()
                 : List.of();
+        List<ChangedSources.Source> changed = context.changedSources.getOrDefault(step.form(), List.of());
         return new StepRow(
                 found,
                 step.state() == StepState.NOT_STARTED && draft != null ? StepState.DRAFTED : step.state(),
@@ -128,6 +151,11 @@ class StepRows {
                                 .isPresent(),
                 note(step, draft, context),
                 context.remarks.getOrDefault(step.form(), List.of()),
+                changed,
+                Stream.ofNullable(changed.isEmpty() ? null : step.lastDone())
+                        .flatMap(task -> corrections.stream().flatMap(it -> it.page(task.facts()).stream()))
+                        .findFirst()
+                        .orElse(null),
                 candidates);
     }
 

@@ -17,6 +17,7 @@ import org.hito.platform.BadInput;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.WorkflowAuditEvents;
+import org.hito.workflow.draft.SourceWarnings;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.logic.ProcessAnswers;
 import org.hito.workflow.task.MyTasks;
@@ -50,6 +51,8 @@ public class CorrectForm {
     private final JsonMapper json;
     private final Clock clock;
     private final Processes processes;
+    private final ChangedSources changedSources;
+    private final SourceWarnings sourceWarnings;
 
     CorrectForm(
             MyTasks myTasks,
@@ -62,7 +65,9 @@ public class CorrectForm {
             CurrentUser currentUser,
             JsonMapper json,
             Clock clock,
-            Processes processes) {
+            Processes processes,
+            ChangedSources changedSources,
+            SourceWarnings sourceWarnings) {
         this.myTasks = myTasks;
         this.handle = handle;
         this.entries = entries;
@@ -74,6 +79,8 @@ public class CorrectForm {
         this.json = json;
         this.clock = clock;
         this.processes = processes;
+        this.changedSources = changedSources;
+        this.sourceWarnings = sourceWarnings;
     }
 
     /** Returns those of the tasks that the current user could do today if they were still open. */
@@ -92,8 +99,10 @@ public class CorrectForm {
     }
 
     private TaskForms.PreparedForm correctionForm(FormEntry entry, HandleTask.Finished task, boolean needsReason) {
+        TaskForms.PreparedForm form = task.handed();
         // The second id keeps this draft apart from that of a command with the same form.
-        return reason.addTo(task.handed(), needsReason)
+        return reason.addTo(form, needsReason)
+                .withSources(changedSources.since(entry, form.schema(), form.sources()))
                 .on(new StartFormSubject(entry.initiative(), entry.initiative()));
     }
 
@@ -120,7 +129,10 @@ public class CorrectForm {
                     "problem.correction-decides-path",
                     preparedForm.schema().field(deciding.get(0)).orElseThrow().label());
         }
-
+        sourceWarnings.raise(
+                preparedForm.schema(),
+                ListIds.NONE.identify(preparedForm.identified(after, null)),
+                preparedForm.sources());
         ListIds rowIds = preparedForm.idsOf(after);
         Map<String, Object> facts = forms.runHandler(task.row(), preparedForm, after, rowIds);
         if (!facts.isEmpty()) {

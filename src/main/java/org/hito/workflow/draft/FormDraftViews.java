@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.hito.form.FormDocuments;
 import org.hito.form.FormField;
 import org.hito.form.FormSchema;
+import org.hito.form.FormSources;
 import org.hito.form.FormValue;
 import org.hito.form.FormValues;
 import org.hito.identity.People;
@@ -111,6 +112,29 @@ public class FormDraftViews {
                 draft.sourceChanges().stream()
                         .filter(it -> it.kind() == SourceChange.Kind.LEFT || it.kind() == SourceChange.Kind.OFFERED)
                         .map(it -> notice(draft, it, documents))
+                        .toList());
+    }
+
+    /** What would change if these answers followed their sources. */
+    public SourceOffers offers(Draft shown, FormSources sources, FormDocuments documents) {
+        Draft followed = shown.following(sources);
+        return new SourceOffers(
+                followed.sourceChanges().stream()
+                        .filter(it -> !it.isQuestion())
+                        .map(it -> new SourceOffers.Offer(
+                                it.kind(),
+                                text(
+                                        "draft.offer." + it.kind(),
+                                        it.name(),
+                                        sources.title().apply(it.source()),
+                                        it.field().label(),
+                                        it.label()),
+                                it.kind() == SourceChange.Kind.FOLLOWED
+                                        ? value(shown.schema(), it.field().path(), it.theirs(), documents)
+                                        : null))
+                        .toList(),
+                followed.sourceQuestions().stream()
+                        .map(it -> question(followed, it, documents))
                         .toList());
     }
 

@@ -28,7 +28,7 @@ public final class Merged {
     }
 
     /** Applies the page's choices about the sources, unless the draft has changes that the page has not shown. */
-    Merged following(FormSources sources, @Nullable PageState page) {
+    public Merged following(FormSources sources, @Nullable PageState page) {
         Draft followed = page == null
                 ? draft.following(sources)
                 : draft.following(sources, page.origins(), (unseen.isEmpty() ? page : page.withoutChoices())::decision);

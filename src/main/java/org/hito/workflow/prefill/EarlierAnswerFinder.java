@@ -76,7 +76,18 @@ public class EarlierAnswerFinder {
      * @param title returns a form's title in the user's language, given its id
      */
     public Known find(FormSchema schema, UUID initiative, String partOf, UnaryOperator<String> title) {
-        return new Search(answers.of(initiative, schema, title), drafts.areSubmittedTogether(partOf)).in(schema);
+        Search search = new Search(answers.of(initiative, schema, title));
+        Known known = search.in(schema);
+        FormSources sources = search.withDrafts(known.sources(), drafts.areSubmittedTogether(partOf));
+        return new Known(known.data(), known.rows(), known.told(), sources);
+    }
+
+    /** The sources of a completed form, without what only drafts have. */
+    public FormSources submitted(FormSchema schema, UUID initiative, UnaryOperator<String> title) {
+        return new Search(answers.of(initiative, schema, title))
+                .in(schema)
+                .after(SourceValues.UNKNOWN)
+                .sources();
     }
 
     /** Whether the step is written with its sources, and starts from answers that are in force with theirs. */
@@ -91,14 +102,12 @@ public class EarlierAnswerFinder {
                 new Known(json.createObjectNode(), new LinkedHashMap<>(), new HashMap<>(), FormSources.NONE);
         private final Map<String, FormSources.Rows> lists = new HashMap<>();
         private final List<String> prefilled = new ArrayList<>();
-        private final boolean asDrafted;
         private final Map<String, FormView.PrefilledAnswer> offered = new HashMap<>();
 
         /** The lists that are taken as they are, because the user can correct them. */
         private final ObjectNode carried = json.createObjectNode();
 
-        Search(EarlierAnswers.Reader reader, boolean asDrafted) {
-            this.asDrafted = asDrafted;
+        Search(EarlierAnswers.Reader reader) {
             this.reader = reader;
         }
 
@@ -115,10 +124,10 @@ public class EarlierAnswerFinder {
             Map<String, JsonNode> values = new HashMap<>();
             prefilled.forEach(it -> values.put(it, fitting.has(it) ? fitting.get(it) : fitting.nullNode()));
             FormSources submitted = new FormSources(lists, values, SourceValues.UNKNOWN, reader::title).justTaken();
-            return new Known(fitting.setAll(carried), known.rows(), known.told(), withDrafts(submitted));
+            return new Known(fitting.setAll(carried), known.rows(), known.told(), submitted);
         }
 
-        private FormSources withDrafts(FormSources submitted) {
+        FormSources withDrafts(FormSources submitted, boolean asDrafted) {
             Map<String, FormSources.Rows> all = new HashMap<>(lists);
             all.replaceAll((path, it) -> new FormSources.Rows(
                     it.list(), asDrafted ? reader.rowsAsDrafted(it.list()) : reader.rows(it.list())));

@@ -8,8 +8,10 @@ import org.hito.command.NotACommand;
 import org.hito.creation.dossier.DossierCorrections;
 import org.hito.form.FormDefinition;
 import org.hito.platform.Ids;
+import org.hito.workflow.draft.Draft;
 import org.hito.workflow.task.form.FormSubmission;
 import org.hito.workflow.task.form.TaskForms;
+import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -24,7 +26,14 @@ import tools.jackson.databind.node.ObjectNode;
 class CorrectionApi {
 
     /** @param data the current answers */
-    record CorrectionForm(@Schema(implementation = FormDefinition.class) ObjectNode schema, ObjectNode data) {}
+    record CorrectionForm(
+            @Schema(implementation = FormDefinition.class) ObjectNode schema,
+            ObjectNode data,
+            @Schema(
+                            description =
+                                    "The answers after following their changed sources, as far as nobody edited them; else null")
+                    @Nullable
+                    ObjectNode offered) {}
 
     record CorrectionResult(boolean corrected) {}
 
@@ -40,7 +49,12 @@ class CorrectionApi {
     @Operation(summary = "Get the form for correcting a section of a dossier")
     CorrectionForm form(@PathVariable String id, @PathVariable String form) {
         TaskForms.PreparedForm preparedForm = dossierCorrections.form(Ids.ofInitiative(id), form);
-        return new CorrectionForm(preparedForm.schema().json(), preparedForm.readable());
+        Draft stored = preparedForm.asDraft();
+        ObjectNode followed = stored.following(preparedForm.sources()).data();
+        return new CorrectionForm(
+                preparedForm.schema().json(),
+                preparedForm.readable(),
+                followed.equals(stored.data()) ? null : preparedForm.readable(followed));
     }
 
     @PostMapping

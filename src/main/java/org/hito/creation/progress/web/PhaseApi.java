@@ -19,6 +19,7 @@ import org.hito.creation.progress.TeamSteps;
 import org.hito.form.FormDefinition;
 import org.hito.identity.PersonView;
 import org.hito.platform.past.Timeless;
+import org.hito.workflow.correction.ChangedSources;
 import org.hito.workflow.step.StepDraft;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -49,7 +50,11 @@ class PhaseApi {
             @Schema(description = "The username of whoever has claimed or completed it, or else was given it") @Nullable
                     String responsible,
             @Nullable LocalDate target,
-            List<String> remarks) {
+            List<String> remarks,
+            @Schema(
+                            description =
+                                    "The forms or records that have changed since this completed step took rows or values from them")
+                    List<String> changedSources) {
 
         static StepJson of(StepRow row) {
             PhaseStep step = row.step();
@@ -62,7 +67,10 @@ class PhaseApi {
                     step.kind() == PhaseStep.Kind.IF_NEEDED,
                     responsible == null ? null : responsible.username(),
                     row.target(),
-                    row.remarks());
+                    row.remarks(),
+                    row.changedSources().stream()
+                            .map(ChangedSources.Source::name)
+                            .toList());
         }
     }
 

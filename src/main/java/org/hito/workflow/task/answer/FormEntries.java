@@ -85,11 +85,11 @@ public class FormEntries implements FormAnswerSource {
 
     /** The newest entry of each of these forms that was submitted in an initiative. */
     public List<FormEntry> newestOfEach(UUID initiative, Collection<String> forms) {
-        return jdbc.sql(
+        return RequestCache.all(forms, it -> new NewestOf(initiative, it), FormEntry::form, unknown -> jdbc.sql(
                         "SELECT DISTINCT ON (form) * FROM inbox_entry WHERE initiative = ? AND form = ANY (?) ORDER BY form, at DESC, id")
-                .params(initiative, forms.toArray(String[]::new))
+                .params(initiative, unknown.toArray(String[]::new))
                 .query(row())
-                .list();
+                .list());
     }
 
     @Override

@@ -6,6 +6,7 @@ import org.hito.workflow.draft.Draft;
 import org.hito.workflow.draft.DraftInput;
 import org.hito.workflow.draft.FormDraftViews;
 import org.hito.workflow.draft.Merged;
+import org.hito.workflow.draft.SourceOffers;
 import org.hito.workflow.task.form.StaleForm;
 import org.hito.workflow.task.form.TaskForms.PreparedForm;
 import org.hito.workflow.task.form.TypedForm;
@@ -48,6 +49,12 @@ class CommandFormDrafts {
             return Optional.of(drafts.dropUnlessChanged(sent.form(), input)
                     .map(changed -> view.reviewed(sent.layout(), sent.form(), changed, false, model))
                     .orElseGet(() -> view.again(sent.layout())));
+        }
+        if (SourceOffers.ACTION.equals(action)) {
+            return Optional.of(Idempotency.preparing(() -> {
+                drafts.follow(sent.form(), input);
+                return view.again(sent.layout());
+            }));
         }
         Merged saved = ADOPT.equals(action)
                 ? Idempotency.preparing(() -> drafts.adopt(sent.form(), input))

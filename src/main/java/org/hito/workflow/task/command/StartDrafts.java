@@ -144,6 +144,14 @@ public class StartDrafts {
         return merged;
     }
 
+    /** Like {@link #save}, and then takes what has changed in the sources of a completed step. */
+    @Transactional
+    void follow(PreparedForm form, DraftInput input) {
+        Draft followed =
+                save(form, input).following(form.sources(), input.page()).draft();
+        write(form, followed, FormVersion.sent().orElse(null));
+    }
+
     /** Moves the draft to the record's current version, which the user is about to see. */
     @Transactional
     StaleForm.Merge rebase(StaleForm stale, Draft typed) {

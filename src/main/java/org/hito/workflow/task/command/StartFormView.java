@@ -124,6 +124,10 @@ class StartFormView {
         model.addAttribute("topic", form.topic().toString());
         model.addAttribute("opened", query());
         model.addAttribute("formDraft", draft);
+        if (!form.sources().isEmpty()) {
+            Draft current = Draft.of(form.schema(), form.initial(), answers);
+            model.addAttribute("sourceOffers", draftViews.offers(current, form.sources(), documents(layout)));
+        }
         model.addAttribute(
                 "form", browser.view(form, shown, errors, layout.initiative(), LocaleContextHolder.getLocale()));
         return PAGE;

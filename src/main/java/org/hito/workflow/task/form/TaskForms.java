@@ -88,7 +88,7 @@ public class TaskForms {
         }
 
         /** Gives submitted rows the ids that their page sent, or else those of the same rows in the draft or the initial data. */
-        ObjectNode identified(ObjectNode submitted, @Nullable Draft draft) {
+        public ObjectNode identified(ObjectNode submitted, @Nullable Draft draft) {
             ObjectNode sent = sentIds().applyTo(submitted);
             return RowNames.withIdsOf(
                     rowIds.applyTo(initial),
@@ -204,6 +204,10 @@ public class TaskForms {
             return new PreparedForm(form, other, initial, data, topic, known, rowIds, sources);
         }
 
+        public PreparedForm withSources(FormSources other) {
+            return new PreparedForm(form, schema, initial, data, topic, known, rowIds, other);
+        }
+
         /** Returns a copy that uses the draft of another topic. */
         public PreparedForm on(StartFormSubject other) {
             return new PreparedForm(form, schema, initial, data, other, known, rowIds, sources);
@@ -288,7 +292,7 @@ public class TaskForms {
     }
 
     /** The title of a form in the user's language. */
-    String title(String form) {
+    public String title(String form) {
         return localised(forms.latest(form)).title();
     }
 
