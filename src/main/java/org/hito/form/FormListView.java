@@ -35,9 +35,10 @@ public record FormListView(
     /**
      * The rows of one source.
      *
+     * @param leftOut whether the list takes these rows by itself, so that somebody has left them out
      * @param more how many further rows it has
      */
-    public record Offers(String source, boolean drafted, List<Offer> rows, int more) {}
+    public record Offers(String source, boolean drafted, boolean leftOut, List<Offer> rows, int more) {}
 
     /** @param details its other values, to tell it from a row of the same name */
     public record Offer(String id, String name, String details) {}
@@ -80,6 +81,11 @@ public record FormListView(
     /** The number of rows from each form. */
     public Map<String, Long> carried() {
         return count(origins.values().stream());
+    }
+
+    /** Whether the list lacks rows that it usually has, and that nobody has left out. */
+    public boolean lacksRows() {
+        return expectsAll && offers.stream().anyMatch(it -> !it.leftOut);
     }
 
     public int offered() {

@@ -33,9 +33,9 @@ public record FormSources(
                     id, row.source(), row.values(), isInitial(row), SourceValues.State.FOLLOWING);
         }
 
-        private List<SourceValues.Origin> initialOrigins() {
+        private List<SourceValues.Origin> origins(boolean all) {
             return rows.stream()
-                    .filter(this::isInitial)
+                    .filter(it -> all || isInitial(it))
                     .map(it -> origin(RowIds.of(it.values()), it))
                     .toList();
         }
@@ -51,8 +51,17 @@ public record FormSources(
 
     /** The sources of a form that is prefilled from them now. */
     public FormSources justTaken() {
+        return taken(false);
+    }
+
+    /** The sources of answers that are taken to agree with them, whichever of their rows were ticked. */
+    public FormSources inAgreement() {
+        return taken(true);
+    }
+
+    private FormSources taken(boolean all) {
         Map<String, List<SourceValues.Origin>> origins = new HashMap<>();
-        lists.forEach((path, rows) -> origins.put(path, rows.initialOrigins()));
+        lists.forEach((path, rows) -> origins.put(path, rows.origins(all)));
         return having(new SourceValues(origins, values));
     }
 }

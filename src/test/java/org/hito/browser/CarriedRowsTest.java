@@ -203,6 +203,7 @@ class CarriedRowsTest {
         assertThat(narrative.text("form-fields"))
                 .contains("Una fila viene de", "Agregar de pasos anteriores (1)", "Noruega")
                 .doesNotContain("Seúl");
+        assertThat(narrative.text("draft-review")).contains("Corea del Sur", "Seúl");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationFixture;
@@ -15,6 +16,7 @@ import org.hito.finance.contribution.Contributions;
 import org.hito.initiative.Phase;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.workflow.task.MyTasks.TaskView;
 import org.hito.workflow.task.answer.FormEntries;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -73,7 +75,7 @@ class FollowedSourcesTest {
         creation.completeAllSteps(stage);
         ahead(PRIORITIES).type("priorities[0].priority", "LOW").press("draft");
 
-        creation.council(stage, Vote.RETURN);
+        returnAndReopen(PLAN);
         work(PLAN, data -> {
             ((ObjectNode) data.at("/actions/0")).put("axis", "INTERNATIONALISATION");
             data.withArray("actions").remove(1);
@@ -92,7 +94,7 @@ class FollowedSourcesTest {
     @Test
     void aWithdrawnPledgeLeavesTheDraftAndIsNotPledgedAgain() {
         pledge("Arranque", "Misión");
-        reach(PLAN);
+        reach("assess-institutions");
         FormTab draft = ahead(RESOURCES);
         draft.type(cell(draft, "Arranque", "status"), "SIGNED").press("draft");
 
@@ -161,7 +163,7 @@ class FollowedSourcesTest {
         narrative.type("segments[0].source", "Visita propia");
         assertThat(narrative.answer().press("complete")).isEqualTo(302);
         creation.completeAllSteps(stage);
-        creation.council(stage, Vote.RETURN);
+        returnAndReopen(MARKETS, NARRATIVE);
 
         FormTab markets = task(MARKETS).type("markets[0].market", "Japón").type("markets[0].source", "Aduana");
         assertThat(markets.press("complete")).isEqualTo(302);
@@ -280,6 +282,26 @@ class FollowedSourcesTest {
         return "/api" + steps.home() + "/dossier/" + step + "/correction";
     }
 
+    @Test
+    void aRowThatWasRemovedOnPurposeStaysAwayAndCanBeTakenBack() {
+        pledge("Arranque", "Misión");
+        FormTab tab = task(RESOURCES);
+        String removed = tab.value("cash[0].purpose");
+        tab.press("remove:cash[0]");
+
+        tab.press("draft");
+
+        assertThat(apiData(RESOURCES).path("cash").findValuesAsString("purpose"))
+                .hasSize(1)
+                .doesNotContain(removed);
+        assertThat(tab.text("form-fields")).contains("filas que quedaron fuera de esta lista");
+    }
+
+    private void returnAndReopen(String... forms) {
+        creation.council(stage, Vote.RETURN);
+        work("answer-remarks", data -> List.of(forms).forEach(data.putArray("reopen")::add));
+    }
+
     private void pledge(String... purposes) {
         work("record-commitments", data -> List.of(purposes).forEach(it -> copyRow(data, "commitments")
                 .put("kindOfCommitment", "MONEY")
@@ -311,11 +333,11 @@ class FollowedSourcesTest {
 
     private void work(String step, Consumer<ObjectNode> change) {
         reach(step);
-        creation.workOn(stage, step, change);
+        creation.work(stage, open(step).orElseThrow(), change);
     }
 
     private void reach(String step) {
-        for (int i = 0; i < 60 && !creation.openSteps(stage).contains(step); i++) {
+        for (int i = 0; i < 60 && open(step).isEmpty(); i++) {
             if (creation.openSteps(stage).isEmpty()) {
                 creation.council(stage, Vote.APPROVE);
             } else {
@@ -334,11 +356,13 @@ class FollowedSourcesTest {
     }
 
     private String path(String step) {
+        return "/tasks/" + open(step).orElseThrow().id();
+    }
+
+    private Optional<TaskView> open(String form) {
         return creation.open(stage).stream()
-                .filter(it -> it.definition().equals(step))
-                .map(it -> "/tasks/" + it.id())
-                .findFirst()
-                .orElseThrow();
+                .filter(it -> it.form().equals(form))
+                .findFirst();
     }
 
     private JsonNode apiData(String step) {

@@ -12,6 +12,7 @@ import org.hito.creation.phase.TeamOptions;
 import org.hito.creation.progress.PhaseStep;
 import org.hito.creation.progress.TeamStep;
 import org.hito.form.FormDataValidator;
+import org.hito.form.FormField;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
 import org.hito.initiative.Phase;
@@ -99,10 +100,19 @@ class PhaseAnswers {
         if (draft == null) {
             return new AnsweredForm(schema, submitted, Set.of(), finished);
         }
-        ObjectNode answers = schema.withoutHidden(draft.answers(schema, submitted, json), submitted);
+        ObjectNode answers = schema.withoutHidden(drafted(step, schema, submitted, draft), submitted);
         Set<String> changed = answers.propertyNames().stream()
                 .filter(key -> !answers.path(key).equals(submitted.path(key)))
                 .collect(Collectors.toSet());
         return new AnsweredForm(schema, answers, changed, finished);
+    }
+
+    /** Only a form that carries earlier answers needs their sources. */
+    private ObjectNode drafted(PhaseStep step, FormSchema schema, ObjectNode submitted, StoredDraft draft) {
+        ObjectNode stored = draft.answers(schema, submitted, json);
+        if (schema.allFields().noneMatch(it -> it.properties().containsKey(FormField.FROM))) {
+            return stored;
+        }
+        return plannedTasks.form(step.planned()).draft(draft).data().retain(stored.propertyNames());
     }
 }

@@ -113,6 +113,7 @@ public class ListViews {
                 .map(rows -> new FormListView.Offers(
                         titles.getOrDefault(rows.get(0).source(), ""),
                         rows.get(0).drafted(),
+                        list.isInitial(rows.get(0), carried),
                         rows.stream()
                                 .limit(MOST_OFFERS)
                                 .map(it -> offer(list, it.values()))

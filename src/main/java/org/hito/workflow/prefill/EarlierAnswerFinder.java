@@ -131,7 +131,8 @@ public class EarlierAnswerFinder {
             Map<String, FormSources.Rows> all = new HashMap<>(lists);
             all.replaceAll((path, it) -> new FormSources.Rows(
                     it.list(), asDrafted ? reader.rowsAsDrafted(it.list()) : reader.rows(it.list())));
-            return new FormSources(all, submitted.values(), submitted.seen(), submitted.title());
+            SourceValues seen = (asDrafted ? submitted.inAgreement() : submitted).seen();
+            return new FormSources(all, submitted.values(), seen, submitted.title());
         }
 
         private void among(List<FormField> fields, boolean inRows) {
