@@ -165,6 +165,11 @@ final class SourceRowMerge {
                 ObjectNode last = row.deepCopy().put(RowIds.KEY, RowIds.of(origin.values()));
                 return new Origin(RowIds.of(row), origin.source(), last, false, State.LEFT);
             }
+            if (now != null) {
+                // Another source still has the row. It is kept as its user saw it, and follows only later changes
+                // there.
+                return source.origin(RowIds.of(row), now);
+            }
         }
         return now == null
                 ? new Origin(RowIds.of(row), origin.source(), origin.values(), false, State.KEPT)

@@ -94,6 +94,23 @@ class SourceMergeTest {
     }
 
     @Test
+    void aKeptRowDoesNotTakeTheWordingOfASecondSource() {
+        start("", "1/Muestra/A");
+        write("1/Muestra/A/urgente");
+        CarriedList list = CarriedList.of(schema.lists().get(0)).orElseThrow();
+        List<CarriedList.Row> found = list.rows(List.of(
+                new CarriedList.SourceRows("first.rows", parse("2/Mesa/A"), false),
+                new CarriedList.SourceRows("second.rows", parse("1/Feria/B"), false)));
+        FormSources now = new FormSources(Map.of("rows", new FormSources.Rows(list, found)), Map.of(), seen, it -> it);
+
+        SourceMerge kept = SourceMerge.of(schema, answers, now, it -> Decision.KEEP);
+        answers = SourceMerge.of(schema, kept.answers(), kept.sources(), it -> Decision.FOLLOW)
+                .answers();
+
+        assertThat(rows()).containsExactly("2/Mesa/A/", "1/Muestra/A/urgente");
+    }
+
+    @Test
     void aNewRowTakesItsPlaceAndOneThatWasRemovedOnPurposeStaysAway() {
         start(",'fromRows':'all'", "1/Feria/A", "2/Mesa/A");
         write("2/Mesa/A", "9/Propia/A");
