@@ -1,4 +1,5 @@
 import htmx from "htmx.org";
+import "./form-patch.js"; // first, because it has to see the fields as the server rendered them
 import "./alike.js";
 import "./amounts.js";
 import "./units.js";

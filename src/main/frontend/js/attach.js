@@ -1,104 +1,50 @@
-import { csrf } from "./csrf.js";
+// A chosen file is uploaded at once and listed in its field, so that the draft includes it.
+import { patch, snapshot } from "./form-patch.js";
 import { enqueue } from "./form-queue.js";
-import { keepRow, nameAfter } from "./list-row-ids.js";
+import { bodyFor, request } from "./form-request.js";
 
-/** The file fields whose upload waits or runs, and whether their user has chosen another file since it began. */
-const uploading = new WeakMap();
-
-/** A chosen file is uploaded at once and listed in its field, so that the draft includes it. */
 document.addEventListener("change", ({ target: field }) => {
-  const mark = field.closest(".hf-field")?.querySelector("[data-keeping]");
-  if (field.type !== "file" || !field.files.length || !mark) {
-    return;
-  }
-  const isQueued = uploading.has(field);
-  uploading.set(field, isQueued);
-  mark.textContent = mark.dataset.keeping;
-  mark.className = "small";
-  if (!isQueued) {
-    enqueue(field.form, () => upload(field, mark));
+  const status = field.type === "file" && field.closest(".hf-field")?.querySelector("[data-keeping]");
+  if (status && field.files.length) {
+    const files = [...field.files];
+    show(status, status.dataset.keeping);
+    // The field is gone if its row was removed, or an answer has hidden it.
+    enqueue(field.form, { key: files.map((it) => it.name).join(), run: () => field.isConnected && upload(field, files, status) });
   }
 });
 
-/** Moves the file fields that have a chosen file or a refusal into the server's new version of the form, which has neither. */
-export function keepFileFields(form, fresh, action) {
-  for (const mark of form.querySelectorAll("[data-keeping]:not(:empty)")) {
-    const field = mark.previousElementSibling;
-    keepRow(field.name, form, fresh, action);
-    const copy = fresh.querySelector(`[type=file][name="${CSS.escape(nameAfter(field.name, form, fresh))}"]`);
-    if (copy) {
-      copy.getAttributeNames().forEach((name) => field.setAttribute(name, copy.getAttribute(name)));
-      copy.closest("details")?.setAttribute("open", "");
-      copy.nextElementSibling.replaceWith(mark);
-      copy.replaceWith(field);
-    }
-  }
-}
-
-/** Resolves to the field if the server refuses its file. */
-async function upload(field, mark) {
+async function upload(field, files, status) {
   const { form } = field;
   const part = field.closest(".hf-field");
-  const idWhenSent = part.id;
-  uploading.set(field, false);
-  const page = part.isConnected ? await sent(form, field) : null;
-  const chosenSince = uploading.get(field) ? [...field.files] : [];
-  uploading.delete(field);
-  if (!part.isConnected) {
-    return undefined; // its row was removed, or an answer has hidden it
+  const sent = snapshot(part);
+  const body = bodyFor(form, "refresh");
+  // Pasted and ticked rows would be added on the way.
+  [...body.keys()].filter((name) => /^_(pasted|carry)\./.test(name)).forEach((name) => body.delete(name));
+  files.forEach((file) => body.append(field.name, file));
+  show(status, status.dataset.keeping);
+  const response = await request(form.getAttribute("action"), { body });
+  const page = response.page();
+  const fresh = page.getElementById(part.id);
+  const refusal = !response.failed && page.querySelector("#page .notice.is-bad p, .trouble .lead")?.textContent;
+  const isStillChosen = field.files[0] === files[0];
+  if (!fresh && !refusal) {
+    // A file that did not arrive stays chosen, and is sent with the form.
+    show(status, status.dataset.waiting, "hf-error");
+    return { failed: true, stop: !isStillChosen };
   }
-  if (part.id !== idWhenSent) {
-    // The field's row has moved, and the response has another row in its place.
-    choose(field, [...field.files]);
-    return undefined;
+  if (isStillChosen) {
+    field.value = "";
   }
-  const fresh = page?.getElementById(part.id);
-  const refusal = page?.querySelector("#page .notice.is-bad p, .trouble .lead");
-  if (fresh && !refusal) {
-    replace(part, fresh, field);
-    form.dispatchEvent(new Event("hito:rows", { bubbles: true }));
-  } else {
-    // A refused file is removed. One that did not arrive stays chosen, and is sent with the form.
-    mark.textContent = refusal?.textContent ?? mark.dataset.waiting;
-    mark.className = "hf-error";
-    if (refusal) {
-      field.value = "";
-    }
+  if (refusal) {
+    show(status, refusal, "hf-error");
+    return { stop: field };
   }
-  choose(document.getElementById(field.id), chosenSince);
-  return refusal ? field : undefined;
+  show(status, "");
+  patch(part, fresh, sent);
+  form.dispatchEvent(new Event("hito:rows", { bubbles: true }));
+  return undefined;
 }
 
-/** A user who has moved on to another field keeps the focus there. */
-function replace(part, fresh, field) {
-  const hadFocus = part.contains(document.activeElement);
-  part.replaceWith(document.importNode(fresh, true));
-  if (hadFocus) {
-    document.getElementById(field.id)?.focus({ preventScroll: true });
-  }
-}
-
-function choose(field, files) {
-  if (field && files.length) {
-    const selection = new DataTransfer();
-    files.forEach((file) => selection.items.add(file));
-    field.files = selection.files;
-    field.dispatchEvent(new Event("change", { bubbles: true }));
-  }
-}
-
-async function sent(form, field) {
-  const data = new FormData(form);
-  for (const [key, value] of [...data]) {
-    if (value instanceof File && key !== field.name) {
-      data.delete(key);
-    }
-  }
-  data.set("_action", "refresh");
-  try {
-    const answer = await fetch(form.getAttribute("action"), { method: "POST", body: data, headers: csrf() });
-    return new DOMParser().parseFromString(await answer.text(), "text/html");
-  } catch {
-    return null;
-  }
+function show(status, textContent, className = "small") {
+  Object.assign(status, { textContent, className });
 }

@@ -2,9 +2,10 @@
 import "./unsaved-input.js";
 import { sendDraft, survivesLeaving } from "./draft-request.js";
 import { hasStatus, showStatus } from "./draft-status.js";
+import { enqueue } from "./form-queue.js";
+import { typedValues } from "./form-request.js";
 import { forgetPending, keepPending, restorePending } from "./pending-draft.js";
 import { onReturn, resumeSession } from "./session.js";
-import { typedValues } from "./typed-values.js";
 
 const PAUSE = 1200;
 /** Somebody who types without a pause is saved this often. */
@@ -23,9 +24,13 @@ let unconfirmed = false;
 /** The state of the last save, if it failed. */
 let failure;
 let submitted = false;
+/** Whether the server has just responded, whatever the browser believes about its connection. */
+let reached = false;
 /** The next page may have been rendered before a save that this page still sees confirmed. */
 let leaving = false;
 let timer;
+/** The save that waits for the form's other requests. */
+let waiting;
 let latestSave = 0;
 
 restorePending(form);
@@ -38,7 +43,7 @@ if (form) {
   window.addEventListener("beforeunload", askBeforeLeaving);
   document.addEventListener("visibilitychange", () => document.hidden && saveBeforeLeaving());
   // Saving without a change tells the user what others have done meanwhile.
-  onReturn(() => submitted || save());
+  onReturn(() => submitted || saveInTurn());
   if (hasStatus(form, "unsaved")) {
     changed({ target: form });
   }
@@ -64,7 +69,7 @@ function changed({ target }) {
 
 function saveIn(delay) {
   clearTimeout(timer);
-  timer = setTimeout(save, delay);
+  timer = setTimeout(saveInTurn, delay);
 }
 
 function typed() {
@@ -75,6 +80,15 @@ function typed() {
 
 function keep() {
   keepPending(form, typed(), true);
+}
+
+function saveInTurn() {
+  const run = async () => {
+    waiting = undefined;
+    await (submitted || save());
+    return { failed: failure === "offline" || failure === "failed" };
+  };
+  return (waiting ??= enqueue(form, { key: "draft", background: true, explained: true, run }));
 }
 
 async function save(keepalive = false) {
@@ -122,16 +136,18 @@ function failed({ state, message }) {
 
 /** Without a session or a connection, submitting would replace the page that has the text. */
 async function submitOnceSaved(event) {
-  if (!UNREACHABLE.includes(failure)) {
+  if (reached || (navigator.onLine && !UNREACHABLE.includes(failure))) {
     return;
   }
   event.preventDefault();
   event.stopImmediatePropagation();
-  await save();
+  await saveInTurn();
   if (UNREACHABLE.includes(failure)) {
     form.querySelector("[data-draft-status]").focus();
   } else {
+    reached = true;
     form.requestSubmit(event.submitter);
+    reached = false;
   }
 }
 

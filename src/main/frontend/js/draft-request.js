@@ -1,4 +1,4 @@
-import { csrf } from "./csrf.js";
+import { request } from "./form-request.js";
 import { resumeSession } from "./session.js";
 
 /** Browsers send no more than 64 KiB for a page that is being left. */
@@ -22,26 +22,20 @@ export async function sendDraft(url, body, keepalive = false) {
 }
 
 async function post(url, body, keepalive) {
-  let response;
-  try {
-    const headers = { ...csrf(), Accept: "application/json" };
-    response = await fetch(url, { method: "POST", body, headers, keepalive, redirect: "manual" });
-  } catch {
-    return { state: "offline" };
-  }
-  const content = await response.json().catch(() => ({}));
-  if (response.ok) {
+  const response = await request(url, { body, keepalive, accept: "application/json" });
+  const content = await new Response(response.text).json().catch(() => ({}));
+  if (response.ok && !response.redirected) {
     return { state: "saved", base: "", ...content };
   }
   return { state: stateOf(response, content.type), message: content.detail };
 }
 
-function stateOf({ status, type }, problem) {
-  if (status === 401 || type === "opaqueredirect" || problem === "urn:hito:problem:csrf") {
+function stateOf({ status, redirected, failed }, problem) {
+  if (status === 401 || redirected || problem === "urn:hito:problem:csrf") {
     return "signed-out";
   }
-  if ([403, 404, 409].includes(status)) {
-    return "closed";
+  if (failed) {
+    return status === 0 ? "offline" : "failed";
   }
-  return status === 429 || status >= 500 ? "failed" : "refused";
+  return [403, 404, 409].includes(status) ? "closed" : "refused";
 }

@@ -18,6 +18,6 @@ export function showStatus(form, state, detail = "") {
 
 /** The server's answer to "Save draft" shows other people's changes, or gives the text back if the task is gone. */
 document.addEventListener("click", ({ target }) => {
-  const form = target.closest("[data-draft-status] button")?.form;
+  const form = target.closest("[data-draft-status] button[data-in]")?.form;
   form?.requestSubmit(form.querySelector("button[name=_action][value=draft]"));
 });

@@ -1,99 +1,121 @@
-// The requests that change a form's fields run one after the other, and the form is submitted after the last of them. Side by
-// side they would undo each other, and a late response would be saved as a newer draft while the form is on its way.
+// The requests of a form run one after the other, because side by side they would undo each other. The form is submitted after
+// the last one that changes it. One notice reports those that failed, and offers to send them again.
 import { reveal } from "./steps.js";
 
-const ROW_ACTION = /^(add|remove|detach|import|carry|settle|reread|undo):/;
-
-/** Only a form with a running step has a queue. */
 const queues = new WeakMap();
 
-/** Whether the button changes rows or attachments in place, without leaving the page. */
-export function isRowAction(button) {
-  return button?.name === "_action" && ROW_ACTION.test(button.value);
-}
-
-/** @param step resolves to an element if the user has to see it, which cancels a submission that waits */
+/**
+ * Resolves when the step has run.
+ *
+ * @param step.run resolves to `failed` if it can be repeated, and to `stop` if a waiting submission must be cancelled. `stop` may
+ *     be an element that the user has to see
+ * @param step.key a later step with this key makes up for a failure
+ * @param step.background whether the form may be submitted without waiting for it
+ * @param step.explained whether it explains its failure itself
+ */
 export function enqueue(form, step) {
-  if (queues.has(form)) {
-    queues.get(form).steps.push(step);
-  } else {
-    run(form, { steps: [step], idleSteps: [] });
+  const queue = queues.get(form) ?? { last: Promise.resolve(), changes: 0, failures: new Map() };
+  queues.set(form, queue);
+  count(form, queue, step, 1);
+  return (queue.last = queue.last.then(() => run(form, queue, step)).catch(reportError));
+}
+
+function count(form, queue, step, change) {
+  step.isPending = change > 0;
+  queue.changes += step.background ? 0 : change;
+  form.ariaBusy = queue.changes ? "true" : null;
+}
+
+async function run(form, queue, step) {
+  let result;
+  try {
+    result = await step.run();
+  } catch (error) {
+    reportError(error);
+    result = { failed: true, stop: true };
+  }
+  if (result?.failed ? queue.failures.set(step.key, step) : queue.failures.delete(step.key)) {
+    showFailures(form, queue.failures);
+  }
+  count(form, queue, step, -1);
+  const { submission } = queue;
+  if (submission) {
+    submission.stop ||= result?.stop;
+    if (!queue.changes) {
+      queue.submission = undefined;
+      submit(form, submission);
+    }
   }
 }
 
-/** Runs the action when no step waits, so that a step that it enqueues comes next. */
-export function whenIdle(form, action) {
-  if (queues.has(form)) {
-    queues.get(form).idleSteps.push(action);
-  } else {
-    action();
+function showFailures(form, failures) {
+  const notice = form.querySelector(".request-failure") ?? createNotice(form, failures);
+  const unexplained = [...failures.values()].some((it) => !it.explained);
+  const text = unexplained ? textOf(form, "offline") : "";
+  if (!failures.size) {
+    notice.querySelector(":focus")?.closest("[tabindex]")?.focus({ preventScroll: true });
+    notice.remove();
+  } else if (notice.firstChild.textContent !== text) {
+    notice.firstChild.textContent = text;
   }
 }
 
-/** Drops all that waits, because the page is being left. */
-export function clearQueue(form) {
-  Object.assign(queues.get(form), { steps: [], idleSteps: [], submission: undefined });
+function createNotice(form, failures) {
+  const notice = element("div", { className: "request-failure" });
+  const alert = element("p", { role: "alert" });
+  const retry = element("button", { type: "button", className: "btn", textContent: textOf(form, "tryAgain") });
+  retry.dataset.retry = "";
+  retry.addEventListener("click", () => {
+    alert.textContent = ""; // so that another failure is announced
+    failures.forEach((step) => step.isPending || enqueue(form, step));
+  });
+  notice.append(alert, retry);
+  const status = form.querySelector("[data-draft-status]");
+  (status ?? form)[status ? "append" : "prepend"](notice);
+  return notice;
+}
+
+/** Whether the button asks the server to change the fields, so that the page can stay. */
+export function isRowAction(button) {
+  return button?.name === "_action" && button.value.includes(":") && button.closest(".hf-form") !== null;
 }
 
 // On the window and capturing, so that no other script takes the form for submitted.
 window.addEventListener("submit", (event) => {
-  const form = event.target;
-  if (isRowAction(event.submitter)) {
-    return;
-  }
+  const { target: form, submitter: button } = event;
   form.querySelector(".submit-note")?.remove();
-  if (queues.has(form)) {
+  if (queues.get(form)?.changes && !isRowAction(button)) {
     event.preventDefault();
     event.stopImmediatePropagation();
-    queues.get(form).submission = { button: event.submitter };
-    showNote(form, event.submitter?.closest(".actions"), "submitWaits");
+    queues.get(form).submission = { button };
+    showNote(form, button?.closest(".actions"), "submitWaits");
   }
 }, true);
 
-async function run(form, queue) {
-  queues.set(form, queue);
-  for (let step; (step = queue.steps.shift() ?? queue.idleSteps.shift()); ) {
-    try {
-      const unseen = await step();
-      if (unseen && queue.submission) {
-        Object.assign(queue.submission, { cancelled: true, unseen });
-      }
-    } catch (error) {
-      reportError(error);
-      Object.assign(queue.submission ?? {}, { cancelled: true });
-    }
-  }
-  queues.delete(form);
-  if (queue.submission && form.isConnected) {
-    submit(form, queue.submission);
-  }
-}
-
-function submit(form, { button, cancelled, unseen }) {
+function submit(form, { button, stop }) {
   form.querySelector(".submit-note")?.remove();
-  if (!cancelled) {
-    form.requestSubmit(current(form, button));
-  } else if (unseen?.isConnected) {
-    showNote(form, unseen.closest(".hf-report, .hf-field"), "submitCancelled");
-    reveal(unseen);
+  if (!stop) {
+    form.requestSubmit(button?.isConnected ? button : form.querySelector("[name=_action][value=refresh]"));
+  } else if (stop.isConnected) {
+    showNote(form, stop.closest(".hf-report, .hf-field"), "submitCancelled");
+    reveal(stop);
   } else {
-    showNote(form, current(form, button)?.closest(".actions"), "submitCancelled");
+    showNote(form, button?.closest(".actions"), "submitCancelled");
   }
 }
 
-/** A response may have replaced the button with a copy. */
-function current(form, button) {
-  if (!button || button.isConnected) {
-    return button;
-  }
-  const withValue = (value) => form.querySelector(`[name=_action][value="${CSS.escape(value)}"]`);
-  return withValue(button.value) ?? withValue("refresh");
-}
-
-/** @param text the name of a data attribute of the form's fields */
 function showNote(form, place, text) {
-  const note = Object.assign(document.createElement("p"), { className: "submit-note", role: "status" });
+  const note = element("p", { className: "submit-note", role: "status" });
   place?.append(note);
   // A screen reader announces only text that arrives after its live region.
-  requestAnimationFrame(() => (note.textContent = form.querySelector("[data-submit-waits]").dataset[text]));
+  requestAnimationFrame(() => (note.textContent = textOf(form, text)));
+}
+
+/** @param name of a data attribute of the form's fields */
+function textOf(form, name) {
+  return form.querySelector(".hf-form").dataset[name];
+}
+
+function element(tag, properties) {
+  return Object.assign(document.createElement(tag), properties);
 }

@@ -1,4 +1,6 @@
 // Moves the rows of a list without asking the server. Without this script, the same controls load the page again.
+import { enqueue } from "./form-queue.js";
+
 const NUMBERED = ["id", "name", "for", "aria-describedby", "aria-labelledby", "data-depends-on", "data-names", "data-mistake"];
 
 document.addEventListener("click", (event) => {
@@ -31,13 +33,19 @@ function moveToTyped(position) {
   move(position, (index) => (/^\d+$/.test(typed) ? Number(typed) - 1 : index));
 }
 
+/** The response to a row action or an upload has the rows in their old order, so a move waits for it. */
 function move(control, target) {
   const row = control.closest(".hf-row");
+  const form = row.closest("form");
+  const run = () => row.isConnected && moveNow(row, target);
+  form.ariaBusy ? enqueue(form, { key: row, run }) : run();
+}
+
+function moveNow(row, target) {
   const list = row.closest(".hf-list-set");
   const rows = [...row.parentElement.querySelectorAll(":scope > .hf-row")];
   const from = rows.indexOf(row);
-  // While the server adds or removes a row, its answer would undo the move.
-  const to = control.form?.ariaBusy ? from : Math.max(0, Math.min(target(from), rows.length - 1));
+  const to = Math.max(0, Math.min(target(from), rows.length - 1));
   row.querySelector(".hf-position").value = to + 1;
   if (to === from) {
     return;
@@ -45,7 +53,7 @@ function move(control, target) {
   // The others move around the row, so that it keeps the focus.
   const passed = to < from ? rows.slice(to, from) : rows.slice(from + 1, to + 1);
   row[to < from ? "after" : "before"](...passed);
-  renumber(list, [[row, to], ...passed.map((other) => [other, rows.indexOf(other) + Math.sign(from - to)])]);
+  renumber(list);
   followNumbers(list, rows);
   row.scrollIntoView({ block: "nearest" });
   list.querySelector("[data-list-status]").textContent = `${list.dataset.moved} ${to + 1}`;
@@ -61,21 +69,30 @@ function followNumbers(list, before) {
   }
 }
 
-export function renumber(list, moved) {
+/** Gives the rows in a place, or the row around it, the names and ids of their positions. */
+export function renumber(place) {
+  const around = place.closest(".hf-row[data-key]");
   // Radio buttons that share a name for a moment would clear each other.
-  const checked = [...list.querySelectorAll("[type=radio]:checked")];
-  const name = new RegExp(`(${list.dataset.list}\\[)\\d+`, "g");
-  const id = new RegExp(`(${list.id}-)\\d+`, "g");
-  for (const [row, index] of moved) {
+  const checked = [...(around?.parentElement ?? place).querySelectorAll("[type=radio]:checked")];
+  for (const row of around ? [around] : place.querySelectorAll(".hf-row[data-key]")) {
+    const list = row.closest(".hf-list-set");
+    const index = [...row.parentElement.querySelectorAll(":scope > .hf-row")].indexOf(row);
+    const number = new RegExp(`(${list.dataset.list}\\[|${list.id}-)\\d+`, "g");
     for (const element of [row, ...row.querySelectorAll(":not(option, svg, use)")]) {
       const isControl = element.name === "_shown" || element.name === "_action";
-      for (const attribute of (isControl ? [...NUMBERED, "value"] : NUMBERED).filter((it) => element.hasAttribute(it))) {
-        const renumbered = (_, prefix) => prefix + index;
-        element.setAttribute(attribute, element.getAttribute(attribute).replace(name, renumbered).replace(id, renumbered));
+      for (const name of element.getAttributeNames().filter((it) => NUMBERED.includes(it) || (isControl && it === "value"))) {
+        const value = element.getAttribute(name).replace(number, (_, prefix) => prefix + index);
+        if (value !== element.getAttribute(name)) {
+          element.setAttribute(name, value);
+        }
       }
     }
-    row.querySelector(".hf-position").value = index + 1;
-    row.querySelector("[data-row-number]").textContent = index + 1;
+    // A position that is being typed stays, unless its row has moved.
+    const position = row.querySelector(".hf-position");
+    if (position.dataset.index !== `${index}`) {
+      position.dataset.index = index;
+      position.value = row.querySelector("[data-row-number]").textContent = index + 1;
+    }
   }
   checked.forEach((radio) => (radio.checked = true));
 }

@@ -1,6 +1,5 @@
 // Spreadsheet cells that are pasted into a list fill its rows from that cell on. The server reads them.
-import { whenIdle } from "./form-queue.js";
-import { followName } from "./list-row-ids.js";
+import { press } from "./row-actions.js";
 
 document.addEventListener("paste", (event) => {
   // A drop-down list or a checkbox has the focus without being the event's target.
@@ -9,25 +8,12 @@ document.addEventListener("paste", (event) => {
     return;
   }
   event.preventDefault();
-  const { form } = cell;
   const text = wordTables(event.clipboardData) ?? event.clipboardData.getData("text/plain");
-  const list = cell.closest(".hf-list-set").id;
-  const nameIn = followName(cell.name, form);
-  whenIdle(form, () => sendPasted(list, nameIn(form) ?? cell.name, text));
+  press(panelOf(cell).querySelector("[value^='import:']"), { cell, text });
 });
 
 function panelOf(cell) {
   return cell.closest(".hf-cell")?.closest(".hf-list-set").querySelector(".hf-paste");
-}
-
-/** The cell may have been replaced since, so its list is looked up again. */
-function sendPasted(list, cellName, text) {
-  const panel = document.getElementById(list).querySelector(".hf-paste");
-  for (const [name, value] of [["_cell", cellName], ["_clipboard", text]]) {
-    panel.querySelector(`[name=${name}]`)?.remove();
-    panel.append(Object.assign(document.createElement("input"), { type: "hidden", name, value }));
-  }
-  panel.closest("form").requestSubmit(panel.querySelector("button"));
 }
 
 /**

@@ -1,176 +1,84 @@
-// Adds and removes rows and attachments in place. Without this script, the same buttons load the page again.
-import htmx from "htmx.org";
-import { keepFileFields } from "./attach.js";
-import { csrf } from "./csrf.js";
-import { clearQueue, enqueue, isRowAction } from "./form-queue.js";
-import { followName, keepRow, nameAfter } from "./list-row-ids.js";
-import { keepSheets, sheetOf } from "./list-sheet.js";
-import { ignorePendingRefresh, parsed } from "./refresh.js";
-import { reveal } from "./steps.js";
-import { typedValues } from "./typed-values.js";
+// Adds, removes, restores and imports rows, and removes attachments, in place. Without this script, the buttons load the page again.
+import { isEditedSince, patch, snapshot } from "./form-patch.js";
+import { enqueue, isRowAction } from "./form-queue.js";
+import { bodyFor, request } from "./form-request.js";
 
-const plain = new WeakSet();
-/** The row actions that wait or run. */
-const presses = new Set();
+const KEEPS_ANSWERS = /^(add|remove|restore|detach):/;
 
-document.addEventListener("submit", (event) => {
-  const form = event.target;
+/** The last action, until it ends or the user types. */
+let latest;
+/** The button whose action loads a page. */
+let leaving;
+
+document.addEventListener("input", () => (latest = undefined));
+
+window.addEventListener("submit", (event) => {
   const button = event.submitter;
-  if (event.defaultPrevented || plain.delete(form) || !form.querySelector("#form-fields") || !isRowAction(button)) {
-    return;
+  if (isRowAction(button) && button !== leaving) {
+    event.preventDefault();
+    event.stopImmediatePropagation();
+    if (latest?.button !== button) {
+      press(button);
+    }
   }
-  event.preventDefault();
-  const press = { form, content: `${typedValues(form, button)} ${sheetOf(button)?.value}` };
-  if ([...presses].some((it) => it.content === press.content)) {
-    return; // a double click
-  }
-  const findButton = follow(button);
-  presses.add(press);
-  form.ariaBusy = "true";
-  enqueue(form, () => changeRows(form, findButton()).finally(() => {
-    presses.delete(press);
-    form.ariaBusy = [...presses].some((it) => it.form === form) ? "true" : null;
-  }));
-});
+  leaving = undefined;
+}, true);
 
-/** Returns a function that finds the button after earlier actions have replaced it, and renumbered its row. */
-function follow(button) {
+/** @param pasted the `text` that was pasted into a `cell`, for a list's button that imports */
+export function press(button, pasted) {
   const { form } = button;
-  const [verb, name, ...rest] = button.value.split(":");
-  const nameIn = followName(name, form);
-  return () => form.querySelector(`[name=_action][value="${CSS.escape([verb, nameIn(form), ...rest].join(":"))}"]`);
+  const action = (latest = { button, pasted, focused: document.activeElement });
+  const run = () => button.isConnected && send(form, action).finally(() => latest === action && (latest = undefined));
+  enqueue(form, { key: pasted?.text ?? button, run });
 }
 
-/**
- * Resolves to an element if the user has to see the result before the form is submitted.
- *
- * @param button null if an earlier action has removed it
- */
-async function changeRows(form, button) {
-  if (!button) {
-    return undefined;
+async function send(form, action) {
+  const { button, pasted } = action;
+  const place = button.closest(".hf-list-set, .hf-field") ?? form;
+  const sent = snapshot(form);
+  const body = bodyFor(form, button.value);
+  const sheet = button.closest(".hf-paste")?.querySelector("[type=file]");
+  if (pasted) {
+    body.set("_cell", pasted.cell.name);
+    body.set("_clipboard", pasted.text);
+  } else if (sheet?.files.length) {
+    body.set(sheet.name, sheet.files[0]);
   }
-  ignorePendingRefresh();
-  const fields = form.querySelector("#form-fields");
-  const act = button.value;
-  const data = typedValues(form, button);
-  const sheet = sheetOf(button);
-  const sentFile = sheet?.files[0];
-  let fresh;
-  try {
-    fresh = await fieldsAfter(form, data, sheet);
-  } catch {
-    return reportOffline(button, fields.dataset.offline);
+  const response = await request(form.getAttribute("action"), { body });
+  const fresh = response.ok && !response.redirected && response.page().getElementById("form-fields");
+  if (response.failed) {
+    return { failed: true, stop: true };
   }
   if (!fresh) {
-    // once more by the plain way, so that the reader sees what the server has to say
-    clearQueue(form);
-    plain.add(form);
-    form.requestSubmit(button);
-    return undefined;
+    // The same request as a page, so that the user sees what the server has to say.
+    if (pasted) {
+      place.querySelector(".hf-paste textarea").value ||= pasted.text;
+    }
+    setTimeout(() => form.requestSubmit((leaving = button)));
+    return { stop: true };
   }
-  const rows = new Set([...fields.querySelectorAll(".hf-row")].map((row) => row.id));
-  for (const opened of fields.querySelectorAll("details[open][id]")) {
-    fresh.querySelector(`#${opened.id}`)?.setAttribute("open", "");
+  if (button.matches(".hf-remove") && isEditedSince(sent, button.closest(".hf-row"))) {
+    return send(form, action); // so that Undo brings back all that was typed
   }
-  const since = typedSince(form, data, act, fresh);
-  const hand = /^(import|carry|settle|reread|undo):/.test(act) ? undefined : inHand(fields, fresh);
-  const next = document.importNode(fresh, true);
-  keepFileFields(form, next, act);
-  keepSheets(form, next, sentFile);
-  fields.replaceWith(next);
-  for (const [name, values] of since) {
-    fill(form, name, values);
-  }
-  htmx.process(form);
-  if (!hand?.(form)) {
-    settle(form, act, rows);
+  const focused = document.activeElement;
+  const isWaiting = (latest === action && focused === action.focused) || focused.matches("[data-retry]");
+  const known = new Set(place.querySelectorAll(".hf-row, .hf-removed"));
+  patch(form.querySelector(".hf-form"), fresh, sent, KEEPS_ANSWERS.test(button.value) ? undefined : place);
+  if (sheet && body.get(sheet.name) === sheet.files[0]) {
+    sheet.value = "";
   }
   form.dispatchEvent(new Event("hito:rows", { bubbles: true }));
-  return form.querySelector(".hf-report");
-}
-
-function reportOffline(button, text) {
-  const report = Object.assign(document.createElement("div"), { className: "hf-report hf-error is-offline", tabIndex: -1 });
-  report.append(Object.assign(document.createElement("p"), { textContent: text }));
-  button.form.querySelector(".is-offline")?.remove();
-  button.closest(".hf-list-set, .hf-field").append(report);
-  reveal(report);
-  return report;
-}
-
-/** An attachment has an upload of its own, so the only file is the spreadsheet to import. */
-function withSheet(typed, sheet) {
-  const data = new FormData();
-  typed.forEach((value, name) => data.append(name, value));
-  if (sheet) {
-    data.append(sheet.name, sheet.files[0]);
+  if (isWaiting || !focused.isConnected) {
+    focusResult(place, known);
   }
-  return data;
+  return { stop: form.querySelector(".hf-report") };
 }
 
-async function fieldsAfter(form, typed, sheet) {
-  const answer = await fetch(form.getAttribute("action"), {
-    method: "POST",
-    body: form.enctype === "multipart/form-data" ? withSheet(typed, sheet) : typed,
-    headers: csrf(),
-  });
-  return answer.redirected || !answer.ok ? null : parsed(await answer.text()).querySelector("#form-fields");
-}
-
-/** What was typed while the answer was on its way, by the names that its fields have in that answer. */
-function typedSince(form, sent, act, fresh) {
-  const typed = typedValues(form);
-  const since = new Map();
-  for (const name of new Set([...typed.keys(), ...sent.keys()])) {
-    const values = typed.getAll(name);
-    if (/^_(?!pasted\.|tick\.|carry\.)/.test(name) || String(values) === String(sent.getAll(name))) {
-      continue;
-    }
-    keepRow(name, form, fresh, act);
-    const now = nameAfter(name, form, fresh);
-    if (now) {
-      since.set(now, values);
-    }
-  }
-  return since;
-}
-
-/** Whoever went on to a field meanwhile stays in it, at the same letter; gives what puts them there again. */
-function inHand(fields, fresh) {
-  const field = document.activeElement;
-  const name = fields.contains(field) && field.name && field.type !== "submit" ? nameAfter(field.name, fields, fresh) : undefined;
-  if (!name) {
-    return undefined;
-  }
-  const at = [...fields.querySelectorAll(`[name="${CSS.escape(field.name)}"]`)].indexOf(field);
-  const { selectionStart: start, selectionEnd: end } = field;
-  return (form) => {
-    const next = form.querySelectorAll(`[name="${CSS.escape(name)}"]`)[at];
-    next?.focus({ preventScroll: true });
-    if (typeof start === "number") {
-      next?.setSelectionRange(start, end);
-    }
-    return next !== undefined;
-  };
-}
-
-function fill(form, name, values) {
-  form.querySelectorAll(`[name="${CSS.escape(name)}"]`).forEach((field, at) => {
-    field.closest(".hf-addition")?.setAttribute("open", "");
-    if (field.type === "checkbox" || field.type === "radio") {
-      field.checked = values.includes(field.value);
-    } else if (field.type !== "file") {
-      field.value = values[at] ?? "";
-    }
-  });
-}
-
-/** The new row where one was added, else the list that lost one. */
-function settle(form, act, rows) {
-  const added = [...form.querySelectorAll(".hf-row")].find((row) => !rows.has(row.id));
-  const place = act.startsWith("add:") && added
-    ? added.querySelector(".hf-cell :is(input:not([type=hidden]), select, textarea)")
-    : form.querySelector(".hf-report") ?? form.querySelector(`[name="_shown"][value="${CSS.escape(act.split(":")[1].replace(/\[\d+\]$/, ""))}"]`)?.closest("fieldset, .hf-field");
-  place?.focus({ preventScroll: !/^(add|import|carry):/.test(act) });
+/** The report, the offer to undo, the new row, or else the list or field that has changed. */
+function focusResult(place, known) {
+  const added = (selector) => [...place.querySelectorAll(selector)].find((it) => !known.has(it));
+  const cell = added(".hf-row")?.querySelector(".hf-cell :is(input:not([type=hidden]), select, textarea)");
+  const result = place.querySelector(".hf-report") ?? added(".hf-removed") ?? cell;
+  const fallback = place.querySelector(":scope > [type=file]") ?? place;
+  (result ?? fallback).focus({ preventScroll: !result || result.matches(".hf-removed") });
 }

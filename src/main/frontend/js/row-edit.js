@@ -1,6 +1,7 @@
 // A link with data-edit swaps its row for the form of the linked page. The server gets the same requests as from that page.
 import htmx from "htmx.org";
 import { agreed } from "./confirm.js";
+import { remember } from "./form-patch.js";
 import { formParts } from "./row-form.js";
 import { fetchPage, refreshRows } from "./row-refresh.js";
 
@@ -80,6 +81,7 @@ function show(form) {
   editor.beforeQuestion = form.matches("#confirmation") && (editor.beforeQuestion || [...body.children]);
   body.replaceChildren();
   body.append(formParts(form, copyOf("[data-edit-cancel]")));
+  body.querySelectorAll(".hf-form").forEach((fields) => remember(fields));
   htmx.process(body);
   body.dispatchEvent(new Event("hito:rows", { bubbles: true }));
 }
@@ -88,10 +90,8 @@ async function save(form, button) {
   const data = new FormData(form, button);
   // Enter presses a hidden button, which on a page only redraws the form.
   if (data.get("_action") === "refresh" && button.ariaHidden) data.set("_action", "complete");
-  const response = await fetchPage(button?.getAttribute("formaction") ?? form.getAttribute("action"), {
-    method: "POST",
-    body: form.enctype === "multipart/form-data" ? data : new URLSearchParams(data),
-  });
+  const body = form.enctype === "multipart/form-data" ? data : new URLSearchParams(data);
+  const response = await fetchPage(button?.getAttribute("formaction") ?? form.getAttribute("action"), body);
   const refusal = response?.page.querySelector("#notices .notice.is-bad p, .trouble .lead");
   if (response?.redirected && response.ok && !refusal) return finish(response);
   if (response?.form && !response.redirected) {
@@ -140,7 +140,7 @@ async function cancel() {
   if (draft) {
     const body = new FormData(draft);
     body.set("_action", "discard");
-    await fetchPage(draft.getAttribute("action"), { method: "POST", body });
+    await fetchPage(draft.getAttribute("action"), body);
   }
 }
 

@@ -1,16 +1,12 @@
 // Brings the rows and totals of a page up to date after an edit. No row moves, appears or disappears.
+import { request } from "./form-request.js";
 
 /** Returns nothing if the server cannot be reached or the session has ended. */
-export async function fetchPage(address, options) {
-  try {
-    const response = await fetch(address, { ...options, headers: { Accept: "text/html" } });
-    const page = new DOMParser().parseFromString(await response.text(), "text/html");
-    const { ok, redirected, url } = response;
-    // The layout has this template only for a user who is signed in.
-    return page.getElementById("row-editor") && { ok, redirected, url, page, form: page.querySelector("#page > form[method=post]:not(#unsent)") };
-  } catch {
-    return null;
-  }
+export async function fetchPage(address, body) {
+  const response = await request(address, { body });
+  const page = response.page();
+  // The layout has this template only for a user who is signed in.
+  return page.getElementById("row-editor") && { ...response, page, form: page.querySelector("#page > form[method=post]:not(#unsent)") };
 }
 
 /** Returns whether the saved row now shows its new values. `landing` is the page to which the save led. */

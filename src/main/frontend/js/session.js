@@ -1,4 +1,5 @@
 // Lets an open page go on after its user has signed in again, which replaces the CSRF token.
+import { request } from "./form-request.js";
 import { prefixed } from "./prefix.js";
 
 /** The id of the person for whom this page was rendered. */
@@ -10,19 +11,11 @@ function authorOf(page) {
 
 /** Resolves to "signed-in", "signed-out", "other-account" or "offline". Only the page's own author gets the new token. */
 export async function resumeSession() {
-  let page;
-  try {
-    const response = await fetch(prefixed("/me/signed-in"), { headers: { Accept: "text/html" }, redirect: "manual" });
-    if (response.type === "opaqueredirect") {
-      return "signed-out";
-    }
-    if (!response.ok) {
-      return "offline";
-    }
-    page = new DOMParser().parseFromString(await response.text(), "text/html");
-  } catch {
-    return "offline";
+  const response = await request(prefixed("/me/signed-in"));
+  if (response.redirected || !response.ok) {
+    return response.redirected ? "signed-out" : "offline";
   }
+  const page = response.page();
   if (authorOf(page) !== author) {
     return "other-account";
   }

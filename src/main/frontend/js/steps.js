@@ -53,7 +53,15 @@ function unfold(place) {
 /** A step is marked as soon as it asks for nothing more; one that never asked for anything, once somebody has been there. */
 document.addEventListener("input", (event) => progress(event.target.closest("form")));
 document.addEventListener("change", (event) => progress(event.target.closest("form")));
-document.addEventListener("hito:rows", (event) => progress(event.target.closest("form")));
+document.addEventListener("hito:rows", ({ target }) => {
+  const form = target.closest("form");
+  // The user may have gone on to another step while the server changed a list.
+  const step = form?.querySelector(`.hf-step > [id="${form.elements._step?.value}"]`);
+  if (step) {
+    open(step, false);
+  }
+  progress(form);
+});
 
 function progress(form) {
   for (const step of form?.querySelectorAll(".hf-step") ?? []) {

@@ -35,7 +35,7 @@ function check(field) {
   const limit = Number(field.dataset.maxLength);
   const length = lengthOf(field.value);
   const message = length > limit ? announcer.dataset.tooLong.replace("{limit}", format(limit)).replace("{length}", format(length)) : "";
-  const error = errors.get(field) ?? serverError(field, limit);
+  const error = errors.get(field)?.isConnected ? errors.get(field) : serverError(field, limit);
   field.setCustomValidity(message);
   if (message) {
     show(field, error ?? createError(field), message);

@@ -113,8 +113,7 @@ final class ParameterReader {
             if (array.size() > RowRule.MAX_ROWS) {
                 break;
             }
-            ObjectNode row = JsonNodeFactory.instance.objectNode();
-            level(list.children(), row, name + "[" + index + "].");
+            ObjectNode row = row(list, name + "[" + index + "].");
             values(RowIds.PARAMETER + name + "[" + index + "]").stream()
                     .filter(id -> !fixed && RowIds.isValid(id))
                     .findFirst()
@@ -133,9 +132,17 @@ final class ParameterReader {
                 .sorted(Map.Entry.comparingByValue())
                 .forEach(it -> array.insert(it.getValue(), it.getKey()));
         RowNumbers.follow(list, numbered, array);
+        RemovedRow.restore(list, params, array, prefix -> row(list, prefix));
     }
 
-    /** The index that the user has typed for a row. A button that names a row by its number overrules it. */
+    /** Reads the row whose parameters start with this prefix. */
+    ObjectNode row(FormField list, String prefix) {
+        ObjectNode row = JsonNodeFactory.instance.objectNode();
+        level(list.children(), row, prefix);
+        return row;
+    }
+
+    /** The index that the user has typed for a row. A button that names a field by its row's number overrules it. */
     private Optional<Integer> position(String row) {
         boolean rowPressed = values(HtmlFormDecoder.ACTION).stream().anyMatch(it -> it.contains("["));
         return values(POSITION + row).stream()

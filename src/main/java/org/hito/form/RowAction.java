@@ -1,6 +1,5 @@
 package org.hito.form;
 
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -10,10 +9,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A pressed form button that edits the form without submitting it: add, remove or move a row, detach a document, or refresh. */
+/**
+ * A pressed form button that edits the form without submitting it: add, remove, restore or move a row, detach a document, or
+ * refresh. {@link ParameterReader} restores a row, because its values are among the parameters.
+ *
+ * @param argument the id of the row or document
+ */
 record RowAction(String verb, String path, String argument) {
     private static final Pattern ON_FIELD = Pattern.compile("(?:add|settle):([\\w.\\[\\]]{1,300})");
-    private static final Pattern ON_ROW = Pattern.compile("(?:remove|up|down):([\\w.\\[\\]]{1,300})\\[(\\d{1,3})]");
+    private static final Pattern ON_ROW = Pattern.compile("(?:remove|restore|up|down):([\\w.]{1,300}):(\\w{1,100})");
     private static final Pattern DETACH = Pattern.compile("detach:([\\w.\\[\\]]{1,300}):(.{1,100})");
 
     static Optional<RowAction> of(@Nullable String button) {
@@ -46,7 +50,7 @@ record RowAction(String verb, String path, String argument) {
                 }
             }
             case "remove", "up", "down" -> {
-                if (rows && at(data, path) instanceof ArrayNode list && Integer.parseInt(argument) < list.size()) {
+                if (rows && at(data, path) instanceof ArrayNode list) {
                     moveOrRemove(field, list);
                 }
             }
@@ -60,9 +64,11 @@ record RowAction(String verb, String path, String argument) {
     }
 
     private void moveOrRemove(FormField field, ArrayNode list) {
-        Map<Integer, JsonNode> numbered = new HashMap<>();
-        list.forEach(it -> numbered.put(numbered.size() + 1, it));
-        int index = Integer.parseInt(argument);
+        int index = RowIds.rows(list).stream().map(RowIds::of).toList().indexOf(argument);
+        if (index < 0) {
+            return;
+        }
+        Map<Integer, JsonNode> numbered = RowNumbers.of(list);
         JsonNode row = list.remove(index);
         if (!verb.equals("remove")) {
             list.insert(verb.equals("up") ? index - 1 : index + 1, row);

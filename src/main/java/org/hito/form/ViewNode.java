@@ -178,6 +178,11 @@ public record ViewNode(
         return field.hasOwnRows();
     }
 
+    /** The rows of a list that its page offers to bring back, given the parameters of the request. */
+    public List<RemovedRow> removedRows(@Nullable Map<String, List<String>> parameters) {
+        return parameters == null || !canRemove() ? List.of() : RemovedRow.offered(this, parameters);
+    }
+
     public boolean multiple() {
         return field.fileRule().multiple();
     }

@@ -159,7 +159,7 @@ class EarlySubmitIT {
     @Test
     void aFileThatIsChosenWhileARowIsRemovedReachesItsRow() {
         director.paste("analyses[0].title", "Censo\nEncuesta");
-        hold(() -> director.page.click("[value='remove:analyses[0]']"));
+        hold(() -> director.page.click("#f-analyses-0 .hf-remove"));
         director.page.locator("input[type=file][name='analyses[1].document']").setInputFiles(file("datos.txt"));
 
         release(Route::resume);
@@ -194,8 +194,8 @@ class EarlySubmitIT {
     @Test
     void eachRowActionReachesTheRowThatItWasMeantFor() {
         director.paste("analyses[0].title", "Censo\nEncuesta\nAnuario\nInforme");
-        hold(() -> director.page.dblclick("[value='remove:analyses[0]']"));
-        director.page.click("[value='remove:analyses[2]']");
+        hold(() -> director.page.dblclick("#f-analyses-0 .hf-remove"));
+        director.page.click("#f-analyses-2 .hf-remove");
         director.pasteWithoutWaiting("analyses[3].source", "Gremio\t31/12/2025", "");
 
         release(Route::resume);
@@ -227,11 +227,11 @@ class EarlySubmitIT {
 
         release(Route::abort);
 
-        assertThat(director.page.locator(".hf-report")).containsText("no hay conexión");
+        assertThat(director.page.locator(".request-failure")).containsText("no hay conexión");
         assertThat(director.page.getByText("El formulario no se envió")).isInViewport();
-        director.press("[value='add:analyses']");
+        director.press("[data-retry]");
         assertThat(director.page.locator("#f-analyses .hf-row")).hasCount(2);
-        assertThat(director.page.locator(".hf-report")).hasCount(0);
+        assertThat(director.page.locator(".request-failure")).hasCount(0);
     }
 
     /** Runs the action, and holds back its request and any later one, apart from those that save the draft. */

@@ -6,6 +6,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.attoparser.ParseException;
 import org.attoparser.dom.Element;
@@ -22,6 +23,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** A browser tab with a form that has a draft. It sends what the page and its script would, without a browser. */
 final class FormTab {
+
+    /** Tests name a row by its number, as in {@code remove:actors[2]}. The page's button has the row's id. */
+    private static final Pattern ROW_BUTTON = Pattern.compile("^(remove|up|down):((.+)\\[\\d+])$");
 
     private final MockMvc mvc;
     private final RequestPostProcessor visitor;
@@ -89,7 +93,7 @@ final class FormTab {
     /** Presses a button and returns the status. After a redirect the tab keeps its page, unless it saved a draft. */
     int press(String action) {
         MultiValueMap<String, String> sent = fields();
-        sent.set("_action", action);
+        sent.set("_action", ROW_BUTTON.matcher(action).replaceFirst(it -> "$1:$3:" + value("_row." + it.group(2))));
         MockHttpServletResponse response =
                 send(post(form.getAttributeValue("action")).params(sent));
         if (response.getRedirectedUrl() == null) {

@@ -2,10 +2,12 @@ package org.hito.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.ElementHandle;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Route;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.hito.browser.Visitor.Screen;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.testing.As;
@@ -86,7 +88,7 @@ class ListPasteIT {
     void thePasteBoxKeepsWhatItGetsWhileARowIsAdded() {
         director.page.click("#f-analyses .hf-paste summary");
 
-        whileWaitingFor("add:analyses", () -> director.page.fill(BOX, "Censo\tCámara"));
+        whileWaitingFor("[value='add:analyses']", () -> director.page.fill(BOX, "Censo\tCámara"));
 
         assertThat(director.page.inputValue(BOX)).isEqualTo("Censo\tCámara");
         assertThat(director.page.isVisible(BOX)).isTrue();
@@ -100,14 +102,14 @@ class ListPasteIT {
         director.page.fill(BOX, "Encuesta\tGremio");
 
         // The paste removes the blank rows, and so renumbers the other.
-        whileWaitingFor("import:analyses", () -> {
+        whileWaitingFor("[value='import:analyses']", () -> {
             director.page.fill("[name='analyses[1].source']", "Cámara");
             director.page.fill("[name='analyses[0].title']", "Anuario");
         });
 
         assertThat(values("title")).containsExactly("Censo", "Encuesta", "Anuario");
         assertThat(values("source")).containsExactly("Cámara", "Gremio", "");
-        director.press("[value='remove:analyses[1]']");
+        director.press("#f-analyses-1 .hf-remove");
         assertThat(values("title")).containsExactly("Censo", "Anuario");
     }
 
@@ -115,20 +117,62 @@ class ListPasteIT {
     void textTypedDuringARemovalMovesUpWithItsRow() {
         director.paste("analyses[0].title", "Censo\nEncuesta");
 
-        whileWaitingFor("remove:analyses[0]", () -> {
+        whileWaitingFor("#f-analyses-0 .hf-remove", () -> {
             director.page.fill("[name='analyses[0].source']", "Cámara");
             director.page.fill("[name='analyses[1].source']", "Gremio");
         });
 
         assertThat(values("source")).containsExactly("Gremio");
         assertThat(director.page.evaluate("document.activeElement.name")).isEqualTo("analyses[0].source");
+
+        director.press(".hf-removed button");
+        assertThat(values("title")).containsExactly("Censo", "Encuesta");
+        assertThat(values("source")).containsExactly("Cámara", "Gremio");
+    }
+
+    @Test
+    void aRowActionLeavesTheOtherElementsAsTheyAre() {
+        director.paste("analyses[0].title", "Censo\nEncuesta");
+        director.page.click("#f-analyses .hf-paste summary");
+        director.page.fill(BOX, "Anuario\tGremio");
+        director.page.fill("[name='analyses[1].source']", "Cámara de ");
+        ElementHandle source = director.page.querySelector("[name='analyses[1].source']");
+
+        whileWaitingFor(
+                "#f-analyses-0 .hf-remove", () -> source.evaluate("it => { it.focus(); it.setSelectionRange(2, 5); }"));
+
+        assertThat(source.evaluate(
+                        "it => [it === document.activeElement, it.name, it.value, it.selectionStart, it.selectionEnd]"))
+                .isEqualTo(List.of(true, "analyses[0].source", "Cámara de ", 2, 5));
+        assertThat(values("title")).containsExactly("Encuesta");
+        assertThat(director.page.inputValue(BOX)).isEqualTo("Anuario\tGremio");
+    }
+
+    @Test
+    void aDoubleClickAddsOrRemovesOneRowAlsoIfTheServerIsFaster() {
+        director.paste("analyses[0].title", "Censo\nEncuesta\nAnuario");
+
+        clickTwice("#f-analyses-0 .hf-remove");
+        assertThat(values("title")).containsExactly("Encuesta", "Anuario");
+        assertThat(director.page.locator(".hf-removed:focus").innerText()).contains("Se quitó «Censo».");
+        director.assertNoPageProblems();
+
+        clickTwice("#f-analyses .hf-add");
+        assertThat(values("title")).containsExactly("Encuesta", "Anuario", "");
+    }
+
+    /** The response to the first click arrives before the second. */
+    private void clickTwice(String button) {
+        director.press(button);
+        director.page.locator(button).dispatchEvent("click", Map.of("detail", 2));
+        director.page.waitForSelector("form:not([aria-busy]) #form-fields");
     }
 
     /** Presses a button, and holds its request back until the user has done something else. */
-    private void whileWaitingFor(String action, Runnable meanwhile) {
+    private void whileWaitingFor(String button, Runnable meanwhile) {
         List<Route> held = new ArrayList<>();
         director.page.route("**/tasks/*", held::add);
-        director.page.click("[value='" + action + "']");
+        director.page.click(button);
         director.page.waitForCondition(() -> !held.isEmpty());
         meanwhile.run();
         director.page.unroute("**/tasks/*");

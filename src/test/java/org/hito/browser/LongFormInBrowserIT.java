@@ -47,7 +47,7 @@ class LongFormInBrowserIT {
             director.page.evaluate(
                     """
                     () => {
-                      document.querySelector("button[value='remove:meetings[0]']").click();
+                      document.querySelector("#f-meetings-0 .hf-remove").click();
                       document.querySelector("[name=topic]").value = "Mientras tanto";
                       document.querySelector("[name='meetings[1].attended']").value = "Después";
                       document.querySelector("[name='meetings[1].attended']").focus();

@@ -111,7 +111,7 @@ class TypeItOnceIT {
             director.page.focus("[name='actors[1].name']");
             director.key("Alt+ArrowDown").key("Alt+ArrowDown");
             assertThat(director.page.evaluate("document.activeElement.name")).isEqualTo("actors[3].name");
-            director.page.focus("[value='up:actors[199]']");
+            director.page.focus("#f-actors-199 [value^='up:']");
             director.key("Enter").press(COMPLETE);
 
             JsonNode actors = answers(initiative, "identify-actors").path("actors");
@@ -210,7 +210,7 @@ class TypeItOnceIT {
                                         ACTIONS.get(it),
                                         "Informe aprobado número " + it,
                                         "Marcela Ríos Duque",
-                                        today.plusDays(it),
+                                        today,
                                         today.plusMonths(1).plusDays(it),
                                         "Empresas atendidas " + it)));
             case "prioritise-activities" -> {

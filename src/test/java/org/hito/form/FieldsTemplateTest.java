@@ -235,14 +235,15 @@ class FieldsTemplateTest {
     @Test
     void rowsHaveButtonsThatWorkWithoutScript() {
         String html = Page.fields(refused("{'actors':[{'name':'EPM','letter':['d1']}],'evidence':['d2']}"));
+        String row = all("name=\"_row.actors\\[0]\" value=\"(\\w+)\"", html).get(0);
 
         assertThat(all("<button[^>]*name=\"_action\"[^>]*value=\"([^\"]+)\"", html))
                 .containsExactly(
                         "refresh",
                         "detach:actors[0].letter:d1",
-                        "up:actors[0]",
-                        "down:actors[0]",
-                        "remove:actors[0]",
+                        "up:actors:" + row,
+                        "down:actors:" + row,
+                        "remove:actors:" + row,
                         "add:actors",
                         "detach:evidence:d2",
                         "refresh");

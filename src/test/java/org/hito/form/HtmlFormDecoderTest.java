@@ -176,11 +176,13 @@ class HtmlFormDecoderTest {
 
     @Test
     void buttonsAddAndRemoveRowsAndKeepWhatWasTyped() {
-        String two = "_shown=actors&_shown=actors[0]&actors[0].name=EPM&_shown=actors[1]&actors[1].name=";
+        String two = "_shown=actors&_shown=actors[0]&actors[0].name=EPM&_shown=actors[1]&actors[1].name="
+                + "&_row.actors[0]=aaaaaaaaaaaa";
 
         assertThat(edited(two + "&_action=add:actors").path("actors")).hasSize(3);
-        assertThat(edited(two + "&_action=remove:actors[0]")).isEqualTo(json("{'actors':[{'name':null}]}"));
-        assertThat(edited(two + "&_action=remove:actors[7]").path("actors")).hasSize(2);
+        assertThat(edited(two + "&_action=remove:actors:aaaaaaaaaaaa")).isEqualTo(json("{'actors':[{'name':null}]}"));
+        assertThat(edited(two + "&_action=remove:actors:bbbbbbbbbbbb").path("actors"))
+                .hasSize(2);
         assertThat(edited("name=x&_action=add:actors")).isEqualTo(json("{'name':'x','actors':[{}]}"));
         assertThat(edited("name=x&_action=refresh")).isEqualTo(json("{'name':'x'}"));
     }
@@ -209,13 +211,15 @@ class HtmlFormDecoderTest {
 
     @Test
     void buttonsChangeOnlyWhatPeopleMayChange() {
-        for (String action : new String[] {"add:conditions", "add:nothing", "add:place", "remove:conditions[0]"}) {
+        for (String action :
+                new String[] {"add:conditions", "add:nothing", "add:place", "remove:conditions:aaaaaaaaaaaa"}) {
             ObjectNode data = edited("_shown=conditions[0]&conditions[0].rating=4&_action=" + action);
             assertThat(data).isEqualTo(json("{'conditions':[{'rating':4}]}"));
         }
         assertThat(HtmlFormDecoder.isEdit(sent("_action=complete"))).isFalse();
         assertThat(HtmlFormDecoder.isEdit(sent("name=x"))).isFalse();
-        assertThat(HtmlFormDecoder.isEdit(sent("_action=remove:actors[0]"))).isTrue();
+        assertThat(HtmlFormDecoder.isEdit(sent("_action=remove:actors:aaaaaaaaaaaa")))
+                .isTrue();
     }
 
     private ObjectNode edited(String query) {

@@ -23,10 +23,12 @@ class RowOrderTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "up:rows[0]     | 3 | abc | 1, 2",
-                "down:rows[2]   | 3 | abc | 1, 2",
-                "down:rows[0]   | 3 | bac | 2, 1",
-                "remove:rows[0] | 1 | bc  | 1",
+                "up:rows:aaaaaaaaaaaa     | 3 | abc | 1, 2",
+                "down:rows:cccccccccccc   | 3 | abc | 1, 2",
+                "down:rows:aaaaaaaaaaaa   | 3 | bac | 2, 1",
+                "remove:rows:aaaaaaaaaaaa | 3 | bc  | 1",
+                "remove:rows:aaaaaaaaaaaa | 1 | cb  | 2",
+                "remove:rows:dddddddddddd | 3 | abc | 1, 2",
                 "refresh        | 1 | cab | 2, 3",
                 "refresh        | 0 | cab | 2, 3",
                 "refresh        | 9 | abc | 1, 2",
@@ -35,6 +37,8 @@ class RowOrderTest {
     void aRowGoesWhereItIsSent(String button, String positionOfLast, String order, String after) {
         MultiValueMap<String, String> params = MultiValueMap.fromSingleValue(Map.of(
                 "_action", button,
+                "_row.rows[0]", "aaaaaaaaaaaa",
+                "_row.rows[2]", "cccccccccccc",
                 "rows[0].name", "a",
                 "rows[1].name", "b",
                 "rows[2].name", "c",

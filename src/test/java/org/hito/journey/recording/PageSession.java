@@ -50,11 +50,13 @@ final class PageSession {
     final class Form {
 
         private final String path;
+        private final String page;
         private final MultiValueMap<String, String> fields;
 
         private Form(String path, String page) {
             int start = page.indexOf("action=\"" + path + "\"");
             this.path = path;
+            this.page = page;
             fields = Browser.submit(page.substring(start, page.indexOf("</form>", start)));
         }
 
@@ -64,7 +66,8 @@ final class PageSession {
         }
 
         Form remove(String row) throws IOException, InterruptedException {
-            return new Form(path, press("remove:" + row, 200));
+            int start = page.indexOf("remove:", page.indexOf("name=\"_row." + row + "\""));
+            return new Form(path, press(page.substring(start, page.indexOf('"', start)), 200));
         }
 
         void save() throws IOException, InterruptedException {
