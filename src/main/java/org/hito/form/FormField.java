@@ -275,6 +275,11 @@ public record FormField(
         return type == FieldType.TEXTFIELD && properties.containsKey(ONE_OF);
     }
 
+    /** The path of the field whose answers a reference can name; empty for any other field. */
+    public String referencedField() {
+        return properties.getOrDefault(ONE_OF, "");
+    }
+
     /** Whether it is a choice of one option, and this answer is none of them. */
     public boolean isUnknownChoice(JsonNode answer) {
         return (type == FieldType.SELECT || type == FieldType.RADIO)

@@ -118,7 +118,7 @@ public final class RowReferences {
     }
 
     private static List<FieldSlot> names(FormField reference, List<FormField> form, JsonNode answers) {
-        String column = reference.properties().get(FormField.ONE_OF);
+        String column = reference.referencedField();
         return FieldSlot.in(form, answers)
                 .filter(it -> it.field().path().equals(column) && !it.text().isBlank())
                 .toList();

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.SharedAuditEvents;
 import org.hito.form.FormDocument;
+import org.hito.form.FormField;
 import org.hito.form.FormSchema;
 import org.hito.form.FormValue;
 import org.hito.form.FormValues;
@@ -74,7 +75,7 @@ class CorrectionFormatter {
         FormSchema schema = schema(data);
         List<Line> lines = new ArrayList<>();
         changes.forEach((path, change) -> {
-            if (change instanceof Map) {
+            if (change instanceof Map && !followsRename(schema, changes, String.valueOf(path))) {
                 String key = String.valueOf(path);
                 lines.add(new Line(
                         key,
@@ -84,6 +85,32 @@ class CorrectionFormatter {
             }
         });
         return lines;
+    }
+
+    /** Whether a reference changed only because the row that it names was renamed. Rows that moved have not been renamed. */
+    private static boolean followsRename(FormSchema schema, Map<?, ?> changes, String path) {
+        String named = schema.field(path).map(FormField::referencedField).orElse("");
+        if (named.isEmpty()) {
+            return false;
+        }
+        List<String> names = changes.keySet().stream()
+                .map(String::valueOf)
+                .filter(it -> ROW.matcher(it).replaceAll("$1").equals(named))
+                .toList();
+        List<String> before = names.stream()
+                .map(it -> Objects.toString(value(changes, it, "before"), ""))
+                .toList();
+        List<String> after = names.stream()
+                .map(it -> Objects.toString(value(changes, it, "after"), ""))
+                .toList();
+        String earlier = Objects.toString(value(changes, path, "before"), "");
+        String later = Objects.toString(value(changes, path, "after"), "");
+        return !earlier.isEmpty()
+                && !later.isEmpty()
+                && before.contains(earlier)
+                && after.get(before.indexOf(earlier)).equals(later)
+                && !after.contains(earlier)
+                && !before.contains(later);
     }
 
     /** Formats the old or the new value of a change. */

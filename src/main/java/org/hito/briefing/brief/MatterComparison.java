@@ -11,7 +11,6 @@ import org.hito.council.round.RequestOfItem;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.matter.EarlierSubmissions;
-import org.hito.creation.revision.RevisionChanges;
 import org.hito.creation.revision.RevisionComparison;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -53,14 +52,14 @@ class MatterComparison {
                 .filter(access::sees)
                 .map(Round::item)
                 .filter(it -> access.mayReadDocuments(it.id()))
-                .map(it -> Previous.of(it.id(), values(it), values(item), List.of()))
+                .map(it -> Previous.of(it.id(), values(it, item), values(item, item), List.of()))
                 .orElse(null);
     }
 
-    private LabelledValues values(Item item) {
-        Optional<RevisionChanges> revision = revisions.of(item);
+    private LabelledValues values(Item item, Item latest) {
+        Optional<LabelledValues> revision = revisions.proposed(item, latest);
         if (revision.isPresent()) {
-            return revision.get().values();
+            return revision.get();
         }
         LabelledValues values = new LabelledValues();
         if (item.aboutRequest()) {

@@ -3,9 +3,12 @@ package org.hito.briefing.brief;
 import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,6 +18,7 @@ import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
+import org.hito.form.RenameMatcher;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.document.YearDocument;
 import org.hito.operation.year.document.YearView;
@@ -78,7 +82,7 @@ class YearReader implements SubmissionReader {
                 .filter(it -> it.item() != null && it.number() < document.number())
                 .filter(it -> roundList.isDecided(Objects.requireNonNull(it.item())))
                 .max(Comparator.comparingInt(YearDocument::number))
-                .map(it -> Previous.of(Objects.requireNonNull(it.item()), values(view(it)), values(year), List.of()))
+                .map(it -> previous(Objects.requireNonNull(it.item()), view(it), year))
                 .filter(it -> rounds.mayReadDocuments(it.item()))
                 .orElse(null);
         List<Line> cost = cost(year)
@@ -110,27 +114,54 @@ class YearReader implements SubmissionReader {
                 .toList();
     }
 
-    private LabelledValues values(YearView year) {
+    private Previous previous(UUID item, YearView earlier, YearView year) {
+        Map<String, String> renamed = RenameMatcher.match(rows(earlier), rows(year));
+        return Previous.of(item, values(earlier, renamed), values(year, Map.of()), List.of());
+    }
+
+    private static List<RenameMatcher.Row> rows(YearView year) {
+        return year.actions().stream()
+                .map(it -> new RenameMatcher.Row(
+                        it.name(),
+                        Set.of(
+                                "deliverable=" + it.deliverable(),
+                                "owner=" + it.owner(),
+                                "dates=" + it.start() + it.end(),
+                                "axis=" + it.axis(),
+                                "money=" + it.money()),
+                        Set.of()))
+                .toList();
+    }
+
+    private List<String> cells(YearView year, YearAction action, UnaryOperator<String> laterName) {
+        return List.of(
+                texts.get("StrategicAxis." + action.axis()),
+                action.deliverable(),
+                action.owner(),
+                texts.get("operation.from-to", texts.day(action.start()), texts.day(action.end())),
+                texts.pesos(action.money()),
+                texts.labelled("project.indicator", action.indicator()),
+                texts.labelled("project.baseline", texts.number(action.baseline())),
+                texts.labelled(
+                        "brief.field.after",
+                        year.awaited(action).stream()
+                                .map(YearAction::name)
+                                .map(laterName)
+                                .collect(Collectors.joining("; "))),
+                texts.labelled("operation.progress", action.progress() + " %"),
+                Objects.toString(action.note(), ""));
+    }
+
+    /** @param renamed the later names of its actions */
+    private LabelledValues values(YearView year, Map<String, String> renamed) {
         LabelledValues values = new LabelledValues();
         values.add(texts.get("project.objective"), year.goal());
         values.add(texts.get("operation.summary"), year.summary());
         values.add(texts.get("brief.plan-cost"), texts.pesos(cost(year).orElse(null)));
+        UnaryOperator<String> later = name -> renamed.getOrDefault(name, name);
         year.actions()
-                .forEach(it -> values.addRow(
-                        texts.get("operation.action"),
-                        it.name(),
-                        texts.get("StrategicAxis." + it.axis()),
-                        it.deliverable(),
-                        it.owner(),
-                        texts.get("operation.from-to", texts.day(it.start()), texts.day(it.end())),
-                        texts.pesos(it.money()),
-                        texts.labelled("project.indicator", it.indicator()),
-                        texts.labelled("project.baseline", texts.number(it.baseline())),
-                        texts.labelled(
-                                "brief.field.after",
-                                year.awaited(it).stream().map(YearAction::name).collect(Collectors.joining("; "))),
-                        texts.labelled("operation.progress", it.progress() + " %"),
-                        Objects.toString(it.note(), "")));
+                .forEach(it -> values.addRenamedRow(
+                        texts.get("operation.action"), it.name(), later.apply(it.name()), cells(year, it, later)));
         year.quarters().forEach(it -> values.add(texts.get(it.textKey()), it.summary()));
         year.factors()
                 .forEach(it -> values.addRow(

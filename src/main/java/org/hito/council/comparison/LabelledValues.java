@@ -1,12 +1,14 @@
 package org.hito.council.comparison;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.hito.council.item.FrozenText;
 import org.hito.form.FormValue;
+import org.hito.form.RenamedRows;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,25 +27,39 @@ public final class LabelledValues {
     }
 
     public void addRow(String table, String name, String... cells) {
-        add(join(table, name), Stream.concat(Stream.of(name), Stream.of(cells)).toList());
+        addRenamedRow(table, name, name, Arrays.asList(cells));
+    }
+
+    /** Adds a row of the earlier document, to be compared with the row that has the later name. */
+    public void addRenamedRow(String table, String name, String laterName, List<String> cells) {
+        add(
+                join(table, laterName),
+                Stream.concat(Stream.of(name), cells.stream()).toList());
     }
 
     public void addAnswers(String parent, List<FormValue> answers) {
+        addAnswers(parent, answers, RenamedRows.NONE);
+    }
+
+    /** Adds answers of the earlier document. A renamed row is compared with the row that has its later name. */
+    public void addAnswers(String parent, List<FormValue> answers, RenamedRows renamed) {
         for (FormValue answer : answers) {
             String label = answer.label().equals(parent) ? parent : join(parent, answer.label());
             switch (answer.kind()) {
-                case SECTION -> addAnswers(label, answer.inside());
-                case TABLE -> answer.rows().forEach(row -> addCells(label, row));
+                case SECTION -> addAnswers(label, answer.inside(), renamed);
+                case TABLE -> answer.rows().forEach(row -> addCells(label, row, renamed));
                 default -> add(label, List.of(answer.line()), figures(answer));
             }
         }
     }
 
-    private void addCells(String table, List<FormValue> row) {
+    private void addCells(String table, List<FormValue> row, RenamedRows renamed) {
         List<FormValue> cells = row.stream().filter(it -> !it.empty()).toList();
         if (!cells.isEmpty()) {
             add(
-                    join(table, cells.get(0).line()),
+                    join(
+                            table,
+                            renamed.laterName(cells.get(0).path(), cells.get(0).line())),
                     cells.stream()
                             .map(it -> it.label() + (it.label().endsWith("?") ? " " : ": ") + it.line())
                             .toList(),

@@ -2,6 +2,7 @@ package org.hito.council.comparison;
 
 import java.util.List;
 import org.hito.form.FormValue;
+import org.hito.form.RenamedRows;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,13 +18,18 @@ public record NamedStep(String step, String title, @Nullable Boolean changed, Li
         return new NamedStep(step, title, null, List.of());
     }
 
-    public static NamedStep compared(String step, String title, List<FormValue> before, List<FormValue> after) {
-        return new NamedStep(step, title, !before.equals(after), labelled(after).changesSince(labelled(before)));
+    public static NamedStep compared(
+            String step, String title, List<FormValue> before, List<FormValue> after, RenamedRows renamed) {
+        return new NamedStep(
+                step,
+                title,
+                !before.equals(after),
+                labelled(after, RenamedRows.NONE).changesSince(labelled(before, renamed)));
     }
 
-    private static LabelledValues labelled(List<FormValue> answers) {
+    private static LabelledValues labelled(List<FormValue> answers, RenamedRows renamed) {
         LabelledValues values = new LabelledValues();
-        values.addAnswers("", answers);
+        values.addAnswers("", answers, renamed);
         return values;
     }
 }

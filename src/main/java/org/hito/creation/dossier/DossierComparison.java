@@ -6,8 +6,11 @@ import java.util.Map;
 import java.util.Set;
 import org.hito.council.comparison.LabelledValues;
 import org.hito.council.comparison.NamedStep;
+import org.hito.creation.phase.FormTitles;
 import org.hito.creation.phase.Registrations;
+import org.hito.form.FormSchema;
 import org.hito.form.FormValue;
+import org.hito.form.RenamedRows;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -16,19 +19,21 @@ import tools.jackson.databind.node.ObjectNode;
 public final class DossierComparison {
 
     /** The answers of a step, with the labels of the form that was filled in. */
-    record Rendered(String title, List<FormValue> values) {}
+    private record Rendered(String title, List<FormValue> values, RenamedRows renamed) {}
 
     interface Renderer {
-        Rendered render(String deployment, String form, ObjectNode data);
+        List<FormValue> render(FormSchema schema, ObjectNode data);
     }
 
     private final Map<String, JsonNode> before;
     private final Map<String, JsonNode> after;
+    private final FormTitles forms;
     private final Renderer renderer;
 
-    DossierComparison(JsonNode before, JsonNode after, Renderer renderer) {
+    DossierComparison(JsonNode before, JsonNode after, FormTitles forms, Renderer renderer) {
         this.before = steps(before);
         this.after = steps(after);
+        this.forms = forms;
         this.renderer = renderer;
     }
 
@@ -43,13 +48,12 @@ public final class DossierComparison {
     }
 
     NamedStep step(String form, String title) {
-        return differs(form)
-                ? NamedStep.compared(
-                        form,
-                        title,
-                        render(before, form).values(),
-                        render(after, form).values())
-                : new NamedStep(form, title, false, List.of());
+        if (!differs(form)) {
+            return new NamedStep(form, title, false, List.of());
+        }
+        Rendered earlier = render(before, form);
+        return NamedStep.compared(
+                form, title, earlier.values(), render(after, form).values(), earlier.renamed());
     }
 
     private LabelledValues changedSteps(Map<String, JsonNode> steps, Set<String> except) {
@@ -57,7 +61,7 @@ public final class DossierComparison {
         steps.keySet().stream()
                 .filter(it -> !it.equals(DossierRemarks.ANSWERS_FORM) && !except.contains(it) && differs(it))
                 .map(it -> render(steps, it))
-                .forEach(it -> values.addAnswers(it.title(), it.values()));
+                .forEach(it -> values.addAnswers(it.title(), it.values(), it.renamed()));
         return values;
     }
 
@@ -67,9 +71,14 @@ public final class DossierComparison {
 
     private Rendered render(Map<String, JsonNode> steps, String form) {
         JsonNode entry = entry(steps, form);
-        return entry.path("data") instanceof ObjectNode data
-                ? renderer.render(entry.path("deployment").asString(""), form, data)
-                : new Rendered(form, List.of());
+        if (!(entry.path("data") instanceof ObjectNode data)) {
+            return new Rendered(form, List.of(), RenamedRows.NONE);
+        }
+        FormSchema schema = forms.schema(entry.path("deployment").asString(""), form);
+        RenamedRows renamed = entry(after, form).path("data") instanceof ObjectNode later
+                ? RenamedRows.between(schema, data, later)
+                : RenamedRows.NONE;
+        return new Rendered(schema.title(), renderer.render(schema, renamed.followedIn(schema, data)), renamed);
     }
 
     /** The entries of a dossier by their forms, in its order. */

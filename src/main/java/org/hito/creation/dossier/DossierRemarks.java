@@ -11,7 +11,6 @@ import org.hito.creation.phase.FormTitles;
 import org.hito.document.Documents;
 import org.hito.form.FormDocument;
 import org.hito.form.FormDocuments;
-import org.hito.form.FormSchema;
 import org.hito.form.FormValues;
 import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
@@ -64,11 +63,11 @@ public class DossierRemarks {
     public DossierComparison compare(FrozenDossier earlier, JsonNode later) {
         Map<String, Optional<FormDocument>> files = new HashMap<>();
         FormDocuments names = id -> files.computeIfAbsent(id, it -> file(earlier.initiative(), it));
-        return new DossierComparison(json.readTree(earlier.content()), later, (deployment, form, data) -> {
-            FormSchema schema = forms.schema(deployment, form);
-            return new DossierComparison.Rendered(
-                    schema.title(), FormValues.of(schema, data, names, messages, LocaleContextHolder.getLocale()));
-        });
+        return new DossierComparison(
+                json.readTree(earlier.content()),
+                later,
+                forms,
+                (schema, data) -> FormValues.of(schema, data, names, messages, LocaleContextHolder.getLocale()));
     }
 
     private @Nullable DossierComparison compareWithReturned(

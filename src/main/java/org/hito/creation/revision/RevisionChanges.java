@@ -1,7 +1,6 @@
 package org.hito.creation.revision;
 
 import java.util.List;
-import org.hito.council.comparison.LabelledValues;
 import org.hito.council.comparison.ValueDifference;
 import org.hito.form.FormValue;
 import org.hito.platform.print.Drawing;
@@ -28,11 +27,4 @@ public record RevisionChanges(String grounds, List<Step> steps, List<String> unc
             List<FormValue> values,
             @Nullable Drawing mapBefore,
             @Nullable Drawing mapAfter) {}
-
-    /** The proposed answers, for a comparison with another submission. */
-    public LabelledValues values() {
-        LabelledValues values = new LabelledValues();
-        steps.forEach(it -> values.addAnswers(it.title(), it.values()));
-        return values;
-    }
 }

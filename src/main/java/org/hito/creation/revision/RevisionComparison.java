@@ -2,9 +2,12 @@ package org.hito.creation.revision;
 
 import java.io.File;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.council.comparison.LabelledValues;
 import org.hito.council.comparison.NamedStep;
 import org.hito.council.comparison.ValueDifference;
 import org.hito.council.item.FrozenDocumentRenderer;
@@ -15,8 +18,10 @@ import org.hito.creation.map.MapDrawing;
 import org.hito.creation.map.MapDrawings;
 import org.hito.creation.map.MapState;
 import org.hito.creation.phase.FormTitles;
+import org.hito.form.FormSchema;
 import org.hito.form.FormValue;
 import org.hito.form.FormValues;
+import org.hito.form.RenamedRows;
 import org.hito.platform.print.Drawing;
 import org.hito.workflow.task.form.TaskBrowserForm;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +64,32 @@ public class RevisionComparison implements FrozenDocumentRenderer {
         return submissions.of(item).flatMap(this::of);
     }
 
+    /**
+     * The answers that a matter proposes, for a comparison with a later submission. Empty for another kind of matter.
+     *
+     * @param later the later submission, or the matter itself
+     */
+    public Optional<LabelledValues> proposed(Item item, Item later) {
+        return submissions
+                .of(item)
+                .flatMap(submission -> submissions.content(submission).map(content -> {
+                    Map<String, ObjectNode> laterAnswers = submissions.of(later).flatMap(submissions::content).stream()
+                            .flatMap(it -> it.steps().stream())
+                            .collect(Collectors.toMap(RevisionContent.Step::form, RevisionContent.Step::data));
+                    LabelledValues values = new LabelledValues();
+                    for (RevisionContent.Step step : content.steps()) {
+                        FormSchema schema = schema(step);
+                        RenamedRows renamed = RenamedRows.between(
+                                schema, step.data(), laterAnswers.getOrDefault(step.form(), step.data()));
+                        values.addAnswers(
+                                title(step.form()),
+                                values(submission.initiative(), step, renamed.followedIn(schema, step.data())),
+                                renamed);
+                    }
+                    return values;
+                }));
+    }
+
     RevisionChanges of(UUID initiative, RevisionContent content) {
         return new RevisionChanges(
                 content.grounds(),
@@ -88,13 +119,17 @@ public class RevisionComparison implements FrozenDocumentRenderer {
         String title = title(step.form());
         List<FormValue> after = values(initiative, step, step.data());
         ChapterHeadings headings = new ChapterHeadings(messages, LocaleContextHolder.getLocale(), step.form());
+        FormSchema schema = schema(step);
+        RenamedRows renamed = RenamedRows.between(schema, step.before(), step.data());
         List<ValueDifference> changes = step.before().isEmpty()
                 ? List.of()
                 : NamedStep.compared(
                                 step.form(),
                                 title,
-                                headings.withHeadings(values(initiative, step, step.before())),
-                                headings.withHeadings(after))
+                                headings.withHeadings(
+                                        values(initiative, step, renamed.followedIn(schema, step.before()))),
+                                headings.withHeadings(after),
+                                renamed)
                         .changes();
         Drawing mapBefore = map(step, step.before());
         Drawing mapAfter = map(step, step.data());
@@ -122,11 +157,11 @@ public class RevisionComparison implements FrozenDocumentRenderer {
         ObjectNode ticked = answers.deepCopy();
         removeUnticked(ticked);
         return FormValues.of(
-                forms.schema(step.deployment(), step.form()),
-                ticked,
-                browser.documents(initiative),
-                messages,
-                LocaleContextHolder.getLocale());
+                schema(step), ticked, browser.documents(initiative), messages, LocaleContextHolder.getLocale());
+    }
+
+    private FormSchema schema(RevisionContent.Step step) {
+        return forms.schema(step.deployment(), step.form());
     }
 
     /** A page sends an unticked box as false and a program leaves it out, which is no change. */

@@ -16,6 +16,7 @@ import org.apache.pdfbox.text.PDFTextStripper;
 import org.hito.council.comparison.NamedStep;
 import org.hito.form.FormSchema;
 import org.hito.form.FormValue;
+import org.hito.form.RenamedRows;
 import org.hito.form.TestForms;
 import org.hito.testing.PdfText;
 import org.hito.testing.PdfUa;
@@ -174,7 +175,8 @@ class DossierPageBreaksTest {
                 "step",
                 "Paso",
                 List.of(FormValue.of("text", "Texto", "antes")),
-                List.of(FormValue.of("text", "Texto", words(random, 60)))));
+                List.of(FormValue.of("text", "Texto", words(random, 60))),
+                RenamedRows.NONE));
     }
 
     private void addRow(ArrayNode list, String name, String detail) {

@@ -7,12 +7,14 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.command.FormVersion;
 import org.hito.document.Documents;
 import org.hito.form.FormDocument;
 import org.hito.form.FormField;
 import org.hito.form.FormSchema;
 import org.hito.form.FormValue;
 import org.hito.form.FormValues;
+import org.hito.form.RenamedRows;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.workflow.engine.DeployedForms;
@@ -22,6 +24,7 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Formats replaced answers with their labels and authors, in the current language. Callers check who may read them. */
 @Component
@@ -56,6 +59,7 @@ public class AnswerDifferences {
         Map<UUID, PersonView> authors =
                 people.all(answers.stream().map(ReplacedAnswer::author).collect(Collectors.toSet()));
         return answers.stream()
+                .flatMap(it -> followingRenames(it, answers).stream())
                 .map(it -> of(
                         initiative,
                         it,
@@ -73,6 +77,31 @@ public class AnswerDifferences {
                         .valueStream()
                         .map(it -> json.treeToValue(it, ReplacedAnswer.class))
                         .toList());
+    }
+
+    /** Empty if the answer changed only because rows that it refers to were renamed. */
+    private Optional<ReplacedAnswer> followingRenames(ReplacedAnswer answer, List<ReplacedAnswer> all) {
+        ObjectNode before = json.createObjectNode();
+        ObjectNode after = json.createObjectNode();
+        Stream.concat(all.stream().filter(it -> it.form().equals(answer.form())), Stream.of(answer))
+                .forEach(it -> {
+                    before.set(it.key(), it.before());
+                    after.set(it.key(), it.after());
+                });
+        FormSchema schema = forms.in(answer.deployment(), answer.form()).schema();
+        JsonNode followed = RenamedRows.between(schema, before, after)
+                .followedIn(schema, before)
+                .path(answer.key());
+        return FormVersion.isSame(followed, answer.after())
+                ? Optional.empty()
+                : Optional.of(new ReplacedAnswer(
+                        answer.deployment(),
+                        answer.form(),
+                        answer.key(),
+                        followed,
+                        answer.after(),
+                        answer.author(),
+                        answer.at()));
     }
 
     private AnswerDifference of(UUID initiative, ReplacedAnswer answer, String author) {
