@@ -43,6 +43,43 @@ class PlanChangesIT extends YearTestBase {
     }
 
     @Test
+    void anActionOfAnotherYearGetsAQuestionWhenItIsAddedMovedOrPlanned() {
+        JsonNode added = send(201, home + "/actions", Map.of("data", action("Congreso", year + 1, 1)));
+        assertThat(questions(added)).singleElement().asString().contains("«Congreso»", "fuera del año " + year);
+
+        String record = "/records/action/" + actionId(0);
+        assertThat(questions(correct(record, Map.of("end", (year + 1) + "-02-01"))))
+                .isEmpty();
+        assertThat(questions(correct(record, Map.of("start", (year + 1) + "-01-10"))))
+                .hasSize(1);
+        assertThat(questions(correct(record, Map.of("owner", "Beto")))).isEmpty();
+
+        reportYear();
+        creation.council(stage, Vote.APPROVE);
+        String task = creation.open(stage).stream()
+                .filter(it -> it.definition().equals("plan-year"))
+                .findFirst()
+                .orElseThrow()
+                .id();
+        Map<String, Object> plan = Map.of(
+                "goal",
+                "Exportar",
+                "actions",
+                List.of(action("Antes", year, 1), action("A tiempo", year + 1, 1), action("Después", year + 2, 1)));
+        assertThat(questions(send(200, "/tasks/" + task + "/complete", Map.of("data", plan))))
+                .map(it -> it.substring(0, it.indexOf(" va ")))
+                .containsExactly("«Antes»", "«Después»");
+    }
+
+    private static List<String> questions(JsonNode response) {
+        return response.path("warnings")
+                .valueStream()
+                .filter(it -> it.path("code").asString().equals("ACTION_OUTSIDE_YEAR"))
+                .map(it -> it.path("text").asString())
+                .toList();
+    }
+
+    @Test
     void anApprovedAmendmentIsTheNewBasisAndLeavesTheYearAsItWas() {
         String amendments = home + "/years/" + year + "/amendments";
         send(409, amendments, GROUNDS);
@@ -109,8 +146,8 @@ class PlanChangesIT extends YearTestBase {
         jdbc.sql(drop).param(null).param(action).update();
     }
 
-    private void correct(String record, Map<String, Object> data) {
-        send(200, record + "/correct", Map.of("data", data, "grounds", "Cambió el mercado"));
+    private JsonNode correct(String record, Map<String, Object> data) {
+        return send(200, record + "/correct", Map.of("data", data, "grounds", "Cambió el mercado"));
     }
 
     /** Approved and current, in millions, and the status of the amendment. */

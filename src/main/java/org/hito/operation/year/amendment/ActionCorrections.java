@@ -1,8 +1,10 @@
 package org.hito.operation.year.amendment;
 
 import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.hito.annulment.DependentRecords;
 import org.hito.finance.ledger.ExpenseActions;
 import org.hito.initiative.TeamAccess;
@@ -69,7 +71,14 @@ class ActionCorrections {
                         "indicator",
                         "baseline")
                 .checkedBy((row, answers) -> AddAction.endsBeforeStart(answers))
-                .beforeSave((row, columns) -> edits.checkCost(year.apply(row), cost(row.columns()), cost(columns)))
+                .beforeSave((row, columns) -> {
+                    OperatingYear planned = year.apply(row);
+                    edits.checkCost(planned, cost(row.columns()), cost(columns));
+                    List<LocalDate> dates = dates(columns);
+                    if (!dates.equals(dates(row.columns()))) {
+                        edits.checkDates(planned, columns.path("name").asString(""), dates.get(0), dates.get(1));
+                    }
+                })
                 .parts("operation_action_link")
                 .keptBy(row -> {
                     if (expenses.isNamed(row.id())) {
@@ -89,6 +98,12 @@ class ActionCorrections {
                                     && !NameNormaliser.of(it.owner()).equals(NameNormaliser.of(row.text("owner"))))
                             .forEach(it -> links.withdrawIfAny(new PlannedAction(changed, it)));
                 });
+    }
+
+    private static List<LocalDate> dates(ObjectNode columns) {
+        return Stream.of("starts_on", "ends_on")
+                .map(it -> LocalDate.parse(columns.path(it).asString()))
+                .toList();
     }
 
     private static BigDecimal cost(ObjectNode columns) {

@@ -89,6 +89,7 @@ public class AddAction implements FormCommand<Initiative, YearAction> {
             throw new StateConflict("problem.plan-full", RowRule.MAX_ROWS);
         }
         edits.checkCost(operatingYear, BigDecimal.ZERO, PlanComparison.cost(action));
+        edits.checkDates(operatingYear, action.name(), action.start(), action.end());
         actions.add(operatingYear.id(), position, action);
         auditLog.record(PlanActionAudit.added(operatingYear, OperationAuditEvents.ACTION_ADDED, action)
                 .with("grounds", form.grounds())

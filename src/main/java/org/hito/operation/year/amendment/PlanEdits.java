@@ -1,6 +1,7 @@
 package org.hito.operation.year.amendment;
 
 import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
 import org.hito.audit.AuditLog;
@@ -18,10 +19,11 @@ import org.hito.operation.year.document.YearSubmissionTexts;
 import org.hito.operation.year.query.ApprovedPlans;
 import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.web.Amounts;
+import org.hito.platform.web.DateFormatter;
 import org.hito.workflow.teamwork.DirectorTodos;
 import org.springframework.stereotype.Component;
 
-/** What follows from a change to an approved plan: a question about an implausible cost, and the director's to-do to amend the plan. */
+/** What follows from a change to an approved plan: questions about an implausible cost or date, and the director's to-do to amend the plan. */
 @Component
 public class PlanEdits {
 
@@ -32,6 +34,7 @@ public class PlanEdits {
     private final PlausibilityWarnings warnings;
     private final Amounts amounts;
     private final AuditLog auditLog;
+    private final DateFormatter dates;
 
     PlanEdits(
             ApprovedPlans plans,
@@ -40,7 +43,8 @@ public class PlanEdits {
             YearSubmissionTexts text,
             PlausibilityWarnings warnings,
             Amounts amounts,
-            AuditLog auditLog) {
+            AuditLog auditLog,
+            DateFormatter dates) {
         this.plans = plans;
         this.actions = actions;
         this.todos = todos;
@@ -48,6 +52,7 @@ public class PlanEdits {
         this.warnings = warnings;
         this.amounts = amounts;
         this.auditLog = auditLog;
+        this.dates = dates;
     }
 
     /** Asks about a cost that rises by more than half of the approved budget. */
@@ -67,6 +72,14 @@ public class PlanEdits {
                 .filter(it -> budget.signum() > 0 && PlanComparison.cost(it).compareTo(budget) > 0)
                 .forEach(it -> warnings.raise(
                         "PLAN_COST", it.name(), amounts.of(PlanComparison.cost(it), "COP"), amounts.of(budget, "COP")));
+    }
+
+    /** Asks about an action that has no day in the year of its plan. */
+    public void checkDates(OperatingYear year, String action, LocalDate start, LocalDate end) {
+        if (start.getYear() > year.number() || end.getYear() < year.number()) {
+            warnings.raise(
+                    "ACTION_OUTSIDE_YEAR", action, dates.day(start), dates.day(end), String.valueOf(year.number()));
+        }
     }
 
     /** Frees the actions that wait for one that is about to leave the plan. */

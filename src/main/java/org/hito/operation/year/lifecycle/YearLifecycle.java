@@ -98,6 +98,7 @@ public class YearLifecycle {
                 .map(it -> it.progressed(before.getOrDefault(it.name(), 0), null))
                 .toList();
         operatingYearRepository.before(operatingYear).ifPresent(it -> edits.checkNextPlan(it, plan));
+        plan.forEach(it -> edits.checkDates(operatingYear, it.name(), it.start(), it.end()));
         actions.plan(id, plan);
         replaced.forEach(
                 it -> auditLog.record(PlanActionAudit.entry(operatingYear, SharedAuditEvents.ACTION_REMOVED, it)));
