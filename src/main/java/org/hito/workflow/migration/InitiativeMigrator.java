@@ -33,6 +33,7 @@ public class InitiativeMigrator {
     private final Models models;
     private final MessageSource messages;
     private final CurrentUser currentUser;
+    private final NewRequiredQuestions requiredQuestions;
 
     InitiativeMigrator(
             RunningInstances instances,
@@ -42,7 +43,8 @@ public class InitiativeMigrator {
             InitiativeLocks locks,
             Models models,
             MessageSource messages,
-            CurrentUser currentUser) {
+            CurrentUser currentUser,
+            NewRequiredQuestions requiredQuestions) {
         this.instances = instances;
         this.migrator = migrator;
         this.tasks = tasks;
@@ -51,6 +53,7 @@ public class InitiativeMigrator {
         this.models = models;
         this.messages = messages;
         this.currentUser = currentUser;
+        this.requiredQuestions = requiredQuestions;
     }
 
     /**
@@ -68,6 +71,14 @@ public class InitiativeMigrator {
         boolean onHold = initiatives.get(initiative).status() == InitiativeStatus.ON_HOLD;
         return currentUser.asProcess(() -> {
             Map<String, TaskChanges.OpenTask> before = tasks.snapshot(initiative);
+            requiredQuestions
+                    .of(outdated)
+                    .forEach(it -> changes.add(
+                            MigrationChange.Kind.FORM_CHANGED,
+                            it.process(),
+                            "question-required",
+                            it.title(),
+                            it.question()));
             outdated.forEach(it -> migrate(it, new InstanceMigrator.Request(skipped, grounds, onHold, changes)));
             tasks.compare(before, tasks.snapshot(initiative), changes);
             return changes.sorted();

@@ -10,7 +10,7 @@ import org.hito.testing.Depth;
 import org.hito.workflow.logic.ChangedPhase;
 import org.junit.jupiter.api.Test;
 
-/** Tests the migration into a model whose new question, in a step that is already done, decides whether a later step opens. */
+/** Tests the migration into a model that has a new question in a step that is already done. */
 @AtDepth(Depth.CI)
 class UnaskedQuestionMigrationIT extends MigrationTestBase {
 
@@ -41,5 +41,28 @@ class UnaskedQuestionMigrationIT extends MigrationTestBase {
                         .query(String.class)
                         .list())
                 .containsExactly("UserTask_Extra0");
+    }
+
+    @Test
+    void theRehearsalNamesANewRequiredQuestionOfAFinishedStepOnce() {
+        Stage finished = at("identify-actors");
+        Stage open = at("formulate-hypothesis");
+        String questions =
+                """
+                {"id": "Field_motto", "type": "textfield", "key": "motto", "label": "Lema", "validate": {"required": true}},
+                {"id": "Field_colour", "type": "textfield", "key": "colour", "label": "Color"},
+                """;
+        String form = shipped(HYPOTHESIS).replaceFirst("\"components\": \\[", "$0" + questions);
+        activate(Map.of(HYPOTHESIS, form));
+
+        assertThat(rehearse(finished).toString())
+                .containsOnlyOnce("sin responder «Lema», que ahora es obligatoria")
+                .doesNotContain("Color");
+        assertThat(rehearse(open).toString()).doesNotContain("Lema");
+        assertThat(migrate(finished, "CATCH_UP")).containsExactly("FORM_CHANGED phase-mobilisation");
+        assertThat(creation.openSteps(finished)).containsExactly("identify-actors");
+
+        activate(Map.of(HYPOTHESIS, form.replace("Color", "Tono")));
+        assertThat(rehearse(finished).toString()).contains("PROCESS_MIGRATED").doesNotContain("Lema");
     }
 }
