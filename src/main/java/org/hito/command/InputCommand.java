@@ -16,4 +16,7 @@ public interface InputCommand<S, I, R> extends Command<S, R> {
     default @Nullable I fromPage(Target target) {
         return null;
     }
+
+    /** Keeps what a page has sent as a draft. It runs before the command and outside its transaction, so a refusal loses nothing. */
+    default void saveDraft(Target target) {}
 }

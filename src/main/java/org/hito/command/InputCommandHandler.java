@@ -29,6 +29,9 @@ record InputCommandHandler<S, R>(
 
     String page(HttpServletRequest request, RedirectAttributes flash) {
         Target target = Objects.requireNonNull(definition.page()).target(request);
+        if (definition.command() instanceof InputCommand<?, ?, ?> command) {
+            command.saveDraft(target);
+        }
         try {
             Redirect next = commands.execute(definition, target, subject -> {
                 R result = commands.effect(definition, subject, inputs.fromPage(definition, target, request));

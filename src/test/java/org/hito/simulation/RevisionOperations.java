@@ -22,7 +22,8 @@ final class RevisionOperations {
             write().weight(3).essential(),
             submit().weight(2).essential(),
             editable(post(REVISION + "/steps")).by(Who.DIRECTOR).with(RevisionOperations::steps),
-            editable(post(REVISION + "/discard")));
+            editable(post(REVISION + "/draft")).by(Who.DIRECTOR).grounds(),
+            editable(post(REVISION + "/discard")).by(Who.DIRECTOR));
 
     private RevisionOperations() {}
 

@@ -1,15 +1,19 @@
 package org.hito.creation.dossier;
 
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.council.round.RoundAccess;
 import org.hito.creation.map.ClusterMap;
 import org.hito.creation.revision.RevisedAnswers;
 import org.hito.creation.revision.RevisedStep;
+import org.hito.creation.revision.StrategyRevision;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
@@ -93,6 +97,33 @@ public class VisibleDossiers {
         return revisedAnswers.inForce(
                 initiative.id(),
                 items -> access.sight(initiative) == Sight.BODY ? rounds.recusedFrom(items) : Set.of());
+    }
+
+    /** The revisions that are in force instead of a dossier's answers and that the user may read, the newest first. */
+    public List<NewerRevision> newerRevisions(Initiative initiative, DossierView dossier) {
+        // An initiative that was moved in has no answers in phase II, and a chamber can move a step to another phase.
+        List<String> forms = StrategyRevision.FORMS.stream()
+                .filter(form -> dossier.phase() == Phase.STRATEGY
+                        || dossier.sections().stream().anyMatch(it -> it.form().equals(form)))
+                .toList();
+        if (forms.isEmpty()) {
+            return List.of();
+        }
+        Map<String, RevisedStep> revised = revised(initiative);
+        return forms.stream()
+                .flatMap(it -> Stream.ofNullable(revised.get(it)))
+                .collect(Collectors.groupingBy(RevisedStep::revision))
+                .entrySet()
+                .stream()
+                .map(it -> new NewerRevision(
+                        dossier.phase(),
+                        it.getKey().id(),
+                        it.getKey().number(),
+                        it.getValue().get(0).approvedAt(),
+                        it.getValue().stream().map(RevisedStep::form).toList(),
+                        it.getKey().path()))
+                .sorted(Comparator.comparing(NewerRevision::number).reversed())
+                .toList();
     }
 
     /** Returns the step with the cluster map in force, or the newest one that the current user may read. */

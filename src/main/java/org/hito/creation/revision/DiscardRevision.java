@@ -6,7 +6,10 @@ import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.creation.CreationAuditEvents;
-import org.hito.initiative.TeamAccess;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.Initiatives;
+import org.hito.initiative.TeamRole;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.springframework.core.annotation.Order;
@@ -14,7 +17,7 @@ import org.springframework.core.annotation.Order;
 /** Ends a revision that is not before the council, and deletes its drafts. */
 @CommandRoute(
         name = "discard-strategy-revision",
-        summary = "Discard a revision of the strategy with its drafts; for the director and professionals",
+        summary = "Discard a revision of the strategy with its drafts; for the director",
         page = "/initiatives/{id}/strategy-revisions/{revision}/discard",
         operation = "discardStrategyRevision",
         errors = CommandRoute.Errors.ALL,
@@ -24,19 +27,23 @@ import org.springframework.core.annotation.Order;
 @Order(3)
 public class DiscardRevision implements ButtonCommand<StrategyRevision, None> {
 
-    private final TeamAccess team;
+    private final InitiativeAccess access;
+    private final Initiatives initiatives;
     private final RevisionWriter writer;
     private final Clock clock;
 
-    DiscardRevision(TeamAccess team, RevisionWriter writer, Clock clock) {
-        this.team = team;
+    DiscardRevision(InitiativeAccess access, Initiatives initiatives, RevisionWriter writer, Clock clock) {
+        this.access = access;
+        this.initiatives = initiatives;
         this.writer = writer;
         this.clock = clock;
     }
 
     @Override
     public Permission permission(StrategyRevision revision) {
-        return team.permission(revision.initiative())
+        Initiative initiative = initiatives.get(revision.initiative());
+        return access.permission(initiative, TeamRole.DIRECTOR)
+                .and(initiative.status().workPermission())
                 .unless(!revision.status().open(), () -> StateConflict.harmless("problem.revision.ended"))
                 .unless(!revision.status().editable(), () -> StateConflict.harmless("problem.revision.submitted"));
     }

@@ -84,7 +84,8 @@ public class RevisedAnswers implements FormAnswerSource {
                         it.deployment(),
                         it.data(),
                         Objects.requireNonNullElse(revision.endedAt(), submission.at()),
-                        revision.status() == RevisionStatus.APPROVED_WITH_CONDITIONS));
+                        revision.status() == RevisionStatus.APPROVED_WITH_CONDITIONS,
+                        revision));
     }
 
     /** The steps of milestone 2, if it was reopened and approved again after a revision. Those rewritten then are the newer ones. */

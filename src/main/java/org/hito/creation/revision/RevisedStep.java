@@ -9,4 +9,9 @@ import tools.jackson.databind.node.ObjectNode;
  * @param deployment holds the version of the form that was filled in
  */
 public record RevisedStep(
-        String form, String deployment, ObjectNode data, Instant approvedAt, boolean withConditions) {}
+        String form,
+        String deployment,
+        ObjectNode data,
+        Instant approvedAt,
+        boolean withConditions,
+        StrategyRevision revision) {}

@@ -21,6 +21,7 @@ class RevisionWriter {
     private final DirectorTodos todos;
     private final AuditLog auditLog;
     private final InAppNotifications notifications;
+    private final RevisionGrounds grounds;
 
     RevisionWriter(
             RevisionTable table,
@@ -28,13 +29,15 @@ class RevisionWriter {
             StepDraftTable drafts,
             DirectorTodos todos,
             AuditLog auditLog,
-            InAppNotifications notifications) {
+            InAppNotifications notifications,
+            RevisionGrounds grounds) {
         this.table = table;
         this.submissions = submissions;
         this.drafts = drafts;
         this.todos = todos;
         this.auditLog = auditLog;
         this.notifications = notifications;
+        this.grounds = grounds;
     }
 
     /** The key of the to-do that a return gives the director. */
@@ -60,6 +63,7 @@ class RevisionWriter {
         auditLog.record(RevisionRecords.TYPE.entry(event, revision));
         if (!revision.status().open()) {
             drafts.deleteAll(revision.initiative(), StrategyRevision.PART_OF);
+            grounds.drop(revision);
             todos.setDone(returnedTodo(revision), true);
             notifications.withdraw(revision.path());
         }
@@ -70,6 +74,7 @@ class RevisionWriter {
         StrategyRevision submitted = before.submittedAs(submission.item());
         table.put(submitted);
         submissions.add(submission);
+        grounds.drop(before);
         auditLog.record(RevisionRecords.TYPE
                 .entry(CreationAuditEvents.REVISION_SUBMITTED, submitted)
                 .with("submission", submission.number())

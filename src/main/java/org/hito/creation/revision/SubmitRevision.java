@@ -11,9 +11,7 @@ import org.hito.command.None;
 import org.hito.command.Target;
 import org.hito.council.round.matter.PutToVote;
 import org.hito.initiative.Initiative;
-import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
-import org.hito.initiative.TeamRole;
 import org.hito.platform.CanonicalJson;
 import org.hito.platform.Permission;
 import org.hito.platform.PlausibilityWarnings;
@@ -26,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Freezes a revision and puts it before the promoter council, as a strategic matter for which no process waits. */
 @CommandRoute(
-        name = "submit-strategy-revision",
+        name = SubmitRevision.NAME,
         summary = "Put a revision of the strategy before the promoter council; for the director",
         page = "/initiatives/{id}/strategy-revisions/{revision}/submit",
         operation = "submitStrategyRevision",
@@ -45,7 +43,8 @@ public class SubmitRevision implements InputCommand<StrategyRevision, SubmitRevi
                     @Nullable
                     String version) {}
 
-    private final InitiativeAccess access;
+    public static final String NAME = "submit-strategy-revision";
+
     private final Initiatives initiatives;
     private final RevisionDrafts drafts;
     private final RevisionSubmissions submissions;
@@ -55,9 +54,10 @@ public class SubmitRevision implements InputCommand<StrategyRevision, SubmitRevi
     private final PlausibilityWarnings warnings;
     private final JsonMapper json;
     private final Clock clock;
+    private final RevisionGrounds draftedGrounds;
+    private final VisibleRevisions revisions;
 
     SubmitRevision(
-            InitiativeAccess access,
             Initiatives initiatives,
             RevisionDrafts drafts,
             RevisionSubmissions submissions,
@@ -66,8 +66,10 @@ public class SubmitRevision implements InputCommand<StrategyRevision, SubmitRevi
             RevisionWriter writer,
             PlausibilityWarnings warnings,
             JsonMapper json,
-            Clock clock) {
-        this.access = access;
+            Clock clock,
+            RevisionGrounds draftedGrounds,
+            VisibleRevisions revisions) {
+
         this.initiatives = initiatives;
         this.drafts = drafts;
         this.submissions = submissions;
@@ -77,20 +79,31 @@ public class SubmitRevision implements InputCommand<StrategyRevision, SubmitRevi
         this.warnings = warnings;
         this.json = json;
         this.clock = clock;
+        this.draftedGrounds = draftedGrounds;
+        this.revisions = revisions;
     }
 
     @Override
     public Permission permission(StrategyRevision revision) {
-        Initiative initiative = initiatives.get(revision.initiative());
-        return access.permission(initiative, TeamRole.DIRECTOR)
-                .and(revision.editable(initiative))
-                .unless(initiative.body() == null, () -> new StateConflict("problem.no-deciding-body"));
+        return draftedGrounds
+                .permission(revision)
+                .unless(
+                        initiatives.get(revision.initiative()).body() == null,
+                        () -> new StateConflict("problem.no-deciding-body"));
     }
 
     /** The page sends its own version, so that a refused form is recognised and filled in again. */
     @Override
     public Input fromPage(Target target) {
         return new Input(target.parameter("grounds"), target.parameter("_seen"));
+    }
+
+    @Override
+    public void saveDraft(Target target) {
+        StrategyRevision revision = revisions.find(target);
+        if (draftedGrounds.permission(revision).isGranted()) {
+            draftedGrounds.saveFromPage(revision, target);
+        }
     }
 
     @Override

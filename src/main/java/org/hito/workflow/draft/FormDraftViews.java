@@ -194,7 +194,7 @@ public class FormDraftViews {
             return ResponseEntity.ok(new Autosaved(base, "conflict", text("draft.status.source", list(labels))));
         }
         if (merged.unseen().isEmpty()) {
-            return ResponseEntity.ok(new Autosaved(base, "saved", text("inbox.draft.at", dates.time(clock.instant()))));
+            return saved(base);
         }
         Map<UUID, PersonView> authors = people(merged.unseen().stream().map(Change::author));
         String message = text(
@@ -202,6 +202,11 @@ public class FormDraftViews {
                 list(merged.unseen().stream().map(it -> name(it, authors))),
                 list(merged.unseen().stream().map(it -> label(draft.schema(), it.field(), it.row()))));
         return ResponseEntity.ok(new Autosaved(base, "changed", message));
+    }
+
+    /** The answer to an automatic save that met no other change. */
+    public ResponseEntity<Object> saved(String base) {
+        return ResponseEntity.ok(new Autosaved(base, "saved", text("inbox.draft.at", dates.time(clock.instant()))));
     }
 
     private List<ConflictView> conflicts(Draft draft, FormDocuments documents) {

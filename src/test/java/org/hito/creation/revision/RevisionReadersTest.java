@@ -21,6 +21,7 @@ import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
+import tools.jackson.databind.JsonNode;
 
 /** Checks who reads a revision and its files, before and after the council decides. */
 @HitoTest
@@ -29,6 +30,7 @@ class RevisionReadersTest {
 
     private static final String OLD = "Vender grano fermentado a todo el país";
     private static final String NEW = "Exportar licor de cacao a Europa";
+    private static final String NEWER = "rige una estrategia más reciente";
 
     @Autowired
     CreationFixture fixture;
@@ -54,6 +56,9 @@ class RevisionReadersTest {
 
         assertStatus(404, paths, chair, adviser, outsider);
         client.submit(revision);
+        String dossier = client.home() + "/dossier?phase=STRATEGY";
+        JsonNode frozen = api.get(chair, "/api" + dossier);
+        assertThat(frozen.path("newerRevisions")).isEmpty();
         assertStatus(200, paths, chair);
         assertStatus(404, paths, adviser, outsider);
         assertThat(api.page(chair, client.round(revision))).contains(GROUNDS, "Exportar", "Vender");
@@ -66,9 +71,16 @@ class RevisionReadersTest {
         assertStatus(200, paths, chair, adviser);
         assertStatus(404, paths, outsider);
         assertThat(api.page(adviser, client.home() + "/document")).contains(NEW);
-        assertThat(api.page(chair, client.home() + "/dossier?phase=STRATEGY"))
-                .contains(OLD)
+        assertThat(api.page(chair, dossier))
+                .contains(OLD, NEWER, "Visión.", revision)
                 .doesNotContain(NEW);
+        assertThat(client.page(client.home() + "/dossier/print?phase=STRATEGY")).contains(NEWER);
+        assertThat(client.page(client.home() + "/dossier?phase=MOBILISATION")).doesNotContain(NEWER);
+        JsonNode overtaken = api.get(chair, "/api" + dossier);
+        assertThat(overtaken.path("dossiers")).isEqualTo(frozen.path("dossiers"));
+        assertThat(overtaken.path("newerRevisions"))
+                .extracting(it -> it.path("url").asString() + " " + it.path("steps"))
+                .containsExactly(revision + " [\"define-vision\"]");
     }
 
     @Test
@@ -106,6 +118,9 @@ class RevisionReadersTest {
 
         assertThat(client.document()).contains(NEW);
         assertThat(api.page(member, client.home() + "/document")).contains(OLD).doesNotContain(NEW);
+        assertThat(api.page(member, client.home() + "/dossier?phase=STRATEGY"))
+                .contains(OLD)
+                .doesNotContain(NEWER);
     }
 
     private void assertStatus(int status, List<String> paths, UUID... people) {

@@ -14,6 +14,7 @@ import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.onboarding.TestWorkbook;
+import org.hito.testing.Answer;
 import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
@@ -96,6 +97,50 @@ class RevisionTest {
         assertThat(refused.getFlashMap().get("notice")).asString().contains("Complete estos pasos");
         assertThat(((PostedForm) refused.getFlashMap().get("refusedForm")).values())
                 .isEqualTo(Map.of("grounds", List.of(GROUNDS)));
+        assertThat(client.page(revision)).contains(GROUNDS);
+    }
+
+    @Test
+    @AtDepth(Depth.CI)
+    void theReasonIsKeptUntilItIsSubmittedAndAnIdleTabDoesNotReplaceIt() {
+        RevisionClient client = approved();
+        UUID director = client.stage().director();
+        UUID professional = fixture.member(client.stage(), "PROFESSIONAL");
+        String revision = client.open(VISION);
+        String draft = revision + "/draft";
+
+        assertThat(sendReason(200, director, draft + "/autosave", "Cambió la demanda"))
+                .contains("\"saved\"");
+        sendReason(200, director, draft + "/autosave", "");
+        client.writeVision(NEW);
+
+        assertThat(client.page(revision)).contains("Cambió la demanda", draft + "/autosave");
+        assertThat(client.read(revision).path("draftGrounds").asString()).isEqualTo("Cambió la demanda");
+        assertThat(client.api().get(professional, "/api" + revision).toString()).doesNotContain("Cambió la demanda");
+        sendReason(403, professional, draft + "/autosave", "Otra razón");
+        client.api().call(403, professional, "POST /api" + draft, Map.of("grounds", "Otra razón"));
+
+        sendReason(302, director, draft, "Sin JavaScript");
+        assertThat(client.page(revision)).contains("Sin JavaScript");
+        client.api().call(204, director, "POST /api" + draft, Map.of("grounds", "Desde un programa"));
+        assertThat(client.page(revision)).contains("Desde un programa");
+
+        client.submit(revision);
+        client.api().call(409, director, "POST /api" + draft, Map.of("grounds", "Muy tarde"));
+        client.council(Vote.RETURN);
+        assertThat(client.page(revision)).contains(GROUNDS).doesNotContain("Desde un programa");
+    }
+
+    /** Posts from a page that was opened with an empty reason. */
+    private String sendReason(int status, UUID person, String path, String reason) {
+        return Answer.of(
+                mvc,
+                status,
+                post(path)
+                        .param("grounds", reason)
+                        .param("_base", RevisionGrounds.base(""))
+                        .with(as.visitor(person))
+                        .with(csrf()));
     }
 
     @Test
@@ -123,6 +168,12 @@ class RevisionTest {
         client.post(200, revision + "/steps", Map.of("steps", List.of("write-narrative")));
         client.post(200, revision + "/steps", Map.of("steps", List.of(VISION)));
         assertThat(client.page(revision)).contains("Modificado", "Exportar");
+
+        UUID professional = fixture.member(client.stage(), "PROFESSIONAL");
+        client.api().call(403, professional, "POST /api" + revision + "/discard", null);
+        assertThat(client.api().page(professional, revision))
+                .contains("la dirección la presenta")
+                .doesNotContain(revision + "/discard");
         client.post(200, revision + "/discard", null);
 
         assertThat(client.status(revision)).isEqualTo("DISCARDED");

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.creation.dossier.DossierVerifier;
 import org.hito.creation.dossier.DossierView;
+import org.hito.creation.dossier.NewerRevision;
 import org.hito.creation.dossier.VisibleDossiers;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
@@ -22,9 +23,17 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class DossierApi {
 
-    /** @param submitted everything that was submitted, oldest first */
+    /**
+     * @param submitted everything that was submitted, oldest first
+     * @param newerRevisions the revisions of the strategy that are in force instead of answers in these dossiers
+     */
     record Export(
-            String initiative, String reference, String name, List<DossierView> dossiers, List<Submission> submitted) {}
+            String initiative,
+            String reference,
+            String name,
+            List<DossierView> dossiers,
+            List<Submission> submitted,
+            List<NewerRevision> newerRevisions) {}
 
     record Submission(Phase phase, int round, Instant at, String item, String sha256, boolean intact) {}
 
@@ -55,14 +64,18 @@ class DossierApi {
                 .toList();
         List<Phase> requestedPhases =
                 phase == null || phase.isEmpty() ? dossiers.readable(initiative) : List.of(phase(phase));
+        List<DossierView> views = requestedPhases.stream()
+                .map(it -> dossiers.of(initiative, it, round))
+                .toList();
         return new Export(
                 id,
                 initiative.reference(),
                 initiative.name(),
-                requestedPhases.stream()
-                        .map(it -> dossiers.of(initiative, it, round))
-                        .toList(),
-                submitted);
+                views,
+                submitted,
+                views.stream()
+                        .flatMap(it -> dossiers.newerRevisions(initiative, it).stream())
+                        .toList());
     }
 
     /**

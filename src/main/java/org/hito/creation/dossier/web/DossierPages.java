@@ -89,6 +89,8 @@ class DossierPages {
         model.addAttribute("phase", shown.orElse(null));
         model.addAttribute("dossier", dossier);
         model.addAttribute(
+                "newerRevisions", dossier == null ? List.of() : dossiers.newerRevisions(initiative, dossier));
+        model.addAttribute(
                 "dossierLayout", dossier == null ? null : layouts.of(dossier, LocaleContextHolder.getLocale()));
         model.addAttribute(
                 "outside",

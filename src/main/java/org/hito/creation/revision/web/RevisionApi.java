@@ -3,11 +3,17 @@ package org.hito.creation.revision.web;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
+import org.hito.command.InputCheck;
+import org.hito.command.InputChecks;
+import org.hito.command.NotACommand;
+import org.hito.command.ReasonRequest;
 import org.hito.council.comparison.ValueDifference;
 import org.hito.creation.revision.RevisionChanges;
 import org.hito.creation.revision.RevisionComparison;
+import org.hito.creation.revision.RevisionGrounds;
 import org.hito.creation.revision.RevisionSubmission;
 import org.hito.creation.revision.StrategyRevision;
+import org.hito.creation.revision.SubmitRevision;
 import org.hito.creation.revision.VisibleRevisions;
 import org.hito.form.FormValue;
 import org.hito.initiative.InitiativeAccess;
@@ -16,13 +22,17 @@ import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Reads the revisions of an initiative's strategy. */
+/** Reads the revisions of an initiative's strategy, and saves the draft of their reason. */
 @RestController
 @RequestMapping("/api/initiatives/{id}/strategy-revisions")
 class RevisionApi {
@@ -38,13 +48,22 @@ class RevisionApi {
     private final VisibleRevisions revisions;
     private final RevisionComparison comparison;
     private final RevisionViews views;
+    private final RevisionGrounds grounds;
+    private final InputChecks checks;
 
     RevisionApi(
-            InitiativeAccess access, VisibleRevisions revisions, RevisionComparison comparison, RevisionViews views) {
+            InitiativeAccess access,
+            VisibleRevisions revisions,
+            RevisionComparison comparison,
+            RevisionViews views,
+            RevisionGrounds grounds,
+            InputChecks checks) {
         this.access = access;
         this.revisions = revisions;
         this.comparison = comparison;
         this.views = views;
+        this.grounds = grounds;
+        this.checks = checks;
     }
 
     @GetMapping
@@ -65,6 +84,20 @@ class RevisionApi {
     @Operation(summary = "Get a revision of the strategy")
     RevisionJson strategyRevision(@PathVariable String id, @PathVariable String revision) {
         return views.view(revisions.get(id, revision));
+    }
+
+    @PostMapping("/{revision}/draft")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    @NotACommand(NotACommand.Reason.FORM_SUPPORT)
+    @Operation(summary = "Save a draft of the reason for a strategy revision; for the director")
+    void saveStrategyRevisionDraft(
+            @PathVariable String id, @PathVariable String revision, @RequestBody ReasonRequest sent) {
+        StrategyRevision found = revisions.get(id, revision);
+        grounds.permission(found).require();
+        InputCheck check = checks.start(SubmitRevision.NAME, sent);
+        String text = check.grounds(sent.grounds());
+        check.validate();
+        grounds.save(found, text);
     }
 
     @GetMapping("/{revision}/submissions/{number}")

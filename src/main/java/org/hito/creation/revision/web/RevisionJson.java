@@ -23,6 +23,8 @@ record RevisionJson(
         @Schema(description = "Those that the caller may read, oldest first") List<Submission> submissions,
         @Schema(description = "Identifies its drafts; only for the team, while it can be edited") @Nullable
                 String version,
+        @Schema(description = "The saved draft of its reason; only for the director, while she can submit it") @Nullable
+                String draftGrounds,
         List<String> may) {
 
     /** @param sha256 the hash of the frozen content */

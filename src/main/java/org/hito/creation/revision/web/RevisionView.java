@@ -1,14 +1,17 @@
 package org.hito.creation.revision.web;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.round.Remark;
 import org.hito.creation.revision.DraftedStep;
 import org.hito.creation.revision.RevisionChanges;
+import org.hito.creation.revision.RevisionGrounds;
 import org.hito.creation.revision.RevisionSteps;
 import org.hito.creation.revision.RevisionSubmission;
 import org.hito.creation.revision.StrategyRevision;
 import org.hito.platform.ProblemException;
+import org.hito.workflow.draft.FormDraftView;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +35,7 @@ record RevisionView(
         List<RevisionSteps.Option> options,
         @Nullable ProblemException obstacle,
         String grounds,
+        @Nullable Instant groundsSavedAt,
         List<String> may) {
 
     public boolean may(String command) {
@@ -40,6 +44,14 @@ record RevisionView(
 
     public String version() {
         return DraftedStep.version(drafted);
+    }
+
+    public String groundsBase() {
+        return RevisionGrounds.base(grounds);
+    }
+
+    public FormDraftView groundsDraft() {
+        return new FormDraftView(null, groundsSavedAt, false, false, List.of(), List.of(), List.of(), List.of());
     }
 
     public boolean isEarlierSubmission() {

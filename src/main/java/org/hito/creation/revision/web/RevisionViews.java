@@ -15,6 +15,7 @@ import org.hito.creation.revision.DraftedStep;
 import org.hito.creation.revision.RevisionChanges;
 import org.hito.creation.revision.RevisionComparison;
 import org.hito.creation.revision.RevisionDrafts;
+import org.hito.creation.revision.RevisionGrounds;
 import org.hito.creation.revision.RevisionSteps;
 import org.hito.creation.revision.RevisionSubmission;
 import org.hito.creation.revision.StrategyRevision;
@@ -22,6 +23,7 @@ import org.hito.creation.revision.VisibleRevisions;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.AsOfTime;
+import org.hito.workflow.task.command.TextDrafts.TextDraft;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -40,6 +42,7 @@ class RevisionViews implements ApiView<StrategyRevision, RevisionJson> {
     private final RoundAccess roundAccess;
     private final Commands commands;
     private final MessageSource messages;
+    private final RevisionGrounds grounds;
 
     RevisionViews(
             VisibleRevisions revisions,
@@ -50,7 +53,8 @@ class RevisionViews implements ApiView<StrategyRevision, RevisionJson> {
             RoundList rounds,
             RoundAccess roundAccess,
             Commands commands,
-            MessageSource messages) {
+            MessageSource messages,
+            RevisionGrounds grounds) {
         this.revisions = revisions;
         this.access = access;
         this.steps = steps;
@@ -60,11 +64,13 @@ class RevisionViews implements ApiView<StrategyRevision, RevisionJson> {
         this.roundAccess = roundAccess;
         this.commands = commands;
         this.messages = messages;
+        this.grounds = grounds;
     }
 
     @Override
     public RevisionJson view(StrategyRevision revision) {
         Initiative initiative = access.visible(revision.initiative());
+        List<String> may = commands.may(revision);
         return new RevisionJson(
                 revision.id(),
                 revision.initiative(),
@@ -78,7 +84,8 @@ class RevisionViews implements ApiView<StrategyRevision, RevisionJson> {
                         .map(RevisionJson.Submission::of)
                         .toList(),
                 showsDrafts(initiative, revision) ? DraftedStep.version(drafts.of(initiative, revision)) : null,
-                commands.may(revision));
+                groundsDraft(revision, may).map(TextDraft::text).orElse(null),
+                may);
     }
 
     /** @param chosen the submission to show, or null for the newest state */
@@ -105,10 +112,12 @@ class RevisionViews implements ApiView<StrategyRevision, RevisionJson> {
                     List.of(),
                     null,
                     "",
+                    null,
                     List.of());
         }
         List<DraftedStep> drafted = drafts.of(initiative, revision);
         List<String> may = commands.may(revision);
+        Optional<TextDraft> typed = groundsDraft(revision, may);
         return new RevisionView(
                 revision,
                 roundId,
@@ -119,8 +128,15 @@ class RevisionViews implements ApiView<StrategyRevision, RevisionJson> {
                 submissions,
                 may.contains("steps") ? steps.options(initiative.id(), revision) : List.of(),
                 revision.editable(initiative).denial().orElse(null),
-                submitted.map(RevisionChanges::grounds).orElse(""),
+                typed.map(TextDraft::text)
+                        .or(() -> submitted.map(RevisionChanges::grounds))
+                        .orElse(""),
+                typed.map(TextDraft::savedAt).orElse(null),
                 may);
+    }
+
+    private Optional<TextDraft> groundsDraft(StrategyRevision revision, List<String> may) {
+        return may.contains("submit") && AsOfTime.read() == null ? grounds.find(revision) : Optional.empty();
     }
 
     /** Drafts have no past, and auditors do not read them. */
