@@ -254,7 +254,8 @@ class HistoryRedactor {
             boolean draft = sight == Sight.BODY
                     && (entry.seq() > submitted || closed.cover(entry.at()) || isUnsubmittedFile(entry, data));
             if (draft && entry.event().startsWith("initiative.check-")) {
-                return withheld(entry);
+                // Releases up to 0.6.0 named the event after the verdict.
+                return withheld(entry, SharedAuditEvents.INITIATIVE_CHECK_COMPLETED);
             }
             return draft ? without(entry, data, drafted(entry.event())) : entry;
         }
@@ -445,13 +446,17 @@ class HistoryRedactor {
 
     /** Returns the entry without its content. Its position, time, author, event and hash remain. */
     private static HistoryEntry withheld(HistoryEntry entry) {
+        return withheld(entry, entry.event());
+    }
+
+    private static HistoryEntry withheld(HistoryEntry entry, String event) {
         return new HistoryEntry(
                 entry.stream(),
                 entry.seq(),
                 entry.at(),
                 entry.actorKind(),
                 entry.actor(),
-                entry.event(),
+                event,
                 entry.reference(),
                 Map.of(),
                 Map.of(WITHHELD, true),
