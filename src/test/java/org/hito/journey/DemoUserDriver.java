@@ -103,6 +103,10 @@ public record DemoUserDriver(ApiClient client, Clock clock) {
 
     /** @param told answers that override those derived from the schema, by key */
     void complete(String person, String initiative, JsonNode task, Map<String, JsonNode> told) {
+        tryToComplete(person, initiative, task, told).must(200);
+    }
+
+    ApiClient.Answer tryToComplete(String person, String initiative, JsonNode task, Map<String, JsonNode> told) {
         String path = "/api/tasks/" + task.path("id").asString();
         JsonNode form = client.get(person, path + "/form").must(200).body();
         SchemaFiller filler = new SchemaFiller(
@@ -113,8 +117,7 @@ public record DemoUserDriver(ApiClient client, Clock clock) {
                         .asString(),
                 told,
                 clock);
-        client.post(person, path + "/complete", Map.of("data", filler.fill(form)))
-                .must(200);
+        return client.post(person, path + "/complete", Map.of("data", filler.fill(form)));
     }
 
     public String newestRound(String initiative) {

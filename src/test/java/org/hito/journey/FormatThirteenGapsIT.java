@@ -9,6 +9,12 @@ import java.util.UUID;
 import org.hito.creation.gap.GapHistory;
 import org.hito.creation.gap.PhaseClient;
 import org.hito.initiative.Phase;
+import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.ChainLink;
+import org.hito.organisation.register.OrganisationFacts;
+import org.hito.organisation.register.ParticipantRegister;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Api;
 import org.hito.testing.As;
@@ -25,6 +31,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Plays {@link GapHistory} on the running phases of Hito 0.5.0. Each submission is recalled, so that a later seed can go on. */
 @DemoTest
@@ -54,6 +61,15 @@ class FormatThirteenGapsIT {
     @Autowired
     JdbcTemplate jdbc;
 
+    @Autowired
+    ParticipantRegister register;
+
+    @Autowired
+    CurrentUser currentUser;
+
+    @Autowired
+    TransactionTemplate transaction;
+
     private final Map<UUID, Map<String, String>> measures = new HashMap<>();
 
     @DynamicPropertySource
@@ -73,6 +89,23 @@ class FormatThirteenGapsIT {
         Map<String, Object> row = jdbc.queryForMap(
                 "SELECT id, phase FROM initiative WHERE name = ?", INITIATIVES.get(seed % INITIATIVES.size()));
         UUID initiative = (UUID) row.get("id");
+        // The only recorded firm has no municipality, so it does not take part.
+        OrganisationFacts firm = new OrganisationFacts(
+                "Taller " + initiative,
+                ActorKind.FIRM,
+                ChainLink.FINAL_GOODS,
+                null,
+                null,
+                "Medellín",
+                null,
+                null,
+                true);
+        currentUser.as(
+                ActingUser.person(director),
+                () -> transaction.execute(status -> {
+                    register.register(initiative, List.of(firm));
+                    return firm;
+                }));
         String file = new ApiClient(port, as)
                 .upload("director", initiative.toString(), "soporte.pdf", ApiClient.PDF)
                 .must(201)

@@ -52,6 +52,10 @@ abstract class ReleasedScenario extends ReleasedIntegrations {
     void anOpenJustificationKeepsItsGapsAndLeadsToTheSubmission() {
         String initiative = named("openJustification");
         JsonNode task = onlyTask("director", initiative, "justify-gaps");
+        assertThat(get("chair", "/api/initiatives/" + initiative + "/history?limit=200")
+                        .toString())
+                .contains("initiative.check-completed")
+                .doesNotContain("check-met", "check-not-met");
 
         assertThat(get("director", "/api/tasks/" + id(task) + "/form")
                         .at("/data/gaps")
@@ -64,20 +68,36 @@ abstract class ReleasedScenario extends ReleasedIntegrations {
                                 .startsWith("No hay instituciones de apoyo")
                                 .contains("0 instituciones de apoyo"));
 
-        player.complete("director", initiative, task, Map.of());
-
+        player.tryToComplete("director", initiative, task, Map.of()).must(409);
+        justifyTheMissingFirm(initiative, 3);
         onlyTask("director", initiative, "submit-milestone");
     }
 
     @Test
-    void aSubmissionWithoutGapsOpensItsVote() {
+    void aSubmissionWhoseCheckCountedAnIncompleteFirmIsJustifiedAndOpensItsVote() {
         String initiative = named("openSubmission");
 
+        player.tryToComplete("director", initiative, onlyTask("director", initiative, "submit-milestone"), Map.of())
+                .must(409);
+        justifyTheMissingFirm(initiative, 1);
         complete("director", initiative, "submit-milestone", Map.of());
 
         assertThat(rows(get("director", "/api/rounds?initiative=" + initiative).path("items"), "/status"))
                 .containsExactly(tuple("OPEN"));
-        assertThat(dossier(initiative)).doesNotContain("justify-gaps");
+        assertThat(dossier(initiative)).contains("0 empresas");
+    }
+
+    /** The only recorded firm has no municipality, so it does not take part. The release counted it. */
+    private void justifyTheMissingFirm(String initiative, int gaps) {
+        JsonNode task = onlyTask("director", initiative, "justify-gaps");
+        assertThat(get("director", "/api/tasks/" + id(task) + "/form")
+                        .at("/data/gaps")
+                        .findValuesAsString("gap"))
+                .hasSize(gaps)
+                .first()
+                .asString()
+                .startsWith("No hay empresas");
+        player.complete("director", initiative, task, Map.of());
     }
 
     @Test
@@ -133,6 +153,7 @@ abstract class ReleasedScenario extends ReleasedIntegrations {
 
         tasks.forEach(task -> player.complete("director", initiative, task, Map.of()));
 
+        justifyTheMissingFirm(initiative, 1);
         onlyTask("director", initiative, "submit-milestone");
     }
 

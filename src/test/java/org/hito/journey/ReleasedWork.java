@@ -35,7 +35,9 @@ record ReleasedWork(ApiClient client, DemoUserDriver player) {
                         ? tasks(person, what)
                         : player.tasks(person, initiative).stream().filter(what).toList();
                 if (!open.isEmpty()) {
-                    player.complete(person, initiative, open.get(0), Map.of());
+                    ApiClient.Answer answer = player.tryToComplete(person, initiative, open.get(0), Map.of());
+                    // Today's checks can find other gaps than the release did. The next list has the new task.
+                    answer.must(answer.body().path("type").asString("").endsWith(":task-replaced") ? 409 : 200);
                     completed++;
                     if (done.getAsBoolean()) {
                         return;

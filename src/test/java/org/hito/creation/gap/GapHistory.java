@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.hito.initiative.Phase;
 import org.hito.testing.Depth;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -246,7 +247,13 @@ public final class GapHistory {
     }
 
     private List<String> gaps() {
-        return GapRules.gaps(client.phase(), completed).stream()
+        boolean earlierPledge = client.phase() == Phase.STRUCTURING
+                && client.get("/api/contributions?initiative=" + client.initiative())
+                        .path("items")
+                        .valueStream()
+                        .anyMatch(it -> !it.hasNonNull("inKind")
+                                && !it.path("contributor").asString().startsWith("Fondo "));
+        return GapRules.gaps(client.phase(), completed, earlierPledge).stream()
                 .map(it -> messages.getMessage(it, null, Locale.forLanguageTag("es")))
                 .toList();
     }

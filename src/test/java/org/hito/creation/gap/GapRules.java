@@ -24,11 +24,15 @@ final class GapRules {
 
     private GapRules() {}
 
-    /** The message keys of the gaps in these completed steps. */
-    static List<String> gaps(Phase phase, Map<String, JsonNode> answers) {
+    /**
+     * The message keys of the gaps in these completed steps.
+     *
+     * @param earlierPledge whether a cash pledge of phase I counts
+     */
+    static List<String> gaps(Phase phase, Map<String, JsonNode> answers, boolean earlierPledge) {
         return phase == Phase.MOBILISATION
                 ? mobilisation(answers)
-                : readiness(answers).stream()
+                : readiness(answers, earlierPledge).stream()
                         .map(it -> "reason.phase-readiness." + it)
                         .toList();
     }
@@ -56,7 +60,7 @@ final class GapRules {
     }
 
     /** These initiatives leave phase I with every kind of member, and with one committed firm. */
-    private static List<String> readiness(Map<String, JsonNode> answers) {
+    private static List<String> readiness(Map<String, JsonNode> answers, boolean earlierPledge) {
         List<String> gaps = new ArrayList<>(List.of("COMMITMENT_FEW_FIRMS"));
         JsonNode institutions = answers.get(INSTITUTIONS);
         if (institutions != null
@@ -64,7 +68,7 @@ final class GapRules {
             gaps.add("INSTITUTIONS_MISSING");
         }
         JsonNode resources = answers.get(RESOURCES);
-        if (resources != null && resources.path("cash").isEmpty()) {
+        if (resources != null && !earlierPledge && resources.path("cash").isEmpty()) {
             if (resources.path("inKind").isEmpty()) {
                 gaps.add("RESOURCES_MISSING");
             }
