@@ -117,7 +117,12 @@ public record DemoUserDriver(ApiClient client, Clock clock) {
                         .asString(),
                 told,
                 clock);
-        return client.post(person, path + "/complete", Map.of("data", filler.fill(form)));
+        Map<String, Object> body = Map.of("data", filler.fill(form));
+        ApiClient.Answer answer = client.post(person, path + "/complete", body);
+        // Old releases stored no source values, so the person confirms the rows that differ from their source.
+        return answer.body().path("codes").toString().contains("SOURCE_")
+                ? client.post(person, path + "/complete?confirm=SOURCE_ROW_REMOVED,SOURCE_VALUE_CHANGED", body)
+                : answer;
     }
 
     public String newestRound(String initiative) {

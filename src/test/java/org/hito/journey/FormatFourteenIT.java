@@ -87,7 +87,7 @@ class FormatFourteenIT extends ReleasedScenario {
                         tuple("Comprar tostadora", "INNOVATION"),
                         tuple("Mesa de catadores", "NETWORKS_COOPERATION"));
         assertThat(priorities.at("/2/priority").asString()).isEqualTo("HIGH");
-        assertThat(marks("/tasks/" + id(task("director", initiative, "prioritise-activities"))))
+        assertThat(marks("/initiatives/" + initiative + "/steps/prioritise-activities/draft"))
                 .containsExactlyInAnyOrder("CONTESTED Feria de Seattle", "ORPHANED Comprar tostadora");
     }
 
