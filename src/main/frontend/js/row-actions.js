@@ -27,7 +27,7 @@ window.addEventListener("submit", (event) => {
 /** @param pasted the `text` that was pasted into a `cell`, for a list's button that imports */
 export function press(button, pasted) {
   const { form } = button;
-  const action = (latest = { button, pasted, focused: document.activeElement });
+  const action = (latest = { button, pasted, focused: document.activeElement, value: document.activeElement.value });
   const run = () => button.isConnected && send(form, action).finally(() => latest === action && (latest = undefined));
   enqueue(form, { key: pasted?.text ?? button, run });
 }
@@ -61,7 +61,8 @@ async function send(form, action) {
     return send(form, action); // so that Undo brings back all that was typed
   }
   const focused = document.activeElement;
-  const isWaiting = (latest === action && focused === action.focused) || focused.matches("[data-retry]");
+  const hasGoneOn = latest !== action || focused !== action.focused || focused.value !== action.value;
+  const isWaiting = !hasGoneOn || focused.matches("[data-retry]");
   const known = new Set(place.querySelectorAll(".hf-row, .hf-removed"));
   patch(form.querySelector(".hf-form"), fresh, sent, KEEPS_ANSWERS.test(button.value) ? undefined : place);
   if (sheet && body.get(sheet.name) === sheet.files[0]) {
