@@ -15,6 +15,8 @@ public enum Depth {
     /** {@code mvn verify -Pthorough}, which runs everything at full size. */
     THOROUGH;
 
+    static final Depth BUILD = valueOf(System.getProperty("hito.test.depth", "THOROUGH"));
+
     private static final boolean FULL_SIZE = Boolean.getBoolean("hito.test.thorough");
 
     public static boolean isThorough() {
@@ -23,6 +25,11 @@ public enum Depth {
 
     public static <T> T of(T quick, T thorough) {
         return FULL_SIZE ? thorough : quick;
+    }
+
+    /** For a quick test that also grows at the depth {@code CI}. */
+    public static <T> T of(T quick, T ci, T thorough) {
+        return of(BUILD == QUICK ? quick : ci, thorough);
     }
 
     /** All items in a thorough run. Otherwise at most {@code count} of them, evenly spaced and starting with the first. */

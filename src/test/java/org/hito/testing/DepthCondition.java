@@ -7,15 +7,13 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /** Skips the tests whose {@link AtDepth} is deeper than this build. {@code test-report.mjs} counts them by the reason given here. */
 class DepthCondition implements ExecutionCondition {
 
-    private static final Depth BUILD = Depth.valueOf(System.getProperty("hito.test.depth", "THOROUGH"));
-
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
         return context.getElement()
                 .map(it -> it.getAnnotation(AtDepth.class))
                 .map(AtDepth::value)
-                .filter(it -> it.compareTo(BUILD) > 0)
+                .filter(it -> it.compareTo(Depth.BUILD) > 0)
                 .map(it -> ConditionEvaluationResult.disabled("Runs at depth " + it))
-                .orElse(ConditionEvaluationResult.enabled("Runs at depth " + BUILD));
+                .orElse(ConditionEvaluationResult.enabled("Runs at depth " + Depth.BUILD));
     }
 }

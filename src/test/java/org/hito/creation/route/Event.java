@@ -1,0 +1,28 @@
+package org.hito.creation.route;
+
+/** What can happen in a history. A long run must reach every kind. */
+enum Event {
+    DRAFTED_AHEAD,
+    DRAFTED_DURING_VOTE,
+    CORRECTED,
+    RETURNED,
+    REWORKED,
+    PLEDGE_WITHDRAWN,
+    CELL_CHANGED,
+    RENAMED,
+    REMOVED,
+    ADDED,
+    TICKED,
+    REORDERED,
+    CELL_FOLLOWED,
+    CELL_FOLLOWED_BESIDE_AN_EDIT,
+    ROW_LEFT,
+    ROW_ARRIVED,
+    ORDER_FOLLOWED,
+    CHOSE_OWN_VALUE,
+    CHOSE_SOURCE_VALUE,
+    KEPT_ROW_WITHOUT_SOURCE,
+    REMOVED_ROW_WITHOUT_SOURCE,
+    TOOK_DIFFERENCES,
+    LEFT_DIFFERENCES
+}
