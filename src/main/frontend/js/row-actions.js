@@ -63,6 +63,9 @@ async function send(form, action) {
   const focused = document.activeElement;
   const hasGoneOn = latest !== action || focused !== action.focused || focused.value !== action.value;
   const isWaiting = !hasGoneOn || focused.matches("[data-retry]");
+  if (isWaiting && !pasted) {
+    button.closest(".hf-addition")?.removeAttribute("open"); // the server opens it again if something is left to do
+  }
   const known = new Set(place.querySelectorAll(".hf-row, .hf-removed"));
   patch(form.querySelector(".hf-form"), fresh, sent, KEEPS_ANSWERS.test(button.value) ? undefined : place);
   if (sheet && body.get(sheet.name) === sheet.files[0]) {
