@@ -22,6 +22,7 @@ public final class ConfirmationRequired extends ProblemException {
             "ORGANISATIONS_MERGED",
             "ORGANISATION_RENAMED",
             "ORGANISATION_NOT_RENAMED",
+            "PARTICIPANTS_REMOVED",
             "PERSON_WITH_SAME_NAME",
             "DRAFT_TEXT_DISCARDED",
             "SOURCE_ROW_REMOVED",

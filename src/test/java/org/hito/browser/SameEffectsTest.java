@@ -16,21 +16,25 @@ import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ChainLink;
+import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.organisation.register.Standing;
+import org.hito.platform.scheduling.UpgradeStep;
 import org.hito.testing.Answer;
 import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.hito.testing.TestClock;
+import org.hito.testing.Upgrades;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import tools.jackson.databind.JsonNode;
@@ -197,6 +201,73 @@ class SameEffectsTest {
                 .extracting(it -> it.at("/organisation/name").asString())
                 .containsExactly(renamed);
         assertThat(names()).containsExactlyInAnyOrder(renamed, townHall);
+    }
+
+    @Test
+    void aNewRowWithTheFormerNameOfARenamedOneIsAnotherOrganisation() {
+        listActors("Bello");
+        UUID organisation = participant(firm).organisation();
+        assertThat(page(Route.CORRECTION, ACTORS)
+                        .type("actors[1].name", renamed)
+                        .press("complete"))
+                .isEqualTo(302);
+
+        correct(ACTORS, it -> it.withArray("actors").add(firm(firm, "Cali")));
+
+        assertThat(names()).containsExactlyInAnyOrder(university, townHall, renamed, firm);
+        assertThat(participant(renamed).organisation()).isEqualTo(organisation);
+        assertThat(participant(renamed).standing()).isEqualTo(Standing.PARTICIPANT);
+        assertThat(participant(firm).standing()).isEqualTo(Standing.NOT_ADMITTED);
+    }
+
+    @Test
+    void aFormerNameThatACommitmentUsesCanOnlyReturnToItsOwnRow() {
+        listActors("Bello");
+        commit(firm);
+        Request request = request(Route.CORRECTION, ACTORS);
+        row(request.data, 1).put("name", renamed);
+        send(200, request.path + "?confirm=ORGANISATION_RENAMED", request.data);
+
+        request.data.withArray("actors").add(firm(firm, "Cali"));
+        assertThat(send(409, request.path, request.data).path("detail").asString())
+                .contains("nombre anterior", renamed);
+        correct(ACTORS, it -> row(it, 1).put("name", firm));
+
+        assertThat(names()).containsExactlyInAnyOrder(university, townHall, firm);
+        assertThat(pledges())
+                .extracting(it -> it.at("/organisation/name").asString())
+                .containsExactly(firm);
+    }
+
+    @Test
+    void completingTheToDoOfTheUpgradeRemovesThoseThatWereLeftOut(@Autowired ApplicationContext context) {
+        listActors("Bello");
+        commit(townHall);
+        correct(ACTORS, it -> it.withArray("actors").remove(0));
+        fixture.completeAllSteps(stage);
+        fixture.council(stage, Vote.APPROVE);
+        // Hito 0.6.0 kept it after a rework.
+        fixture.as(
+                stage.director(),
+                () -> fixture.inTransaction(() -> {
+                    register.register(
+                            stage.initiative(), List.of(OrganisationFacts.named(university, ActorKind.ACADEMIA)));
+                    return university;
+                }));
+        Upgrades.repeat(
+                context,
+                context.getBean("outdatedParticipants", UpgradeStep.class).getClass());
+        String todo = "/todos/"
+                + api(200, get("/api" + home() + "/todos")).at("/items/0/id").asString() + "/complete";
+
+        Answer.of(mvc, 403, post("/api" + todo).with(as.person(fixture.member(stage, "PROFESSIONAL"))));
+        assertThat(Answer.of(mvc, 200, post(todo).with(as.visitor(stage.director()))))
+                .contains("saldrán", university);
+        assertThat(api(409, post("/api" + todo)).path("codes")).hasToString("[\"PARTICIPANTS_REMOVED\"]");
+        assertThat(names()).contains(university);
+        api(200, post("/api" + todo + "?confirm=PARTICIPANTS_REMOVED"));
+
+        assertThat(names()).containsExactlyInAnyOrder(firm, townHall);
     }
 
     @Test

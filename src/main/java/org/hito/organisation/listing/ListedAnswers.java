@@ -1,13 +1,16 @@
 package org.hito.organisation.listing;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.organisation.listing.ParticipantList.Row;
 import org.hito.organisation.register.FactsChange;
@@ -80,6 +83,26 @@ final class ListedAnswers {
                 .filter(it ->
                         earlier.stream().noneMatch(row -> identity(row.name()).equals(identity(it.was()))))
                 .toList();
+    }
+
+    /** The names that return to the step in new rows, while the row that once had them has another or is gone. */
+    List<String> reusedNames() {
+        List<Row> previous = step.versions.get(step.versions.size() - 2);
+        List<String> renamedBack = RenamedRow.between(previous, step.newest(), this::identity).stream()
+                .filter(it -> identity(it.was()).equals(identity(it.now())))
+                .map(RenamedRow::now)
+                .toList();
+        Set<String> earlier = normalised(
+                step.versions.subList(0, step.versions.size() - 2).stream().flatMap(List::stream));
+        earlier.removeAll(normalised(previous.stream()));
+        return step.newest().stream()
+                .map(Row::name)
+                .filter(it -> earlier.contains(NameNormaliser.of(it)) && !renamedBack.contains(it))
+                .toList();
+    }
+
+    private static Set<String> normalised(Stream<Row> rows) {
+        return rows.map(it -> NameNormaliser.of(it.name())).collect(Collectors.toCollection(HashSet::new));
     }
 
     private Object identity(String name) {

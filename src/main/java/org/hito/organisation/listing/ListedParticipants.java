@@ -82,6 +82,12 @@ public class ListedParticipants {
         Supplier<ListedAnswers> answers = () -> answers(initiative, stored, previous, List.of(rows));
         String grounds = messages.getMessage("actor.list.changed", null, LocaleContextHolder.getLocale());
 
+        renamer.freeReusedNames(
+                answers.get(),
+                FormEntry.latest(stored).stream()
+                        .filter(it ->
+                                ParticipantList.isIn(it.form()) && !it.id().equals(previous.id()))
+                        .toList());
         Map<UUID, RenamedRow> notRenamed = renamer.rename(initiative, answers.get(), grounds);
         ListedAnswers renamed = answers.get();
         corrector.correct(initiative, renamed.factsChanges(), firstCompletion);

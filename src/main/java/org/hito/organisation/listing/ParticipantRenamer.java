@@ -1,6 +1,7 @@
 package org.hito.organisation.listing;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -9,7 +10,10 @@ import org.hito.organisation.merge.ParticipantRemoval;
 import org.hito.organisation.register.FormerNames;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.ParticipantRegister;
+import org.hito.platform.NameNormaliser;
 import org.hito.platform.PlausibilityWarnings;
+import org.hito.platform.StateConflict;
+import org.hito.workflow.task.answer.FormEntry;
 import org.springframework.stereotype.Component;
 
 /**
@@ -39,6 +43,32 @@ class ParticipantRenamer {
         this.merger = merger;
         this.removal = removal;
         this.warnings = warnings;
+    }
+
+    /**
+     * Lets a new row with the former name of a renamed one be another organisation.
+     *
+     * @param otherSteps their newest answers, in which that name would change its meaning
+     */
+    void freeReusedNames(ListedAnswers answers, List<FormEntry> otherSteps) {
+        for (String name : answers.reusedNames()) {
+            answers.organisation(name).ifPresent(organisation -> free(name, organisation, otherSteps));
+        }
+    }
+
+    private void free(String name, UUID organisation, List<FormEntry> otherSteps) {
+        String key = NameNormaliser.withoutLegalForm(name);
+        String current = organisations.name(organisation);
+        List<String> former = formerNames.like(organisation, name);
+        if (former.isEmpty() || NameNormaliser.withoutLegalForm(current).equals(key)) {
+            return;
+        }
+        if (otherSteps.stream().flatMap(it -> it.strings().stream()).anyMatch(it -> NameNormaliser.withoutLegalForm(it)
+                .equals(key))) {
+            throw new StateConflict("problem.former-name-in-use", name, current);
+        }
+        organisations.lock();
+        former.forEach(it -> formerNames.forget(organisation, it));
     }
 
     /** Returns the shared organisations that keep their name, with the rows that now name another. */

@@ -27,7 +27,8 @@ record RenamedRow(String was, String now, boolean guessed) {
         List<RenamedRow> renamed = new ArrayList<>();
         for (Row was : before) {
             after.stream()
-                    .filter(now -> hasSameId(was, now) && !now.name().equals(was.name()))
+                    .filter(now -> (hasSameId(was, now) || takesAnotherName(was, now, before, after, organisation))
+                            && !now.name().equals(was.name()))
                     .filter(now -> organisation.apply(was.name()).equals(organisation.apply(now.name()))
                             || (gone.contains(was) && added.contains(now)))
                     .forEach(now -> renamed.add(new RenamedRow(was.name(), now.name(), false)));
@@ -42,6 +43,15 @@ record RenamedRow(String was, String now, boolean guessed) {
                         renamed.stream().noneMatch(other -> other.was.equals(it.was) && !other.now.equals(it.now)))
                 .distinct()
                 .toList();
+    }
+
+    /** Whether a row without an id replaces the row of the same organisation, as when it gets its former name back. */
+    private static boolean takesAnotherName(
+            Row was, Row now, List<Row> before, List<Row> after, Function<String, Object> organisation) {
+        return RowIds.of(now.cells()).isEmpty()
+                && organisation.apply(was.name()).equals(organisation.apply(now.name()))
+                && before.stream().noneMatch(it -> it.name().equals(now.name()))
+                && after.stream().noneMatch(it -> it.name().equals(was.name()));
     }
 
     private static List<Row> without(List<Row> rows, List<Row> others, Function<String, Object> organisation) {

@@ -83,6 +83,25 @@ public class FormerNames {
                 .list();
     }
 
+    /** The organisation's former names that are spelt like this one. */
+    public List<String> like(UUID organisation, String name) {
+        return jdbc
+                .sql("SELECT unnest(former_names) FROM organisation WHERE id = ?")
+                .param(organisation)
+                .query((row, n) -> row.getString(1))
+                .list()
+                .stream()
+                .filter(it -> ClusterParticipant.normalised(it).equals(ClusterParticipant.normalised(name)))
+                .toList();
+    }
+
+    /** Frees a former name for another organisation. */
+    public void forget(UUID organisation, String name) {
+        jdbc.sql("UPDATE organisation SET former_names = array_remove(former_names, ?) WHERE id = ?")
+                .params(name, organisation)
+                .update();
+    }
+
     /** Remembers which initiative brought an organisation into the register. */
     void namedBy(UUID organisation, UUID initiative) {
         jdbc.sql("UPDATE organisation SET named_by = ? WHERE id = ?")

@@ -13,6 +13,7 @@ import io.swagger.v3.oas.models.parameters.Parameter;
 import io.swagger.v3.oas.models.parameters.QueryParameter;
 import io.swagger.v3.oas.models.responses.ApiResponse;
 import java.util.List;
+import java.util.Set;
 import org.hito.platform.ApiWarning;
 import org.hito.platform.ConfirmationRequired;
 import org.springdoc.core.customizers.GlobalOpenApiCustomizer;
@@ -23,6 +24,7 @@ import org.springframework.stereotype.Component;
 class WarningDescription implements GlobalOpenApiCustomizer {
 
     private static final String WARNING = "ApiWarning";
+    private static final Set<String> ASKING_WITHOUT_BODY = Set.of("/api/todos/{id}/complete");
 
     @Override
     public void customise(OpenAPI document) {
@@ -35,7 +37,7 @@ class WarningDescription implements GlobalOpenApiCustomizer {
                         .required(List.of("code", "text")));
         document.getPaths().forEach((path, item) -> item.readOperationsMap().forEach((method, operation) -> {
             if (method != PathItem.HttpMethod.GET) {
-                if (operation.getRequestBody() != null) {
+                if (operation.getRequestBody() != null || ASKING_WITHOUT_BODY.contains(path)) {
                     operation.addParametersItem(confirm());
                 }
                 operation.getResponses().forEach((status, response) -> {

@@ -8,6 +8,7 @@ import org.hito.command.Redirect;
 import org.hito.platform.Permission;
 import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.task.pending.InAppNotifications;
+import org.springframework.context.ApplicationEventPublisher;
 
 /** Marks a to-do as done and notifies its creator. A repeating to-do is followed by its next occurrence. */
 @CommandRoute(
@@ -25,6 +26,7 @@ public class CompleteTodo implements ButtonCommand<Todo, Todo> {
     private final InAppNotifications inAppNotifications;
     private final AuditLog auditLog;
     private final TodoWriter writer;
+    private final ApplicationEventPublisher events;
 
     CompleteTodo(
             Todos todos,
@@ -32,13 +34,15 @@ public class CompleteTodo implements ButtonCommand<Todo, Todo> {
             Colleagues colleagues,
             InAppNotifications inAppNotifications,
             AuditLog auditLog,
-            TodoWriter writer) {
+            TodoWriter writer,
+            ApplicationEventPublisher events) {
         this.todos = todos;
         this.table = table;
         this.colleagues = colleagues;
         this.inAppNotifications = inAppNotifications;
         this.auditLog = auditLog;
         this.writer = writer;
+        this.events = events;
     }
 
     @Override
@@ -54,6 +58,7 @@ public class CompleteTodo implements ButtonCommand<Todo, Todo> {
         String event = todo.step() == null ? "todo.completed" : "todo.step-written";
         colleagues.send(event, todo.initiative(), Set.of(todo.createdBy()), todo.title(), todo.path());
         writer.addNext(before);
+        events.publishEvent(new TodoCompleted(todo.id(), todo.initiative()));
         return todo;
     }
 

@@ -80,7 +80,7 @@ public class DirectorTodos {
         });
     }
 
-    private static UUID id(String key) {
+    static UUID id(String key) {
         return UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8));
     }
 }
