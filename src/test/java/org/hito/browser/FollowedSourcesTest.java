@@ -252,6 +252,22 @@ class FollowedSourcesTest {
     }
 
     @Test
+    void aDirectorWhoKeepsHerAnswersIsNotToldAgain() {
+        pledge("Arranque");
+        task(RESOURCES).type("cash[0].status", "SIGNED").answer().press("complete");
+        withdraw("Arranque");
+        JsonNode before = stored(RESOURCES);
+        FormTab tab = correction(RESOURCES);
+
+        tab.type(tab.choices("CURRENT").get(0), "CURRENT").press("follow");
+
+        assertThat(tab.choices("CURRENT")).isEmpty();
+        assertThat(tab.press("complete")).isEqualTo(302);
+        assertThat(stored(RESOURCES)).isEqualTo(before);
+        assertThat(changedSources(Phase.STRUCTURING)).isEmpty();
+    }
+
+    @Test
     void stepsThatAreWrittenInOrderHaveNoChangedSource() {
         pledge("Arranque");
         for (Phase phase : Phase.values()) {

@@ -12,6 +12,8 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.command.FormVersion;
+import org.hito.form.FormSources;
 import org.hito.form.ListIds;
 import org.hito.platform.BadInput;
 import org.hito.platform.CurrentUser;
@@ -23,6 +25,7 @@ import org.hito.workflow.logic.ProcessAnswers;
 import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.answer.FormEntries;
 import org.hito.workflow.task.answer.FormEntry;
+import org.hito.workflow.task.command.StartDrafts;
 import org.hito.workflow.task.form.FormSubmission;
 import org.hito.workflow.task.form.HandleTask;
 import org.hito.workflow.task.form.StartFormSubject;
@@ -53,6 +56,7 @@ public class CorrectForm {
     private final Processes processes;
     private final ChangedSources changedSources;
     private final SourceWarnings sourceWarnings;
+    private final StartDrafts drafts;
 
     CorrectForm(
             MyTasks myTasks,
@@ -67,7 +71,8 @@ public class CorrectForm {
             Clock clock,
             Processes processes,
             ChangedSources changedSources,
-            SourceWarnings sourceWarnings) {
+            SourceWarnings sourceWarnings,
+            StartDrafts drafts) {
         this.myTasks = myTasks;
         this.handle = handle;
         this.entries = entries;
@@ -81,6 +86,7 @@ public class CorrectForm {
         this.processes = processes;
         this.changedSources = changedSources;
         this.sourceWarnings = sourceWarnings;
+        this.drafts = drafts;
     }
 
     /** Returns those of the tasks that the current user could do today if they were still open. */
@@ -106,7 +112,10 @@ public class CorrectForm {
                 .on(new StartFormSubject(entry.initiative(), entry.initiative()));
     }
 
-    /** Stores the answers as the newest version and reapplies the form's effects. */
+    /**
+     * Stores the answers as the newest version and reapplies the form's effects. Unchanged answers only record that the user
+     * keeps them, although their sources have changed.
+     */
     @Transactional(propagation = Propagation.MANDATORY)
     public void execute(FormEntry before, ObjectNode sent, boolean needsReason) {
         HandleTask.Finished task = handle.finished(before.task());
@@ -115,8 +124,22 @@ public class CorrectForm {
         String grounds = reason.extract(accepted.data());
         ObjectNode after = (ObjectNode) json.readTree(accepted.data().toString());
         ObjectNode changes = AnswerChanges.between(before.data(), after);
-        if (changes.isEmpty()) {
+        if (changes.isEmpty()
+                && preparedForm
+                        .asDraft()
+                        .following(preparedForm.sources())
+                        .sourceChanges()
+                        .isEmpty()) {
             throw new BadInput("problem.nothing-corrected");
+        }
+        // Only a page has shown the choices of the user's draft.
+        FormSources sources = FormVersion.sent().isPresent() ? drafts.sources(preparedForm) : preparedForm.sources();
+        sourceWarnings.raise(
+                preparedForm.schema(), ListIds.NONE.identify(preparedForm.identified(after, null)), sources);
+        ListIds rowIds = preparedForm.withSources(sources).idsOf(after);
+        if (changes.isEmpty()) {
+            entries.replaceRowIds(before, rowIds);
+            return;
         }
         // After a migration, the process follows another model than the finished task did.
         String followed = processes
@@ -129,11 +152,6 @@ public class CorrectForm {
                     "problem.correction-decides-path",
                     preparedForm.schema().field(deciding.get(0)).orElseThrow().label());
         }
-        sourceWarnings.raise(
-                preparedForm.schema(),
-                ListIds.NONE.identify(preparedForm.identified(after, null)),
-                preparedForm.sources());
-        ListIds rowIds = preparedForm.idsOf(after);
         Map<String, Object> facts = forms.runHandler(task.row(), preparedForm, after, rowIds);
         if (!facts.isEmpty()) {
             throw new IllegalStateException("A gateway has read what " + before.form() + " answered");

@@ -149,7 +149,7 @@ public final class Draft {
     }
 
     /** The source values in a stored {@link #mergeState()}. */
-    static SourceValues sourceValues(@Nullable String mergeState) {
+    public static SourceValues sourceValues(@Nullable String mergeState) {
         SourceValues stored = mergeState == null
                 ? null
                 : JSON.readValue(mergeState, MergeState.class).sources();

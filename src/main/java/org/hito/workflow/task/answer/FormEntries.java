@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Stores submitted forms. Entries are never changed: a correction is a new entry, and the newest entry of a form counts. */
+/** Stores submitted forms. Answers are never changed: a correction is a new entry, and the newest entry of a form counts. */
 @Component
 public class FormEntries implements FormAnswerSource {
 
@@ -253,6 +253,14 @@ public class FormEntries implements FormAnswerSource {
                         grounds)
                 .param(rowIds.stored())
                 .param(before.id())
+                .update();
+    }
+
+    /** The ids and source values beside an entry are no answers, so they can change. */
+    public void replaceRowIds(FormEntry entry, ListIds rowIds) {
+        jdbc.sql("UPDATE inbox_entry SET row_ids = ? WHERE id = ?")
+                .param(rowIds.stored())
+                .param(entry.id())
                 .update();
     }
 

@@ -11,6 +11,8 @@ import org.hito.command.EntityTags;
 import org.hito.command.FormVersion;
 import org.hito.command.Target;
 import org.hito.form.FormDataValidator;
+import org.hito.form.FormSources;
+import org.hito.form.SourceValues;
 import org.hito.platform.CurrentUser;
 import org.hito.workflow.draft.Draft;
 import org.hito.workflow.draft.DraftInput;
@@ -82,16 +84,30 @@ public class StartDrafts {
                         """)
                 .params(person, form.schema().id(), form.topic().toString())
                 .query((row, n) -> new Stored(
-                        Draft.read(
-                                form.schema(),
-                                form.initial(),
-                                FormDataValidator.carriedOver(
-                                        form.schema(), (ObjectNode) json.readTree(row.getString("data"))),
-                                row.getString("merge_state"),
-                                person),
+                        read(form, row.getString("data"), row.getString("merge_state"), person),
                         row.getTimestamp("saved_at").toInstant(),
                         FormVersion.parse(row.getString("version")).orElse(null)))
                 .optional();
+    }
+
+    /** A draft has source values only after {@link #follow}, and then follows its sources like that of a task. */
+    private Draft read(PreparedForm form, String data, @Nullable String mergeState, UUID person) {
+        ObjectNode answers = FormDataValidator.carriedOver(form.schema(), (ObjectNode) json.readTree(data));
+        Draft draft = Draft.read(form.schema(), form.initial(), answers, mergeState, person);
+        SourceValues seen = Draft.sourceValues(mergeState);
+        return seen.equals(SourceValues.UNKNOWN)
+                ? draft
+                : draft.following(form.sources().having(seen));
+    }
+
+    /** The form's sources, with the choices that the user's draft has about them. */
+    public FormSources sources(PreparedForm form) {
+        return Optional.of(form)
+                .filter(it -> !it.sources().isEmpty())
+                .flatMap(this::find)
+                .map(it -> it.draft().sources())
+                .filter(it -> !it.isEmpty())
+                .orElse(form.sources());
     }
 
     /** The draft for the API. Also sends its ETag. */

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.hito.form.FieldError;
 import org.hito.form.FormDataValidator;
 import org.hito.form.FormDocuments;
+import org.hito.form.FormSources;
 import org.hito.form.HtmlFormDecoder;
 import org.hito.form.RowIds;
 import org.hito.platform.PlausibilityWarnings;
@@ -61,7 +62,7 @@ class StartFormView {
         stored.map(StartDrafts.Stored::version).ifPresent(it -> model.addAttribute(VERSION, it));
         Draft draft = draft(form, stored);
         FormDraftView view = draftViews.opened(draft, savedAt(stored), documents(layout));
-        return show(layout, form, draft.answers(), view, List.of(), model);
+        return show(layout, unlessFollowed(form, stored), draft.answers(), view, List.of(), model);
     }
 
     /** The draft after it was merged with another user's change to the record. */
@@ -80,7 +81,13 @@ class StartFormView {
         Optional<StartDrafts.Stored> stored = drafts.find(form);
         FormDraftView view = draftViews.edited(
                 typed, draft(form, stored), savedAt(stored), HtmlFormDecoder.isEdit(typed), documents(layout));
-        return show(layout, form, HtmlFormDecoder.edit(form.schema(), typed, form.initial()), view, errors, model);
+        return show(
+                layout,
+                unlessFollowed(form, stored),
+                HtmlFormDecoder.edit(form.schema(), typed, form.initial()),
+                view,
+                errors,
+                model);
     }
 
     /** The merged draft, with what another tab has changed in it. */
@@ -88,7 +95,7 @@ class StartFormView {
         Optional<StartDrafts.Stored> stored = drafts.find(form);
         stored.map(StartDrafts.Stored::version).ifPresent(it -> model.addAttribute(VERSION, it));
         FormDraftView view = draftViews.reviewed(merged, savedAt(stored), interrupted, documents(layout));
-        return show(layout, form, merged.draft().answers(), view, List.of(), model);
+        return show(layout, unlessFollowed(form, stored), merged.draft().answers(), view, List.of(), model);
     }
 
     /** Redirects to the page as it was opened. */
@@ -131,6 +138,13 @@ class StartFormView {
         model.addAttribute(
                 "form", browser.view(form, shown, errors, layout.initiative(), LocaleContextHolder.getLocale()));
         return PAGE;
+    }
+
+    /** A draft that follows the form's sources asks its own questions, so the form has no more to offer. */
+    private static PreparedForm unlessFollowed(PreparedForm form, Optional<StartDrafts.Stored> stored) {
+        return stored.filter(it -> !it.draft().sources().isEmpty()).isPresent()
+                ? form.withSources(FormSources.NONE)
+                : form;
     }
 
     private static Draft draft(PreparedForm form, Optional<StartDrafts.Stored> stored) {
