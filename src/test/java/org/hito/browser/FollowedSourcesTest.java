@@ -138,6 +138,26 @@ class FollowedSourcesTest {
     }
 
     @Test
+    void eachRowThatItsSourceLostHasItsOwnChoice() {
+        pledge("Arranque", "Misión");
+        task(RESOURCES)
+                .type("cash[0].status", "SIGNED")
+                .type("cash[1].status", "SIGNED")
+                .autosave();
+        withdraw("Arranque");
+        withdraw("Misión");
+        FormTab tab = task(RESOURCES);
+        String first = tab.value("cash[0].purpose");
+
+        tab.type(tab.choices("CURRENT").get(0), "CURRENT")
+                .type(tab.choices("OTHER").get(1), "OTHER");
+        tab.press("draft");
+
+        assertThat(apiData(RESOURCES).path("cash").findValuesAsString("purpose"))
+                .containsExactly(first);
+    }
+
+    @Test
     void theApiAsksBeforeItSubmitsARowThatItsSourceLost() {
         pledge("Arranque");
         FormTab tab = task(RESOURCES);

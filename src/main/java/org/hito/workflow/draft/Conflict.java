@@ -28,8 +28,9 @@ record Conflict(String path, String field, JsonNode value, Author author) {
         return id(path, value);
     }
 
+    /** The version of an empty value is empty, so the path is hashed too. */
     static String id(String path, JsonNode value) {
-        return Sha256.hex(FormVersion.of(List.of(Map.entry(path, value))).toString())
+        return Sha256.hex(path + FormVersion.of(List.of(Map.entry(path, value))))
                 .substring(0, ID_LENGTH);
     }
 }

@@ -210,7 +210,10 @@ class CorrectionTest {
         assertThat(actors()).contains(right, "Jericó").doesNotContain(wrong);
         assertThat(promised(right)).containsExactly(5_000_000);
 
-        correct(200, "record-commitments", it -> amount(it, 0, 6_000_000));
+        ObjectNode commitments = standing("record-commitments");
+        amount(commitments, 0, 6_000_000);
+        assertThat(send(409, post(path("record-commitments")), commitments)).contains("SOURCE_VALUE_CHANGED", right);
+        send(200, post(path("record-commitments") + "?confirm=SOURCE_VALUE_CHANGED"), commitments);
         assertThat(promised(right)).containsExactly(6_000_000);
         assertThat(actors()).doesNotContain(wrong);
         assertThat(visit(200, get(initiative() + "/dossier"))).contains(right + " (se escribió «" + wrong + "»)");
