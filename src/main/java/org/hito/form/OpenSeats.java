@@ -3,8 +3,6 @@ package org.hito.form;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Function;
 import org.springframework.context.MessageSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -67,15 +65,6 @@ public final class OpenSeats {
             case "advisorySeats.holder" -> JsonNodeFactory.instance.stringNode(holder(answer.stringValue()));
             default -> answer;
         };
-    }
-
-    /** Whether the path is the position that was stored with a placeholder, given the other answers by path. */
-    public boolean isPositionOfNobody(FormSchema form, String path, Function<String, String> answers) {
-        return form.id().equals(DESIGN)
-                && path.endsWith("].position")
-                && Optional.of(answers.apply(path.replace("].position", "].holder")))
-                        .filter(it -> !it.isEmpty() && placeholders.isOpenHolder(it))
-                        .isPresent();
     }
 
     /** Rewords a text that consists of a seat's firm, the separator and its person. */

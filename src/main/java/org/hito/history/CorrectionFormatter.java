@@ -12,24 +12,30 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.SharedAuditEvents;
+import org.hito.command.FormVersion;
+import org.hito.council.comparison.NamedStep;
 import org.hito.form.FormDocument;
-import org.hito.form.FormField;
 import org.hito.form.FormSchema;
 import org.hito.form.FormValue;
 import org.hito.form.FormValues;
-import org.hito.form.OpenSeats;
+import org.hito.form.RenamedRows;
+import org.hito.form.UntickedBoxes;
 import org.hito.history.AuditEntryFormatter.Line;
 import org.hito.initiative.document.ReadDocument;
 import org.hito.workflow.WorkflowAuditEvents;
+import org.hito.workflow.correction.AnswerChanges;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.engine.DeployedForms.DeployedForm;
 import org.hito.workflow.task.FormTextSource;
 import org.hito.workflow.task.answer.FormEntries;
+import org.hito.workflow.task.answer.FormEntry;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Formats the changes of a form correction for display: labels instead of keys, and choices and dates as text. */
 @Component
@@ -73,55 +79,60 @@ class CorrectionFormatter {
             return List.of();
         }
         FormSchema schema = schema(data);
+        List<FormEntry> versions = entries.versionsOf(entry.text("task"));
+        // The entry has the changed cells by position, which does not tell which rows they belong to.
+        for (int i = 1; i < versions.size(); i++) {
+            if (isLoggedIn(entry, json.valueToTree(changes), versions.get(i - 1), versions.get(i))) {
+                return compared(
+                        schema, versions.get(i - 1).data(), versions.get(i).data());
+            }
+        }
+        return logged(schema, changes);
+    }
+
+    /** Entries of early releases have no time of submission. */
+    private static boolean isLoggedIn(HistoryEntry entry, JsonNode changes, FormEntry before, FormEntry after) {
+        String at = entry.text("submittedAt");
+        return (at.isEmpty() || at.equals(after.at().toString()))
+                && FormVersion.isSame(changes, AnswerChanges.between(before.data(), after.data()));
+    }
+
+    private List<Line> compared(FormSchema schema, ObjectNode before, ObjectNode after) {
+        RenamedRows renamed = RenamedRows.between(schema, before, after);
+        List<Line> lines = NamedStep.compared(
+                        schema.id(),
+                        schema.title(),
+                        values(schema, renamed.followedIn(schema, before)),
+                        values(schema, after),
+                        renamed)
+                .changes()
+                .stream()
+                .map(it -> new Line(it.field(), it.field(), it.before(), it.after()))
+                .toList();
+        return lines.isEmpty()
+                ? List.of(new Line(
+                        schema.id(), schema.title(), null, messages.getMessage("revision.reordered", null, locale())))
+                : lines;
+    }
+
+    private List<FormValue> values(FormSchema schema, ObjectNode answers) {
+        return FormValues.of(schema, UntickedBoxes.without(answers), this::document, messages, locale());
+    }
+
+    /** For the registration, which has no versions, and for stored answers that no longer agree with the entry. */
+    private List<Line> logged(FormSchema schema, Map<?, ?> changes) {
         List<Line> lines = new ArrayList<>();
-        changes.forEach((path, change) -> {
-            if (change instanceof Map && !followsRename(schema, changes, String.valueOf(path))) {
-                String key = String.valueOf(path);
+        changes.forEach((key, change) -> {
+            if (change instanceof Map<?, ?> sides) {
+                String path = String.valueOf(key);
                 lines.add(new Line(
-                        key,
-                        label(schema, key),
-                        side(schema, changes, key, "before"),
-                        side(schema, changes, key, "after")));
+                        path,
+                        label(schema, path),
+                        format(schema, path, sides.get("before")),
+                        format(schema, path, sides.get("after"))));
             }
         });
         return lines;
-    }
-
-    /** Whether a reference changed only because the row that it names was renamed. Rows that moved have not been renamed. */
-    private static boolean followsRename(FormSchema schema, Map<?, ?> changes, String path) {
-        String named = schema.field(path).map(FormField::referencedField).orElse("");
-        if (named.isEmpty()) {
-            return false;
-        }
-        List<String> names = changes.keySet().stream()
-                .map(String::valueOf)
-                .filter(it -> ROW.matcher(it).replaceAll("$1").equals(named))
-                .toList();
-        List<String> before = names.stream()
-                .map(it -> Objects.toString(value(changes, it, "before"), ""))
-                .toList();
-        List<String> after = names.stream()
-                .map(it -> Objects.toString(value(changes, it, "after"), ""))
-                .toList();
-        String earlier = Objects.toString(value(changes, path, "before"), "");
-        String later = Objects.toString(value(changes, path, "after"), "");
-        return !earlier.isEmpty()
-                && !later.isEmpty()
-                && before.contains(earlier)
-                && after.get(before.indexOf(earlier)).equals(later)
-                && !after.contains(earlier)
-                && !before.contains(later);
-    }
-
-    /** Formats the old or the new value of a change. */
-    private String side(FormSchema schema, Map<?, ?> changes, String path, String side) {
-        boolean unanswered = new OpenSeats(messages, locale())
-                .isPositionOfNobody(schema, path, it -> Objects.toString(value(changes, it, side), ""));
-        return unanswered ? "" : format(schema, path, value(changes, path, side));
-    }
-
-    private static @Nullable Object value(Map<?, ?> changes, String path, String side) {
-        return changes.get(path) instanceof Map<?, ?> sides ? sides.get(side) : null;
     }
 
     /** Formats form answers that an entry repeats from another entry; empty if there are none. */

@@ -10,6 +10,7 @@
             "command",
             "council",
             "council :: body",
+            "council :: comparison",
             "council :: item",
             "council :: round",
             "document",

@@ -22,6 +22,9 @@ public final class LabelledValues {
     /** The numeric answers and the amounts of money among the values, under the same labels. */
     private final Map<String, List<String>> figures = new LinkedHashMap<>();
 
+    /** The labels of the values, by the label that they share before they are numbered. */
+    private final Map<String, List<String>> namesakes = new LinkedHashMap<>();
+
     public void add(String label, @Nullable String value) {
         add(label, Stream.ofNullable(value).toList());
     }
@@ -84,12 +87,40 @@ public final class LabelledValues {
         for (int repeat = 2; values.containsKey(unique); repeat++) {
             unique = label + " (" + repeat + ")";
         }
+        namesakes.computeIfAbsent(label, it -> new ArrayList<>()).add(unique);
         values.put(unique, parts.stream().filter(it -> !it.isBlank()).toList());
         figures.put(unique, numbers.toList());
     }
 
     public List<ValueDifference> changesSince(LabelledValues earlier) {
-        return changes(earlier.values, values);
+        return changes(earlier.alignedWith(this), values);
+    }
+
+    /**
+     * Renumbers rows that share a name, such as the connections of one component. An unchanged row takes its later label, so
+     * that removing the first does not make the others appear changed.
+     */
+    private Map<String, List<String>> alignedWith(LabelledValues later) {
+        Map<String, List<String>> aligned = new LinkedHashMap<>();
+        namesakes.forEach((name, labels) -> {
+            List<String> free = new ArrayList<>(later.namesakes.getOrDefault(name, List.of()));
+            free.addAll(labels.subList(Math.min(free.size(), labels.size()), labels.size()));
+            List<List<String>> changed = new ArrayList<>();
+            for (String label : labels) {
+                List<String> row = values.getOrDefault(label, List.of());
+                free.stream()
+                        .filter(it -> row.equals(later.values.get(it)))
+                        .findFirst()
+                        .ifPresentOrElse(
+                                same -> {
+                                    free.remove(same);
+                                    aligned.put(same, row);
+                                },
+                                () -> changed.add(row));
+            }
+            changed.forEach(row -> aligned.put(free.remove(0), row));
+        });
+        return aligned;
     }
 
     public List<ValueDifference> figuresChangedSince(LabelledValues earlier) {

@@ -22,13 +22,13 @@ import org.hito.form.FormSchema;
 import org.hito.form.FormValue;
 import org.hito.form.FormValues;
 import org.hito.form.RenamedRows;
+import org.hito.form.UntickedBoxes;
 import org.hito.platform.print.Drawing;
 import org.hito.workflow.task.form.TaskBrowserForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Compares a revision's answers with those that were in force. Callers check access. */
@@ -154,22 +154,16 @@ public class RevisionComparison implements FrozenDocumentRenderer {
     }
 
     private List<FormValue> values(UUID initiative, RevisionContent.Step step, ObjectNode answers) {
-        ObjectNode ticked = answers.deepCopy();
-        removeUnticked(ticked);
         return FormValues.of(
-                schema(step), ticked, browser.documents(initiative), messages, LocaleContextHolder.getLocale());
+                schema(step),
+                UntickedBoxes.without(answers),
+                browser.documents(initiative),
+                messages,
+                LocaleContextHolder.getLocale());
     }
 
     private FormSchema schema(RevisionContent.Step step) {
         return forms.schema(step.deployment(), step.form());
-    }
-
-    /** A page sends an unticked box as false and a program leaves it out, which is no change. */
-    private static void removeUnticked(JsonNode answers) {
-        if (answers instanceof ObjectNode fields) {
-            fields.removeIf(it -> it.isBoolean() && !it.asBoolean());
-        }
-        answers.forEach(RevisionComparison::removeUnticked);
     }
 
     private String title(String form) {

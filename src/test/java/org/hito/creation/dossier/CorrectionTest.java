@@ -101,13 +101,13 @@ class CorrectionTest {
         assertThat(visit(200, get(initiative() + "/history/" + entry)))
                 .contains(
                         "corrigió «Formular la hipótesis»",
-                        ">Enunciado de la hipótesis</",
+                        ">La apuesta › Enunciado de la hipótesis</",
                         RIGHT,
                         ">Justificación</",
                         "Se leyó mal")
                 .doesNotContain("data.hypothesis", "UserTask_");
         assertThat(visit(200, get(initiative() + "/history/" + entry + "?lang=en")))
-                .contains(">Hypothesis</", ">Reasons</")
+                .contains(">The proposition › Hypothesis</", ">Reasons</")
                 .doesNotContain("data.hypothesis", "UserTask_");
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hito.council.comparison.ValueDifference;
@@ -115,15 +116,7 @@ class RenamedComponentTest {
 
         client.post(200, client.home() + "/dossier/" + MAP + "/correction", Map.of("data", renamed));
 
-        String correction = Pattern.compile("href=\"([^\"]+)\">director corrigió")
-                .matcher(client.page(client.home() + "/history"))
-                .results()
-                .findFirst()
-                .orElseThrow()
-                .group(1);
-        assertThat(client.page(correction))
-                .contains("Componentes 1 · Componente")
-                .doesNotContain("Conexiones 1 ·", "Conexiones 2 ·", "Conexiones 3 ·");
+        assertThat(correctedRows(client)).containsExactly(List.of("Componentes › " + NEW));
         List<ReplacedAnswer> replaced = Stream.of("components", "links")
                 .map(it -> new ReplacedAnswer(
                         entry.deployment(),
@@ -137,6 +130,60 @@ class RenamedComponentTest {
         assertThat(differences.of(client.stage().initiative(), replaced))
                 .singleElement()
                 .satisfies(it -> assertThat(it.line()).contains(OLD, NEW).doesNotContain("Viveros"));
+    }
+
+    @Test
+    void eachCorrectionShowsARemovedAddedOrChangedRowAsOneChange() {
+        RevisionClient client = mapped();
+
+        correct(client, it -> it.withArray("components")
+                .insert(0, component(it, 0).deepCopy().put("name", "Ferias")));
+        correct(client, it -> component(it, 2).put("quantity", 9));
+        correct(client, it -> it.withArray("components").remove(0));
+        correct(client, it -> it.withArray("links").remove(1));
+        correct(client, it -> it.withArray("links").add(it.withArray("links").remove(0)));
+
+        List<List<String>> rows = correctedRows(client);
+        assertThat(rows.subList(0, 4))
+                .containsExactly(
+                        List.of("Componentes › Ferias"),
+                        List.of("Componentes › Viveros"),
+                        List.of("Componentes › Ferias"),
+                        List.of("Conexiones › " + OLD + " (2)"));
+        assertThat(rows.get(4)).isEmpty();
+        assertThat(corrections(client).get(3)).contains("A: Tostadoras").doesNotContain("A: Bancos");
+        assertThat(corrections(client).get(4)).contains("Solo cambió el orden");
+    }
+
+    private static ObjectNode component(ObjectNode map, int index) {
+        return map.path("components").get(index).asObject();
+    }
+
+    private void correct(RevisionClient client, Consumer<ObjectNode> change) {
+        ObjectNode data = entries.newestAbout(client.stage().initiative().toString(), MAP)
+                .orElseThrow()
+                .data();
+        change.accept(data);
+        client.post(200, client.home() + "/dossier/" + MAP + "/correction", Map.of("data", data));
+    }
+
+    /** The pages of the corrections, oldest first. */
+    private static List<String> corrections(RevisionClient client) {
+        return client.api()
+                .get(client.stage().director(), "/api" + client.home() + "/history?kind=task&limit=200")
+                .path("items")
+                .valueStream()
+                .filter(it -> it.path("event").asString().equals("task.corrected"))
+                .map(it ->
+                        client.page(client.home() + "/history/" + it.path("seq").asInt()))
+                .toList();
+    }
+
+    private static List<List<String>> correctedRows(RevisionClient client) {
+        Pattern row = Pattern.compile("<th scope=\"row\">((?:Componentes|Conexiones)[^<]*)<");
+        return corrections(client).stream()
+                .map(page -> row.matcher(page).results().map(it -> it.group(1)).toList())
+                .toList();
     }
 
     /** An initiative in phase II, whose map was just completed. */

@@ -229,6 +229,19 @@ public class FormEntries implements FormAnswerSource {
                 .optional();
     }
 
+    /** Returns the entry with which a task was completed and its corrections, oldest first. */
+    public List<FormEntry> versionsOf(String task) {
+        return jdbc.sql(
+                        """
+                        SELECT * FROM inbox_entry WHERE task = :task
+                          AND business_key = (SELECT business_key FROM inbox_entry WHERE task = :task AND grounds IS NULL)
+                        ORDER BY at, id
+                        """)
+                .param("task", task)
+                .query(row())
+                .list();
+    }
+
     /** Stores corrected answers as a new version. Earlier versions remain. */
     public void correct(
             FormEntry before,
