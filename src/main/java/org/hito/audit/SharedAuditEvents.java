@@ -23,6 +23,7 @@ public final class SharedAuditEvents {
     public static final String COUNCIL_BODY_NAMED = "council.body-named";
 
     public static final String INITIATIVE_CHECK_COMPLETED = "initiative.check-completed";
+    public static final String INITIATIVE_CHECK_MET = "initiative.check-met";
     public static final String INITIATIVE_CHECK_NOT_MET = "initiative.check-not-met";
     public static final String INITIATIVE_CLOSED = "initiative.closed";
     public static final String INITIATIVE_CONFIRMATION_ASKED = "initiative.confirmation-asked";

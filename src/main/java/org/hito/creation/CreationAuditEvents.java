@@ -7,7 +7,6 @@ public final class CreationAuditEvents {
     public static final String ARRIVAL_CONFIRMED = "initiative.arrival-confirmed";
     public static final String ARRIVAL_REFUSED = "initiative.arrival-refused";
     public static final String INITIATIVE_BROUGHT_IN = "initiative.brought-in";
-    public static final String CHECK_MET = "initiative.check-met";
     public static final String EARLIER_MINUTES = "initiative.earlier-minutes";
     public static final String MARKED_AS_TRIAL = "initiative.marked-as-trial";
     public static final String MILESTONE_DECIDED = "initiative.milestone-decided";

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -119,6 +120,12 @@ class HistoryRedactor {
             SharedAuditEvents.INITIATIVE_EARLIER_MILESTONE_OPEN,
             SharedAuditEvents.INITIATIVE_STANDING_CORRECTED);
 
+    private static final Set<String> CHECKS_AND_SUBMISSIONS = Set.of(
+            SharedAuditEvents.INITIATIVE_CHECK_COMPLETED,
+            SharedAuditEvents.INITIATIVE_CHECK_MET,
+            SharedAuditEvents.INITIATIVE_CHECK_NOT_MET,
+            SharedAuditEvents.INITIATIVE_MILESTONE_SUBMITTED);
+
     private static final Set<String> GROUNDS = Set.of("grounds");
     private static final Set<String> REPEATED = Set.of("values");
     private static final Set<String> SECRET_VOTES = Set.of("secretVotes", "secretGrounds", "secretSteps");
@@ -164,6 +171,7 @@ class HistoryRedactor {
      * @param recusedFrom whether the user is recused from a matter
      * @param submittedFiles ids of the files in submitted dossiers
      * @param withdrawnFiles ids of the files whose names only auditors read
+     * @param followsCheck whether the entry with this number came after a phase's check and before its submission
      * @param rules gives the read rule of an entry
      */
     record Visibility(
@@ -176,6 +184,7 @@ class HistoryRedactor {
             Predicate<UUID> recusedFrom,
             Supplier<Set<String>> submittedFiles,
             Supplier<Set<String>> withdrawnFiles,
+            LongPredicate followsCheck,
             Function<HistoryEntry, ReadRule> rules) {
 
         static Visibility ofAuditor(UUID reader) {
@@ -189,6 +198,7 @@ class HistoryRedactor {
                     item -> false,
                     Set::of,
                     Set::of,
+                    seq -> false,
                     entry -> ReadRule.AUDITORS);
         }
 
@@ -200,6 +210,10 @@ class HistoryRedactor {
             if (EraseValues.erasedIn(entry).isPresent()) {
                 // it repeats values of another entry, which this user may not see
                 return without(entry, data, REPEATED);
+            }
+            if (revealsVerdict(entry, data)) {
+                // The reference names the form.
+                return withheld(entry, entry.event(), null);
             }
             if (entry.event().equals(DocumentAuditEvents.UPLOADED)
                     && withdrawnFiles.get().contains(String.valueOf(data.get("document")))) {
@@ -213,6 +227,17 @@ class HistoryRedactor {
                 case UNLESS_RECUSED -> isRecused(data) ? withheld(entry) : withoutDrafts(entry, data);
                 case READERS -> withoutDrafts(entry, data);
             };
+        }
+
+        /** Which step follows a phase's check depends on its verdict. */
+        private boolean revealsVerdict(HistoryEntry entry, Map<String, @Nullable Object> data) {
+            boolean namesStep = String.valueOf(data.get("process")).startsWith("phase-")
+                    || (entry.event().equals(DocumentAuditEvents.UPLOADED) && data.get("form") != null);
+            return namesStep && sight == Sight.BODY && isUnsubmitted(entry) && followsCheck.test(entry.seq());
+        }
+
+        private boolean isUnsubmitted(HistoryEntry entry) {
+            return entry.seq() > submitted || closed.cover(entry.at());
         }
 
         private boolean ballotIsHidden(HistoryEntry entry, Map<String, @Nullable Object> data) {
@@ -251,11 +276,10 @@ class HistoryRedactor {
             if (isRecall(entry) && mayBeRecused(data)) {
                 return without(entry, data, GROUNDS);
             }
-            boolean draft = sight == Sight.BODY
-                    && (entry.seq() > submitted || closed.cover(entry.at()) || isUnsubmittedFile(entry, data));
+            boolean draft = sight == Sight.BODY && (isUnsubmitted(entry) || isUnsubmittedFile(entry, data));
             if (draft && entry.event().startsWith("initiative.check-")) {
                 // Releases up to 0.6.0 named the event after the verdict.
-                return withheld(entry, SharedAuditEvents.INITIATIVE_CHECK_COMPLETED);
+                return withheld(entry, SharedAuditEvents.INITIATIVE_CHECK_COMPLETED, entry.reference());
             }
             return draft ? without(entry, data, drafted(entry.event())) : entry;
         }
@@ -357,6 +381,7 @@ class HistoryRedactor {
                 recusalsOf(reader),
                 submittedFiles(initiative.id()),
                 withdrawnFiles(Set.of(initiative.id())),
+                followsCheck(initiative.id()),
                 types::readRule);
     }
 
@@ -396,6 +421,7 @@ class HistoryRedactor {
                                 recusalsOf(reader),
                                 submittedFiles(id),
                                 withdrawn,
+                                followsCheck(id),
                                 types::readRule)));
     }
 
@@ -407,6 +433,17 @@ class HistoryRedactor {
     /** Loaded only when a council member reads an entry about a file. */
     private Supplier<Set<String>> submittedFiles(UUID initiative) {
         return SingletonSupplier.of(() -> files.ids(initiative));
+    }
+
+    /** Loaded only when a council member reads an entry about a step that is not submitted. */
+    private LongPredicate followsCheck(UUID initiative) {
+        Supplier<List<HistoryEntry>> marks =
+                SingletonSupplier.of(() -> history.of(AuditStream.initiative(initiative), CHECKS_AND_SUBMISSIONS));
+        return seq -> marks.get().stream()
+                .filter(it -> it.seq() < seq)
+                .reduce((earlier, later) -> later)
+                .filter(it -> !it.event().equals(SharedAuditEvents.INITIATIVE_MILESTONE_SUBMITTED))
+                .isPresent();
     }
 
     /** Loaded only when an entry about a file is read. */
@@ -431,25 +468,27 @@ class HistoryRedactor {
                 : entry;
     }
 
-    /** Whether the user may see what was entered at that moment. Council members may once it has been submitted to them. */
-    boolean mayRead(Initiative initiative, Instant enteredAt) {
-        Sight sight = access.sight(initiative);
-        if (!sight.submittedOnly()) {
-            return true;
+    /** Tests whether the user may see what was entered at a moment. Council members may once it has been submitted to them. */
+    Predicate<Instant> mayRead(Initiative initiative) {
+        if (!access.sight(initiative).submittedOnly()) {
+            return enteredAt -> true;
         }
         AuditStream stream = AuditStream.initiative(initiative.id());
-        return !roundAccess.restrictedDocuments(initiative.id()).cover(enteredAt)
-                && history.entry(stream, history.last(stream, SharedAuditEvents.INITIATIVE_MILESTONE_SUBMITTED))
-                        .filter(it -> !enteredAt.isAfter(it.at()))
-                        .isPresent();
+        Supplier<RestrictedDocuments> closed =
+                SingletonSupplier.of(() -> roundAccess.restrictedDocuments(initiative.id()));
+        Supplier<Instant> submitted = SingletonSupplier.of(
+                () -> history.entry(stream, history.last(stream, SharedAuditEvents.INITIATIVE_MILESTONE_SUBMITTED))
+                        .map(HistoryEntry::at)
+                        .orElse(Instant.MIN));
+        return enteredAt -> !enteredAt.isAfter(submitted.get()) && !closed.get().cover(enteredAt);
     }
 
     /** Returns the entry without its content. Its position, time, author, event and hash remain. */
     private static HistoryEntry withheld(HistoryEntry entry) {
-        return withheld(entry, entry.event());
+        return withheld(entry, entry.event(), entry.reference());
     }
 
-    private static HistoryEntry withheld(HistoryEntry entry, String event) {
+    private static HistoryEntry withheld(HistoryEntry entry, String event, @Nullable String reference) {
         return new HistoryEntry(
                 entry.stream(),
                 entry.seq(),
@@ -457,7 +496,7 @@ class HistoryRedactor {
                 entry.actorKind(),
                 entry.actor(),
                 event,
-                entry.reference(),
+                reference,
                 Map.of(),
                 Map.of(WITHHELD, true),
                 entry.hash());

@@ -91,7 +91,7 @@ public class LiveDiagram {
                 null,
                 "/initiatives/" + initiative.id() + "/diagram",
                 StepsBeforeImport.of(initiative),
-                at -> redactor.mayRead(initiative, at));
+                redactor.mayRead(initiative));
     }
 
     /** The diagrams of a project. Its forms are visible to users who may see its work in progress. */
@@ -156,7 +156,7 @@ public class LiveDiagram {
         return new Step(
                 line(lifecycle, node, step, facts),
                 models.documentation(node.definitionId(), element, LocaleContextHolder.getLocale()),
-                tasks.at(lifecycle, node.id(), element),
+                node.visits().containsKey(element) ? tasks.at(lifecycle, node.id(), element) : List.of(),
                 facts.calledAt(element).stream()
                         .map(it -> new Call(navigation.crumb(lifecycle, node, it), facts.of(it)))
                         .toList());

@@ -141,6 +141,7 @@ class ReadRulesTest {
                 RECUSED_ITEM::equals,
                 Set::of,
                 Set::of,
+                seq -> false,
                 types::readRule);
     }
 

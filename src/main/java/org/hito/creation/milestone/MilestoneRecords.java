@@ -203,7 +203,7 @@ class MilestoneRecords implements RecordDeclaration {
                                 MILESTONE,
                                 Set.of(
                                         SharedAuditEvents.INITIATIVE_CHECK_COMPLETED,
-                                        CreationAuditEvents.CHECK_MET,
+                                        SharedAuditEvents.INITIATIVE_CHECK_MET,
                                         SharedAuditEvents.INITIATIVE_CHECK_NOT_MET),
                                 List.of("check", "phase", "round"),
                                 List.of("met", "sha256"),

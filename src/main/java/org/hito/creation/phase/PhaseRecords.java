@@ -56,7 +56,7 @@ class PhaseRecords implements RecordDeclaration {
                 .readableBy(READERS)
                 .events(
                         SharedAuditEvents.INITIATIVE_CHECK_COMPLETED,
-                        CreationAuditEvents.CHECK_MET,
+                        SharedAuditEvents.INITIATIVE_CHECK_MET,
                         SharedAuditEvents.INITIATIVE_CHECK_NOT_MET,
                         SharedAuditEvents.INITIATIVE_CLOSED,
                         SharedAuditEvents.INITIATIVE_DELAYED,

@@ -46,7 +46,9 @@ public class DiagramNavigation {
 
     /** Oldest first. A reopened project and a corrected request have several. */
     public List<ProcessNode> roots(Lifecycle lifecycle) {
-        List<ProcessNode> roots = tree(lifecycle.process(), lifecycle.key());
+        List<ProcessNode> roots = tree(lifecycle.process(), lifecycle.key()).stream()
+                .map(it -> UnsubmittedChecks.hiddenIn(it, lifecycle.readable()))
+                .toList();
         if (roots.isEmpty()) {
             throw notFound();
         }

@@ -32,11 +32,21 @@ public class ProcessFactsLoader {
      * @param roots every run of the process's lifecycle, oldest first
      */
     public ProcessFacts load(ProcessNode node, @Nullable Project project, List<ProcessNode> roots) {
-        List<Performer> performers =
-                tasks.performers(node.withDescendants().map(ProcessNode::id).toList());
+        List<Performer> performers = tasks
+                .performers(node.withDescendants().map(ProcessNode::id).toList())
+                .stream()
+                .filter(it -> isShown(it, node))
+                .toList();
         Map<UUID, String> names =
                 people.all(performers.stream().map(Performer::person).collect(Collectors.toSet())).values().stream()
                         .collect(Collectors.toMap(PersonView::id, PersonView::displayName));
         return new ProcessFacts(node, decisions.load(node, project, roots), performers, names);
+    }
+
+    /** The tree lacks the steps that are {@link UnsubmittedChecks hidden} from the user. */
+    private static boolean isShown(Performer performer, ProcessNode tree) {
+        return tree.withDescendants()
+                .anyMatch(it -> it.id().equals(performer.processInstance())
+                        && it.visits().containsKey(performer.element()));
     }
 }
