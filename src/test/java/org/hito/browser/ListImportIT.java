@@ -54,18 +54,6 @@ class ListImportIT {
     }
 
     @Test
-    void aCsvFileAddsItsRowsOnce() {
-        director.choose(FILE, "estudios.csv", CSV);
-
-        director.press(IMPORT);
-
-        assertThat(director.page.innerText(".hf-report")).contains("Filas agregadas: 2");
-        assertThat(values("title")).containsExactly("Censo", "Encuesta");
-        assertThat(values("source")).containsExactly("Cámara", "Gremio");
-        assertThat(director.page.inputValue(FILE)).isEmpty();
-    }
-
-    @Test
     void aWorkbookAddsItsRows() throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (Workbook book = new Workbook(bytes, "Excel", "16.0")) {

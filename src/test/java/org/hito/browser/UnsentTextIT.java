@@ -13,8 +13,10 @@ import org.hito.creation.phase.CreationFixture;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
+import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -22,7 +24,8 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** A comment and the text of a paste box are no part of a draft. No button of a task's page loses them, with script or without. */
-@BrowserTest
+@HitoTest
+@ExtendWith(Browsers.class)
 @AtDepth(Depth.CI)
 class UnsentTextIT {
 

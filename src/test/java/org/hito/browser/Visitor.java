@@ -186,6 +186,11 @@ class Visitor implements AutoCloseable {
         return this;
     }
 
+    /** Runs the action and waits for all that it causes. */
+    void perform(Runnable action) {
+        traffic.perform(action);
+    }
+
     /** Taps the matching button or link and waits for the result. */
     Visitor tap(String selector) {
         traffic.perform(() -> page.locator(selector).first().tap());
