@@ -32,6 +32,7 @@ import org.hito.workflow.task.page.TaskConfirmations;
 import org.hito.workflow.task.page.TaskContext;
 import org.hito.workflow.task.page.TaskPage;
 import org.hito.workflow.task.page.TaskPage.TaskDetails;
+import org.hito.workflow.task.page.TaskSideForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
@@ -132,7 +133,7 @@ class TaskSubmissionPages {
         TaskSideForms.Side side = sideForms.take(task, typed, uploads, model);
         try {
             Submission sent = new Submission(id, task, drafts.open(id), typed, side, response, model);
-            return sideForms.keepComment(side, handle(sent, uploads, reviewed, flash), model, flash);
+            return side.keepComment(handle(sent, uploads, reviewed, flash), model, flash);
         } catch (ProblemException refused) {
             TaskDetails now = taskPage.show(id);
             if (refused.status() != HttpStatus.CONFLICT || !now.state().isWithOthers()) {
@@ -182,7 +183,7 @@ class TaskSubmissionPages {
     private String saveWithoutCompleting(Submission sent, boolean addedRows, RedirectAttributes flash) {
         save(sent, sent.input().savedAutomatically());
         Optional<String> next =
-                sent.side.isPressed() ? sideForms.press(sent.side, sent.response, sent.model, flash) : Optional.empty();
+                sent.side.isPressed() ? sent.side.press(sent.response, sent.model, flash) : Optional.empty();
         if (addedRows) {
             TaskBrowserForm.explainAddedRows(sent.typed, sent.model);
         }
