@@ -21,7 +21,7 @@ import tools.jackson.databind.node.MissingNode;
 
 /**
  * Evaluates whether an initiative is ready to operate, on eight criteria such as commitment, strategy and funding. Each count
- * gives an input of the DMN decision table that weighs them, and the figures that stand beside its verdict.
+ * gives an input of the DMN decision table that judges them, and the figures that are shown with its verdict.
  */
 final class PhaseReadiness {
 

@@ -30,7 +30,7 @@ public class RegisterPreview {
     /**
      * One organisation for each row, in order. Those that are not registered get a temporary id.
      *
-     * @param corrected they stand in for the stored ones
+     * @param corrected they replace the stored ones
      */
     public List<Organisation> after(UUID initiative, List<OrganisationFacts> rows, List<Organisation> corrected) {
         Map<String, Organisation> byName = new HashMap<>(byFormerName(initiative));
