@@ -4,7 +4,6 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.command.Confirmation;
@@ -21,7 +20,6 @@ import org.hito.workflow.draft.Merged;
 import org.hito.workflow.engine.ModelFailure;
 import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.answer.AnswerDifference;
-import org.hito.workflow.task.form.CompleteTask;
 import org.hito.workflow.task.form.TaskBrowserForm;
 import org.hito.workflow.task.form.TaskDrafts;
 import org.hito.workflow.task.form.TaskForms.PreparedForm;
@@ -36,7 +34,6 @@ import org.hito.workflow.task.page.TaskSideForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
-import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.ui.Model;
 import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
@@ -74,20 +71,13 @@ class TaskSubmissionPages {
         }
     }
 
-    private enum Outcome {
-        COMPLETED,
-        UNCONFIRMED,
-        DRAFT_CHANGED
-    }
-
     private final TaskPage taskPage;
     private final TaskDrafts drafts;
     private final TaskFormView view;
-    private final CompleteTask complete;
+    private final PageCompletion completion;
     private final NextStepFinder nextStepFinder;
     private final TaskBrowserForm browser;
     private final TaskConfirmations confirmations;
-    private final TransactionTemplate transaction;
     private final TaskContext context;
     private final OutdatedTasks outdated;
     private final TaskSideForms sideForms;
@@ -96,22 +86,20 @@ class TaskSubmissionPages {
             TaskPage taskPage,
             TaskDrafts drafts,
             TaskFormView view,
-            CompleteTask complete,
+            PageCompletion completion,
             NextStepFinder nextStepFinder,
             TaskBrowserForm browser,
             TaskConfirmations confirmations,
-            TransactionTemplate transaction,
             TaskContext context,
             OutdatedTasks outdated,
             TaskSideForms sideForms) {
         this.taskPage = taskPage;
         this.drafts = drafts;
         this.view = view;
-        this.complete = complete;
+        this.completion = completion;
         this.nextStepFinder = nextStepFinder;
         this.browser = browser;
         this.confirmations = confirmations;
-        this.transaction = transaction;
         this.context = context;
         this.outdated = outdated;
         this.sideForms = sideForms;
@@ -224,7 +212,9 @@ class TaskSubmissionPages {
             sent.model.addAttribute("confirmedAnswers", browser.values(sent.form(), data, initiative));
             return question.get().show(sent.model);
         }
-        return switch (complete(sent, saved, data)) {
+        // The ordinary submit button does not confirm plausibility warnings. Only the button next to them does.
+        Map<String, List<String>> confirmation = sent.pressed("anyway") ? sent.typed : Map.of();
+        return switch (completion.attempt(sent.id, sent.form(), saved, data, confirmation)) {
             case COMPLETED -> next(sent.id, flash);
             case DRAFT_CHANGED -> interrupt(sent, save(sent, sent.input()));
             case UNCONFIRMED -> {
@@ -238,22 +228,6 @@ class TaskSubmissionPages {
         Merged saved = Idempotency.preparing(() -> drafts.save(sent.id, sent.form(), input));
         saved.advance(sent.typed);
         return saved;
-    }
-
-    /** The ordinary submit button does not confirm plausibility warnings. Only the button next to them does. */
-    private Outcome complete(Submission sent, Merged saved, ObjectNode data) {
-        Map<String, List<String>> answer = sent.pressed("anyway") ? sent.typed : Map.of();
-        return Objects.requireNonNull(transaction.execute(status -> {
-            Outcome outcome = Outcome.DRAFT_CHANGED;
-            if (drafts.lockIfUnchanged(sent.id, sent.form(), saved)) {
-                complete.execute(sent.id, data);
-                outcome = UnconfirmedWarnings.areConfirmed(answer) ? Outcome.COMPLETED : Outcome.UNCONFIRMED;
-            }
-            if (outcome != Outcome.COMPLETED) {
-                status.setRollbackOnly();
-            }
-            return outcome;
-        }));
     }
 
     private String interrupt(Submission sent, Merged saved) {
