@@ -1,10 +1,13 @@
 package org.hito.form;
 
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -46,8 +49,35 @@ public record CarriedList(FormField list, List<String> sources, Mode mode, Optio
      * @param values with this list's keys, and the id of the source row
      * @param wordings its name in each source
      * @param ids its id in each source
+     * @param cellSources the source of each value, by its key
+     * @param sources those that gave it values
      */
-    public record Row(ObjectNode values, String source, boolean drafted, List<String> wordings, List<String> ids) {}
+    public record Row(
+            ObjectNode values,
+            String source,
+            boolean drafted,
+            List<String> wordings,
+            List<String> ids,
+            Map<String, String> cellSources,
+            Set<String> sources) {
+
+        private Row(ObjectNode values, SourceRows first) {
+            this(
+                    values,
+                    first.source(),
+                    first.drafted(),
+                    new ArrayList<>(),
+                    new ArrayList<>(),
+                    new HashMap<>(),
+                    new HashSet<>());
+        }
+
+        private void take(ObjectNode more, String from) {
+            more.forEachEntry(values::putIfAbsent);
+            more.propertyNames().forEach(key -> cellSources.putIfAbsent(key, from));
+            sources.add(from);
+        }
+    }
 
     public static Optional<CarriedList> of(FormField list) {
         Map<String, String> properties = list.properties();
@@ -88,15 +118,14 @@ public record CarriedList(FormField list, List<String> sources, Mode mode, Optio
             for (int i = 0; i < converted.size(); i++) {
                 Integer same = known.get(i);
                 ObjectNode values = converted.get(i);
-                Row row = same == null
-                        ? new Row(values, source.source(), source.drafted(), new ArrayList<>(), new ArrayList<>())
-                        : rows.get(same);
+                Row row = same == null ? new Row(values.objectNode(), source) : rows.get(same);
                 name().ifPresent(it -> row.wordings().add(values.path(it.key()).asString("")));
                 row.ids().add(RowIds.of(values));
                 if (same == null) {
                     rows.add(row);
-                } else if (source.drafted() == row.drafted()) {
-                    values.forEachEntry(row.values()::putIfAbsent);
+                }
+                if (source.drafted() == row.drafted()) {
+                    row.take(values, source.source());
                 }
             }
         }

@@ -220,12 +220,7 @@ class FollowedSourcesTest {
 
     @Test
     void aCompletedStepStaysAsItIsAndItsCorrectionOffersTheDifferences() {
-        work(MARKETS, data -> ((ObjectNode) data.at("/markets/0")).put("market", "Corea"));
-        FormTab narrative = task(NARRATIVE);
-        narrative
-                .type("_carry.segments", narrative.option("_carry.segments", "Corea"))
-                .press("carry:segments");
-        narrative.type("segments[0].source", "Visita propia").answer().press("complete");
+        narrateKorea();
         assertThat(changedSources(Phase.STRATEGY)).isEmpty();
 
         correction(MARKETS)
@@ -253,38 +248,30 @@ class FollowedSourcesTest {
     }
 
     @Test
-    void aCorrectionAsksBeforeItKeepsAPledgeThatWasWithdrawn() {
-        pledge("Arranque", "Misión");
-        task(RESOURCES)
-                .type("cash[0].status", "SIGNED")
-                .type("cash[1].status", "SIGNED")
-                .answer()
-                .press("complete");
-        withdraw("Misión");
-        assertThat(changedSources(Phase.STRUCTURING)).containsExactly(RESOURCES + " from pledges");
-        JsonNode form = money.get(correctionApi(RESOURCES));
-        ((ObjectNode) form.at("/data/cash/0")).put("purpose", "Puesta en marcha");
+    void aCorrectionThroughTheApiAsksBeforeItKeepsAnOutdatedValue() {
+        narrateKorea();
+        correction(MARKETS).type("markets[0].market", "Japón").press("complete");
+        JsonNode data = money.get(correctionApi(NARRATIVE)).path("data");
+        ((ObjectNode) data.at("/segments/0")).put("source", "Encuesta");
 
-        JsonNode refused = money.post(409, correctionApi(RESOURCES), Map.of("data", form.path("data")));
+        JsonNode refused = money.post(409, correctionApi(NARRATIVE), Map.of("data", data));
 
-        assertThat(refused.path("codes").toString()).contains("SOURCE_ROW_REMOVED");
-        assertThat(form.at("/offered/cash").findValuesAsString("purpose")).containsExactly("Arranque");
+        assertThat(refused.path("codes").toString()).contains("SOURCE_VALUE_CHANGED");
     }
 
     @Test
     void aDirectorWhoKeepsHerAnswersIsNotToldAgain() {
-        pledge("Arranque");
-        task(RESOURCES).type("cash[0].status", "SIGNED").answer().press("complete");
-        withdraw("Arranque");
-        JsonNode before = stored(RESOURCES);
-        FormTab tab = correction(RESOURCES);
+        narrateKorea();
+        correction(MARKETS).type("markets[0].source", "Aduana").press("complete");
+        JsonNode before = stored(NARRATIVE);
+        FormTab tab = correction(NARRATIVE);
 
         tab.type(tab.choices("CURRENT").get(0), "CURRENT").press("follow");
 
         assertThat(tab.choices("CURRENT")).isEmpty();
         assertThat(tab.press("complete")).isEqualTo(302);
-        assertThat(stored(RESOURCES)).isEqualTo(before);
-        assertThat(changedSources(Phase.STRUCTURING)).isEmpty();
+        assertThat(stored(NARRATIVE)).isEqualTo(before);
+        assertThat(changedSources(Phase.STRATEGY)).isEmpty();
     }
 
     @Test
@@ -298,6 +285,16 @@ class FollowedSourcesTest {
             creation.work(stage);
             creation.council(stage, Vote.APPROVE);
         }
+    }
+
+    /** Completes the narrative with one carried market, whose source she changes. */
+    private void narrateKorea() {
+        work(MARKETS, data -> ((ObjectNode) data.at("/markets/0")).put("market", "Corea"));
+        FormTab narrative = task(NARRATIVE);
+        narrative
+                .type("_carry.segments", narrative.option("_carry.segments", "Corea"))
+                .press("carry:segments");
+        narrative.type("segments[0].source", "Visita propia").answer().press("complete");
     }
 
     private List<String> changedSources(Phase phase) {

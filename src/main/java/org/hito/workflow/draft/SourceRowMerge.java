@@ -235,14 +235,27 @@ final class SourceRowMerge {
         List<Cell> theirs = list.cells(next, id);
         List<FormField> hidden = HiddenFields.in(list.field(), row);
         String name = name(row);
+        // If one of several sources has lost a row that somebody works on, the values from that source become her own.
+        boolean keepsValues = now.sources().size() < source.list().sources().size() && isEdited(row, origin);
         for (int i = 0; i < own.size(); i++) {
             Cell cell = own.get(i);
             Cell other = theirs.get(i);
             if (!isCarried(cell) || other.hasSameValueAs(before.get(i)) || other.hasSameValueAs(cell)) {
                 continue;
             }
+            String from = now.cellSources().get(cell.field().key());
+            if (from == null && keepsValues) {
+                continue;
+            }
             Function<Kind, SourceChange> change = kind -> new SourceChange(
-                    kind, cell.field(), cell.path(), id, name, now.source(), cell.value(), other.value());
+                    kind,
+                    cell.field(),
+                    cell.path(),
+                    id,
+                    name,
+                    from == null ? now.source() : from,
+                    cell.value(),
+                    other.value());
             boolean untouched = cell.hasSameValueAs(before.get(i)) || hidden.contains(cell.field());
             Decision decision = untouched ? Decision.FOLLOW : decisions.apply(change.apply(Kind.CONTESTED));
             if (decision == Decision.FOLLOW) {

@@ -122,11 +122,13 @@ final class MeantList {
 
     private void followCells(Row row, Row source, Set<Event> events, List<Conflict> conflicts) {
         Map<String, String> seen = Map.copyOf(row.source);
+        boolean keepsValues = row.isEdited()
+                && sources.stream().anyMatch(it -> offeredBy(it).noneMatch(offered -> offered.id == row.id));
         for (Column column : step.columns()) {
             String before = seen.getOrDefault(column.key(), "");
             String theirs = source.get(column.key());
             String hers = row.get(column.key());
-            if (theirs.equals(before) || theirs.equals(hers)) {
+            if (theirs.equals(before) || theirs.equals(hers) || (theirs.isEmpty() && keepsValues)) {
                 continue;
             }
             if (hers.equals(before)) {

@@ -5,6 +5,7 @@ import static org.hito.form.TestForms.json;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -108,6 +109,29 @@ class SourceMergeTest {
                 .answers();
 
         assertThat(rows()).containsExactly("2/Mesa/A/", "1/Muestra/A/urgente");
+    }
+
+    @Test
+    void anEditedRowKeepsTheValuesOfASourceThatLostItWhileAnotherHasIt() {
+        start("", "1/Feria/A", "2/Mesa/A", "3/Rueda/A");
+        write("1/Feria/A/urgente", "2/Mesa/A", "3/Rueda/A");
+        CarriedList list = new CarriedList(
+                schema.lists().get(0), List.of("first.rows", "second.rows"), CarriedList.Mode.ALL, Optional.empty());
+        ArrayNode names = parse("1/Feria/A", "2/Mesa/A", "3/Rueda/A");
+        names.forEach(it -> ((ObjectNode) it).remove("axis"));
+        List<CarriedList.Row> found = list.rows(List.of(
+                new CarriedList.SourceRows("first.rows", names, false),
+                new CarriedList.SourceRows("second.rows", parse("3/Rueda/B"), false)));
+        FormSources now = new FormSources(Map.of("rows", new FormSources.Rows(list, found)), Map.of(), seen, it -> it);
+
+        SourceMerge merged = SourceMerge.of(schema, answers, now, it -> Decision.OPEN);
+        answers = merged.answers();
+
+        assertThat(rows()).containsExactly("1/Feria/A/urgente", "2/Mesa//", "3/Rueda/B/");
+        assertThat(merged.changes())
+                .filteredOn(it -> it.name().equals("Rueda"))
+                .map(SourceChange::source)
+                .containsExactly("second.rows");
     }
 
     @Test
