@@ -19,9 +19,13 @@ public final class Figures {
     }
 
     static List<RuleMessage> of(ParticipantCount count) {
-        return Stream.concat(
+        long others =
+                count.total() - KindGroup.REQUIRED.stream().mapToLong(count::in).sum();
+        return Stream.of(
                         Stream.of(of("participants", count.total())),
-                        KindGroup.REQUIRED.stream().map(it -> of(it.name(), count.in(it))))
+                        KindGroup.REQUIRED.stream().map(it -> of(it.name(), count.in(it))),
+                        Stream.of(of("others", others)).filter(it -> others > 0))
+                .flatMap(it -> it)
                 .toList();
     }
 
