@@ -250,7 +250,7 @@ class AuditSentences {
         }
         if (entry.event().equals(SharedAuditEvents.INITIATIVE_CHECK_COMPLETED)
                 && data.get("met") instanceof Boolean met) {
-            return met ? "trail.initiative.check-met" : "trail.initiative.check-not-met";
+            return met ? "trail.initiative.check-completed.met" : "trail.initiative.check-completed.not-met";
         }
         String variant = VARIANTS.get(entry.event());
         if (variant != null && data.get(variant) != null) {

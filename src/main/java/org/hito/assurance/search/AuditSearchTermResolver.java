@@ -51,7 +51,8 @@ class AuditSearchTermResolver {
     private static final List<String> BEHIND_PLACE = List.of("\"", "/", "?", ".");
 
     /** These suffixes name variants of the description of one event. */
-    private static final Pattern FORM_OF_SENTENCE = Pattern.compile("\\.(brief|secret|in-form|to-session)$");
+    private static final Pattern FORM_OF_SENTENCE =
+            Pattern.compile("\\.(brief|secret|in-form|to-session|met|not-met)$");
 
     private final SearchableMessageSource texts;
     private final Models models;
