@@ -115,7 +115,7 @@ class FollowedSourcesTest {
         withdraw("Feria");
 
         assertThat(open.press("complete")).isEqualTo(409);
-        assertThat(open.text("draft-review")).contains("no figura ahora", "filas que quitó un paso anterior");
+        assertThat(open.text("draft-review")).contains("se retiró o se anuló", "filas que quitó un paso anterior");
         assertThat(open.answer().press("complete")).isEqualTo(409);
 
         assertThat(open.type(open.choices("OTHER").get(0), "OTHER").press("draft"))

@@ -26,6 +26,7 @@ import org.hito.workflow.draft.FormDraftView.SourceQuestion;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.context.support.DefaultMessageSourceResolvable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 import org.springframework.util.MultiValueMap;
@@ -168,12 +169,17 @@ public class FormDraftViews {
                         : null);
     }
 
+    /** A source can have its own sentence, as pledges do. */
     private String sentence(Draft draft, SourceChange change) {
-        return text(
-                "draft.source." + change.kind(),
-                change.name(),
-                draft.sources().title().apply(change.source()),
-                change.field().label());
+        String key = "draft.source." + change.kind();
+        Object[] args = {
+            change.name(),
+            draft.sources().title().apply(change.source()),
+            change.field().label()
+        };
+        return messages.getMessage(
+                new DefaultMessageSourceResolvable(new String[] {key + "." + change.source(), key}, args),
+                LocaleContextHolder.getLocale());
     }
 
     /** The response to an automatic save. A request without a page state gets no content. */
