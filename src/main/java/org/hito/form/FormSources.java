@@ -3,6 +3,7 @@ package org.hito.form;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import tools.jackson.databind.JsonNode;
 
@@ -62,6 +63,6 @@ public record FormSources(
     private FormSources taken(boolean all) {
         Map<String, List<SourceValues.Origin>> origins = new HashMap<>();
         lists.forEach((path, rows) -> origins.put(path, rows.origins(all)));
-        return having(new SourceValues(origins, values));
+        return having(new SourceValues(origins, values, Set.of()));
     }
 }

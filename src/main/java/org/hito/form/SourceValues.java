@@ -1,8 +1,10 @@
 package org.hito.form;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -11,12 +13,13 @@ import tools.jackson.databind.node.ObjectNode;
  * What the sources of a form said when its answers last followed them. It is stored beside the answers, and tells what a person
  * typed from what was only carried. A field that is absent has unknown source values.
  *
- * @param lists by the path of the list, in the order that its rows have if nobody moves them
+ * @param lists by the path of the list, in the order of the source
  * @param values the single prefilled answers by key; a null node if the source had none
+ * @param ordered the paths of the lists whose rows somebody has ordered
  */
-public record SourceValues(Map<String, List<Origin>> lists, Map<String, JsonNode> values) {
+public record SourceValues(Map<String, List<Origin>> lists, Map<String, JsonNode> values, Set<String> ordered) {
 
-    public static final SourceValues UNKNOWN = new SourceValues(Map.of(), Map.of());
+    public static final SourceValues UNKNOWN = new SourceValues(Map.of(), Map.of(), Set.of());
 
     /**
      * A source row that the list has taken. If the list has no such row any more, it was removed on purpose, or has left.
@@ -44,7 +47,10 @@ public record SourceValues(Map<String, List<Origin>> lists, Map<String, JsonNode
 
     /** Returns a copy that has the other's values for the fields with these paths. */
     public SourceValues with(SourceValues other, Predicate<String> paths) {
-        return new SourceValues(replace(lists, other.lists, paths), replace(values, other.values, paths));
+        Set<String> all = new HashSet<>(ordered);
+        all.removeIf(paths);
+        other.ordered.stream().filter(paths).forEach(all::add);
+        return new SourceValues(replace(lists, other.lists, paths), replace(values, other.values, paths), all);
     }
 
     private static <T> Map<String, T> replace(Map<String, T> own, Map<String, T> other, Predicate<String> paths) {

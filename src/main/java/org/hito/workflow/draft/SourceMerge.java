@@ -2,6 +2,7 @@ package org.hito.workflow.draft;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -51,11 +52,16 @@ public record SourceMerge(ObjectNode answers, FormSources sources, List<SourceCh
         ObjectNode merged = answers.deepCopy();
         List<SourceChange> changes = new ArrayList<>();
         Map<String, List<Origin>> origins = new HashMap<>(sources.seen().lists());
+        Set<String> ordered = new HashSet<>(sources.seen().ordered());
         for (Cell list : Cell.lists(schema, merged)) {
             String path = list.field().path();
             FormSources.Rows rows = sources.lists().get(path);
             if (rows != null) {
-                origins.put(path, new SourceRowMerge(list, rows, decisions, changes).merge(origins.get(path), carried));
+                SourceRowMerge merge = new SourceRowMerge(list, rows, decisions, changes);
+                origins.put(path, merge.merge(origins.get(path), carried, ordered.contains(path)));
+                if (merge.isOrdered()) {
+                    ordered.add(path);
+                }
             }
         }
         Map<String, Cell> cells = Cell.values(schema, merged);
@@ -71,7 +77,7 @@ public record SourceMerge(ObjectNode answers, FormSources sources, List<SourceCh
         });
         Map<String, JsonNode> values = new HashMap<>(sources.seen().values());
         values.putAll(sources.values());
-        return new SourceMerge(merged, sources.having(new SourceValues(origins, values)), changes);
+        return new SourceMerge(merged, sources.having(new SourceValues(origins, values, ordered)), changes);
     }
 
     private static boolean isUntouched(Cell cell, JsonNode before) {
@@ -93,6 +99,6 @@ public record SourceMerge(ObjectNode answers, FormSources sources, List<SourceCh
                             it.in(it.state() == State.LEFT || it.state() == State.KEPT ? State.KEPT : State.FOLLOWING))
                     .toList());
         }
-        return new SourceValues(origins, seen.values());
+        return new SourceValues(origins, seen.values(), seen.ordered());
     }
 }

@@ -68,15 +68,16 @@ final class SourceRowMerge {
      *
      * @param stored null if they are unknown
      * @param carried the ids of rows that were carried, even if they have no origin
+     * @param wasOrdered whether an earlier merge found that somebody had ordered the rows
      */
-    List<Origin> merge(@Nullable List<Origin> stored, Set<String> carried) {
+    List<Origin> merge(@Nullable List<Origin> stored, Set<String> carried, boolean wasOrdered) {
         boolean fixed = !list.field().hasOwnRows();
         if (fixed) {
             identifyByPosition(stored);
         }
         List<String> before = ids(rows);
         links = SourceLinks.of(stored == null ? List.of() : stored, rows, source);
-        ordered = !followOrder();
+        ordered = wasOrdered || !followOrder();
         boolean mayBeCarried = stored == null && source.list().mode() != CarriedList.Mode.TICKED;
         List<Origin> origins = new ArrayList<>();
         for (Link link : links) {
@@ -99,10 +100,12 @@ final class SourceRowMerge {
         if (fixed) {
             list.rows().forEach(it -> it.remove(RowIds.KEY));
         }
-        if (!ordered) {
-            origins.sort(Comparator.comparing(it -> place(it.values())));
-        }
+        origins.sort(Comparator.comparing(it -> place(it.values())));
         return origins;
+    }
+
+    boolean isOrdered() {
+        return ordered;
     }
 
     /** A page sends no ids for a list of fixed length, whose rows never move by hand. */

@@ -135,6 +135,18 @@ class SourceMergeTest {
     }
 
     @Test
+    void anOrderedDraftStaysAsItIsWhenTheRowThatWasMovedLeaves() {
+        start("", "1/Feria/A", "2/Mesa/A", "3/Rueda/A");
+        write("2/Mesa/A", "1/Feria/A", "3/Rueda/A");
+        follow("3/Rueda/A", "1/Feria/A", "2/Mesa/A");
+
+        write("1/Feria/A", "3/Rueda/A");
+        follow("3/Rueda/A", "1/Feria/A", "2/Mesa/A");
+
+        assertThat(rows()).containsExactly("1/Feria/A/", "3/Rueda/A/");
+    }
+
+    @Test
     void aNewRowTakesItsPlaceAndOneThatWasRemovedOnPurposeStaysAway() {
         start(",'fromRows':'all'", "1/Feria/A", "2/Mesa/A");
         write("2/Mesa/A", "9/Propia/A");
@@ -226,7 +238,7 @@ class SourceMergeTest {
         FormSources sources = new FormSources(
                 Map.of(),
                 Map.of("jobs", now.get("jobs"), "year", now.get("year")),
-                new SourceValues(Map.of(), Map.of("jobs", before.get("jobs"), "year", before.get("year"))),
+                new SourceValues(Map.of(), Map.of("jobs", before.get("jobs"), "year", before.get("year")), Set.of()),
                 it -> it);
 
         assertThat(SourceMerge.of(schema, json("{'jobs':10,'year':2019}"), sources, it -> Decision.OPEN)
