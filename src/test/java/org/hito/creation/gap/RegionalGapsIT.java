@@ -66,6 +66,8 @@ class RegionalGapsIT extends ReleaseTestBase {
     void thePageFollowsTheChambersTable() {
         Stage stage = creation.registered();
         PhaseClient client = client(stage);
+        creation.workUntil(stage, "identify-actors");
+        creation.workOn(stage, "identify-actors", data -> GapRules.addActor(data, "FIRM"));
         creation.workUntil(stage, "convene-actors");
 
         assertThat(client.get(client.path() + "/phases/STRUCTURING").path("checks"))
