@@ -156,9 +156,9 @@ class ProofSubmittedDocuments {
         try {
             return render(
                     found,
-                    frozenDocumentRenderers.stream()
-                            .flatMap(it -> it.read(address).stream())
-                            .findFirst()
+                    InLanguage.of(language, () -> frozenDocumentRenderers.stream()
+                                    .flatMap(it -> it.read(address).stream())
+                                    .findFirst())
                             .orElse(null),
                     name,
                     files,
