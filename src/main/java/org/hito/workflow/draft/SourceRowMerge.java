@@ -168,13 +168,14 @@ final class SourceRowMerge {
                 ObjectNode last = row.deepCopy().put(RowIds.KEY, RowIds.of(origin.values()));
                 return new Origin(RowIds.of(row), origin.source(), last, false, State.LEFT);
             }
-            if (now != null) {
+            if (now != null && !now.drafted()) {
                 // Another source still has the row. It is kept as its user saw it, and follows only later changes
                 // there.
                 return source.origin(RowIds.of(row), now);
             }
         }
-        return now == null
+        // Another step's draft may still have a kept row.
+        return now == null || (now.drafted() && (lost || origin.state() == State.KEPT))
                 ? new Origin(RowIds.of(row), origin.source(), origin.values(), false, State.KEPT)
                 : new Origin(
                         RowIds.of(row),

@@ -112,6 +112,24 @@ class SourceMergeTest {
     }
 
     @Test
+    void aKeptRowIsNotAskedAboutAgainWhenAnotherDraftDropsIt() {
+        start("", "1/Feria/A");
+        write("1/Feria/A/urgente");
+        CarriedList list = CarriedList.of(schema.lists().get(0)).orElseThrow();
+        List<CarriedList.Row> found =
+                list.rows(List.of(new CarriedList.SourceRows("second.rows", parse("1/Feria/A"), true)));
+        FormSources now = new FormSources(Map.of("rows", new FormSources.Rows(list, found)), Map.of(), seen, it -> it);
+        SourceMerge kept = SourceMerge.of(schema, answers, now, it -> Decision.KEEP);
+        answers = kept.answers();
+        seen = kept.sources().seen();
+
+        follow();
+
+        assertThat(rows()).containsExactly("1/Feria/A/urgente");
+        assertThat(questions()).isEmpty();
+    }
+
+    @Test
     void anEditedRowKeepsTheValuesOfASourceThatLostItWhileAnotherHasIt() {
         start("", "1/Feria/A", "2/Mesa/A", "3/Rueda/A");
         write("1/Feria/A/urgente", "2/Mesa/A", "3/Rueda/A");
