@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
@@ -32,6 +33,7 @@ class FollowedSourcesTest {
 
     private static final String PLAN = "plan-actions";
     private static final String PRIORITIES = "prioritise-activities";
+    private static final String SCHEDULE = "schedule-activities";
     private static final String RESOURCES = "secure-resources";
     private static final String MARKETS = "identify-markets";
     private static final String NARRATIVE = "write-narrative";
@@ -89,6 +91,29 @@ class FollowedSourcesTest {
         JsonNode actions = apiData("plan-year").path("actions");
         assertThat(actions.findValuesAsString("name")).containsExactly("Feria de Seattle");
         assertThat(actions.findValuesAsString("axis")).containsExactly("INTERNATIONALISATION");
+    }
+
+    @Test
+    void aLaterDraftOffersNoRowThatThePlanLostAndNamesTheStepThatDroppedOne() {
+        work(PLAN, data -> {
+            Stream.of("Feria", "Tostadora", "Mesa")
+                    .forEach(it -> copyRow(data, "actions").put("action", it));
+            data.withArray("actions").remove(0);
+        });
+        creation.completeAllSteps(stage);
+        ahead(PRIORITIES).type("priorities[0].priority", "LOW").press("draft");
+        ahead(SCHEDULE).type("activities[0].unit", "ferias").press("draft");
+        returnAndReopen(PLAN);
+        work(PLAN, data -> data.withArray("actions").remove(1));
+        creation.completeAllSteps(stage);
+
+        FormTab schedule = ahead(SCHEDULE);
+        assertThat(schedule.text("source-notices")).contains("«Tostadora» salió de");
+        assertThat(schedule.has("_carry.activities")).isFalse();
+
+        work(PRIORITIES, data -> data.withArray("priorities").remove(1));
+        assertThat(task(SCHEDULE).text("source-notices"))
+                .contains("«Mesa» salió de «Actividades», porque ya no figura en «Priorizar las actividades»");
     }
 
     @Test

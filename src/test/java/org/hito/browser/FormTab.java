@@ -118,6 +118,10 @@ final class FormTab {
         return new PlainForm(form).pick(name, label).parameters().getFirst(name);
     }
 
+    boolean has(String name) {
+        return PlainVisitor.all(page, "input").anyMatch(it -> name.equals(it.getAttributeValue("name")));
+    }
+
     /** The text of the element with this id; empty if the page has none. */
     String text(String id) {
         return PlainVisitor.all(page, "section", "div")

@@ -112,7 +112,7 @@ class ProjectInBrowserIT {
             director.page.fill("input[name=amount]", "2000000");
             director.press(PROPOSE);
             assertThat(director.text()).contains("unfunded until the next receipt");
-            director.press("button:has-text('Continue anyway')");
+            director.press("button:has-text('Confirm and continue')");
             assertThat(director.path()).isEqualTo(project);
             assertThat(director.text()).contains("Spent: COP 2,000,000", "Available to spend: COP 3,000,000");
             director.open("/projects").assertNoPageProblems();

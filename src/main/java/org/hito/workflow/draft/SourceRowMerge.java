@@ -154,7 +154,9 @@ final class SourceRowMerge {
         }
         boolean lost = now == null || (origin.initial() && !source.isInitial(now));
         if (lost && origin.state() != State.KEPT) {
-            SourceChange question = change(Kind.ORPHANED, row, origin.source());
+            // If a further source still has the row, it is the first one that lacks it.
+            String from = now == null || now.drafted() ? origin.source() : firstSource();
+            SourceChange question = change(Kind.ORPHANED, row, from);
             // A row that is back after it has left was put there by a person.
             boolean asks = list.field().hasOwnRows() && (origin.state() == State.LEFT || isEdited(row, origin));
             Decision decision = asks ? decisions.apply(question) : Decision.FOLLOW;
@@ -164,9 +166,9 @@ final class SourceRowMerge {
             }
             if (decision == Decision.FOLLOW) {
                 rows.remove(row);
-                changes.add(change(Kind.LEFT, row, origin.source()));
+                changes.add(change(Kind.LEFT, row, from));
                 ObjectNode last = row.deepCopy().put(RowIds.KEY, RowIds.of(origin.values()));
-                return new Origin(RowIds.of(row), origin.source(), last, false, State.LEFT);
+                return new Origin(RowIds.of(row), from, last, false, State.LEFT);
             }
             if (now != null && !now.drafted()) {
                 // Another source still has the row. It is kept as its user saw it, and follows only later changes

@@ -104,7 +104,7 @@ public class ListViews {
 
         Set<Integer> taken = Set.copyOf(matches.values());
         List<FormListView.Offers> offers = IntStream.range(0, carried.size())
-                .filter(it -> !taken.contains(it))
+                .filter(it -> !taken.contains(it) && !earlier.isOutdated(carried.get(it)))
                 .mapToObj(carried::get)
                 .collect(Collectors.groupingBy(
                         it -> List.of(it.source(), it.drafted()), LinkedHashMap::new, Collectors.toList()))

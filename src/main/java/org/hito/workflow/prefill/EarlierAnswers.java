@@ -10,6 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.form.CarriedList;
 import org.hito.form.FormSchema;
+import org.hito.form.RowIds;
+import org.hito.form.SourceValues;
 import org.hito.initiative.Team;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.RequestCache;
@@ -115,6 +117,22 @@ public class EarlierAnswers {
         public List<CarriedList.Row> rows(CarriedList list) {
             return list.rows(Stream.concat(sourceRows(list, false), sourceRows(list, true))
                     .toList());
+        }
+
+        /** Whether only a stored draft has the row, and will lose it or ask about it when it next follows its own source. */
+        public boolean isOutdated(CarriedList.Row row) {
+            return row.drafted()
+                    && drafts.sources(initiative, form(row.source()), target).lists().values().stream()
+                            .flatMap(List::stream)
+                            .filter(it -> it.state() == SourceValues.State.FOLLOWING
+                                    && it.row().equals(RowIds.of(row.values())))
+                            .anyMatch(it -> !has(it.source(), RowIds.of(it.values())));
+        }
+
+        private boolean has(String from, String row) {
+            return Stream.concat(submitted(from).stream(), drafted(from).stream())
+                    .flatMap(it -> RowIds.rows(at(it, from)).stream())
+                    .anyMatch(it -> RowIds.of(it).equals(row));
         }
 
         public String title(String from) {

@@ -50,7 +50,7 @@ class SessionPageTest {
         String form = "/bodies/" + council.body() + "/sessions/new";
 
         String warned = answer(200, council.chair(), filled(post(form), data)).getContentAsString();
-        assertThat(warned).contains(WARNING, "name=\"_warned\"", "Continuar de todos modos");
+        assertThat(warned).contains(WARNING, "name=\"_warned\"", "Confirmar y continuar");
         assertThat(answer(200, council.chair(), filled(post(form), data).param("_warned", WARNING))
                         .getContentAsString())
                 .as("the button that was pressed before answers nothing")

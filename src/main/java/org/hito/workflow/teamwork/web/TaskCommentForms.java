@@ -124,6 +124,10 @@ class TaskCommentForms implements TaskSideForms {
             if (view.startsWith(REDIRECT + page())) {
                 return view;
             }
+            if (view.startsWith(REDIRECT + "/tasks/")) {
+                // The usual notice would call the page of comments the next task.
+                flash.addFlashAttribute("notice", "inbox.completed");
+            }
             flash.addFlashAttribute("back", view.substring(REDIRECT.length()));
             return REDIRECT + "/comments" + page();
         }
