@@ -75,8 +75,14 @@ public class History {
 
     /** A page of entries in the requested order. */
     public PageOf<HistoryEntry> page(HistoryQuery query, @Nullable String after, int limit) {
+        return page(query, Long.MAX_VALUE, after, limit);
+    }
+
+    /** The same, as if the stream ended with the entry numbered {@code last}. */
+    public PageOf<HistoryEntry> page(HistoryQuery query, long last, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 1);
         String wanted = (cursor == null ? "" : query.newestFirst() ? " AND e.seq < :after" : " AND e.seq > :after")
+                + (last == Long.MAX_VALUE ? "" : " AND e.seq <= :last")
                 + actors(query.actors())
                 + (query.without().isEmpty() ? "" : " AND e.event <> ALL (:without)")
                 + (query.from() == null ? "" : " AND e.at >= :from")
@@ -85,6 +91,7 @@ public class History {
         boolean few = query.event() != null || query.actors() != null;
         var sql = jdbc.sql(few ? BY_EVENT.formatted(SELECT, wanted + first, first) : SELECT + wanted + first)
                 .param("stream", query.stream().name())
+                .param("last", last)
                 .param("without", query.without().toArray(String[]::new))
                 .param("limit", limit + 1);
         sql = cursor == null ? sql : sql.param("after", cursor.number(0));

@@ -446,6 +446,18 @@ class HistoryRedactor {
                 .isPresent();
     }
 
+    /** A council's history ends at a check until its phase is submitted, because the number of later entries reveals the verdict. */
+    long lastListed(Initiative initiative) {
+        long last = Long.MAX_VALUE;
+        if (access.sight(initiative) == Sight.BODY) {
+            for (HistoryEntry it : history.of(AuditStream.initiative(initiative.id()), CHECKS_AND_SUBMISSIONS)) {
+                boolean submitted = it.event().equals(SharedAuditEvents.INITIATIVE_MILESTONE_SUBMITTED);
+                last = submitted ? Long.MAX_VALUE : Math.min(last, it.seq());
+            }
+        }
+        return last;
+    }
+
     /** Loaded only when an entry about a file is read. */
     private Supplier<Set<String>> withdrawnFiles(Set<UUID> initiatives) {
         return SingletonSupplier.of(() -> documents.withdrawnIn(initiatives));

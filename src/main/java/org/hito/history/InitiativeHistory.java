@@ -135,7 +135,7 @@ public class InitiativeHistory {
     @Transactional(readOnly = true)
     public PageOf<DescribedEntry> page(UUID id, Filter filter, Set<String> without, @Nullable String after, int limit) {
         Initiative initiative = access.visible(id);
-        return history.page(query(initiative, filter, without), after, limit)
+        return history.page(query(initiative, filter, without), redactor.lastListed(initiative), after, limit)
                 .with(found -> describe(found, redactor.on(initiative)));
     }
 
@@ -154,6 +154,7 @@ public class InitiativeHistory {
         Initiative initiative = access.visible(id);
         HistoryEntry entry =
                 asOfReader.one(HistoryEntry::at, () -> history.entry(AuditStream.initiative(id), number(seq))
+                        .filter(it -> it.seq() <= redactor.lastListed(initiative))
                         .orElseThrow(() -> new NotFound("problem.entry-not-found")));
         return describe(List.of(entry), redactor.on(initiative)).get(0);
     }
@@ -197,6 +198,11 @@ public class InitiativeHistory {
     @Transactional(readOnly = true)
     public UnaryOperator<HistoryEntry> readable(UUID id) {
         return redactor.on(access.visible(id))::cut;
+    }
+
+    /** The number of the entry with which the history ends for the current user. */
+    public long lastListed(UUID id) {
+        return redactor.lastListed(access.visible(id));
     }
 
     /** Returns the names of the entries' authors, for a filter. */

@@ -124,6 +124,7 @@ public class OcelExport {
     /** Oldest first, because pm4py orders events of the same time as the file does. */
     private Stream<HistoryEntry> entries(Query query) {
         UnaryOperator<HistoryEntry> readable = readable(query);
+        long last = query.initiative == null ? Long.MAX_VALUE : history.lastListed(query.initiative);
         return chronologicalAuditReader
                 .of(new ChronologicalAuditReader.Range(
                         query.initiative == null
@@ -131,6 +132,7 @@ public class OcelExport {
                                 : AuditStream.initiative(query.initiative).name(),
                         query.from == null ? null : calendar.startOf(query.from),
                         query.to == null ? null : calendar.startOf(query.to.plusDays(1))))
+                .filter(it -> it.seq() <= last)
                 .map(readable);
     }
 

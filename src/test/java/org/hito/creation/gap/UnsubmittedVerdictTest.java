@@ -72,6 +72,23 @@ class UnsubmittedVerdictTest {
     }
 
     @Test
+    void theCouncilCannotCountTheEntriesAfterTheCheck() {
+        Stage stage = checked("LOW");
+        UUID chair = creation.chair(stage);
+        creation.workOn(stage, JUSTIFICATION);
+
+        List<JsonNode> entries = entries(stage);
+        JsonNode last = entries.get(entries.size() - 1);
+        String next = "GET /api" + home(stage) + "/history/" + (last.path("seq").asLong() + 1);
+
+        assertThat(last.path("event").asString()).isEqualTo("initiative.check-completed");
+        assertThat(api.status(chair, next, null)).isEqualTo(404);
+        assertThat(api.status(stage.director(), next, null)).isEqualTo(200);
+        creation.workOn(stage, SUBMISSION);
+        assertThat(api.status(chair, next, null)).isEqualTo(200);
+    }
+
+    @Test
     void theJustificationAppearsWithEachSubmission() {
         Stage stage = checked("LOW");
         UUID chair = creation.chair(stage);
@@ -143,7 +160,7 @@ class UnsubmittedVerdictTest {
         return views;
     }
 
-    /** The entries after the last check as the chair reads them: in the API, in the list and on their pages. */
+    /** The entries from the last check on as the chair reads them: in the API, in the list and on their pages. */
     private List<String> history(Stage stage) {
         UUID chair = creation.chair(stage);
         List<JsonNode> entries = entries(stage);
@@ -153,16 +170,15 @@ class UnsubmittedVerdictTest {
                 .lastIndexOf("initiative.check-completed");
         assertThat(api.page(chair, home(stage) + "/history?routine=true")).doesNotContain(TITLE);
         assertThat(api.page(chair, home(stage) + "/story")).doesNotContain(TITLE);
-        List<String> tasks = entries.stream()
+        List<String> shown = entries.stream()
                 .skip(check)
-                .filter(it -> it.path("event").asString().startsWith("task."))
                 .map(it -> it.path("event") + " " + it.path("summary") + it.path("reference") + it.path("data")
                         + api.page(chair, home(stage) + "/history/" + it.path("seq"))
                                 .contains(TITLE))
                 .map(it -> masked(stage, it))
                 .toList();
-        assertThat(tasks).isNotEmpty();
-        return tasks;
+        assertThat(shown).hasSize(1);
+        return shown;
     }
 
     private List<JsonNode> entries(Stage stage) {
