@@ -125,7 +125,7 @@ class ProofSubmittedDocuments {
         }
         String address = Objects.requireNonNull(it.address);
         return Stream.concat(
-                Stream.of("es", "en")
+                Stream.of("es", "en").map(Locale::forLanguageTag)
                         .map(language -> new ProofDocument(
                                 it.path + "." + language + ".html",
                                 "given",
@@ -134,7 +134,7 @@ class ProofSubmittedDocuments {
                                 Map.of(),
                                 null,
                                 auditValueLocation,
-                                out -> out.write(page(it, texts, name, files, Locale.forLanguageTag(language))))),
+                                out -> out.write(InLanguage.of(language, () -> page(it, texts, name, files, language))))),
                 Stream.of(new ProofDocument(
                         sealed,
                         ProofDocuments.SEALED,
@@ -156,10 +156,7 @@ class ProofSubmittedDocuments {
         try {
             return render(
                     found,
-                    InLanguage.of(language, () -> frozenDocumentRenderers.stream()
-                                    .flatMap(it -> it.read(address).stream())
-                                    .findFirst())
-                            .orElse(null),
+                    frozenDocumentRenderers.stream().flatMap(it -> it.read(address).stream()).findFirst().orElse(null),
                     name,
                     files,
                     language);
@@ -181,7 +178,6 @@ class ProofSubmittedDocuments {
             Supplier<String> name,
             Map<String, String> files,
             Locale language) {
-        return InLanguage.of(language, () -> {
             String own = found.path.replaceFirst(".*/", "");
             Map<String, Object> values = new HashMap<>();
             // Hito's template fragments use beans to format dates and amounts
@@ -207,6 +203,5 @@ class ProofSubmittedDocuments {
             return templates
                     .process("assurance/proof/paper", new Context(language, values))
                     .getBytes(UTF_8);
-        });
     }
 }

@@ -1,5 +1,6 @@
 package org.hito.workflow.correction;
 
+import org.hito.form.CarriedList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -54,17 +55,19 @@ public class ChangedSources {
                 .toList();
         for (FormEntry entry : entries.newestOfEach(initiative, needed)) {
             FormSchema schema = schemas.get(entry.form());
-            // Drafts are read only if they might explain a difference, because a row can come from one.
-            if (schema != null
-                    && !changed(entry, schema, finder.submitted(schema, initiative, forms::title))
-                            .isEmpty()) {
-                FormSources withDrafts = finder.find(schema, initiative, entry.partOf(), forms::title)
-                        .after(SourceValues.UNKNOWN)
-                        .sources();
-                changed.put(entry.form(), changed(entry, schema, withDrafts));
+            if (schema != null) {
+                changed.put(entry.form(), changed(initiative, entry, schema));
             }
         }
         return changed;
+    }
+
+    /** Drafts are read only if they might explain a difference, because a row can come from one. */
+    private List<Source> changed(UUID initiative, FormEntry entry, FormSchema schema) {
+        FormSources submitted = finder.submitted(schema, initiative, forms::title);
+        List<Source> found = changed(entry, schema, submitted);
+        FormSources withDrafts = found.isEmpty() ? submitted : finder.find(schema, initiative, entry.partOf(), forms::title).after(SourceValues.UNKNOWN).sources();
+        return withDrafts.lists().equals(submitted.lists()) ? found : changed(entry, schema, withDrafts);
     }
 
     private List<Source> changed(FormEntry entry, FormSchema schema, FormSources now) {
@@ -103,8 +106,8 @@ public class ChangedSources {
     }
 
     private static Stream<String> sourceForms(FormField field) {
-        return Stream.of(field.properties().getOrDefault(FormField.FROM, "").split(","))
+        return CarriedList.of(field).map(CarriedList::sources).orElse(List.of(field.properties().getOrDefault(FormField.FROM, ""))).stream()
                 .filter(it -> it.contains("."))
-                .map(it -> EarlierAnswers.form(it.strip()));
+                .map(EarlierAnswers::form);
     }
 }

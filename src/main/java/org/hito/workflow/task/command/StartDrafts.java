@@ -135,7 +135,7 @@ public class StartDrafts {
     /** Replaces the whole draft with unchecked answers. */
     @Transactional
     public void replace(PreparedForm form, ObjectNode data) {
-        write(form, data, null, null);
+        write(form.schema().id(), form.topic().toString(), data, null, null);
     }
 
     /** Merges a page's changes into the draft exactly as typed, including invalid values. */
@@ -181,10 +181,10 @@ public class StartDrafts {
     }
 
     private void write(PreparedForm form, Draft draft, @Nullable FormVersion version) {
-        write(form, draft.data(), draft.mergeState(), version);
+        write(form.schema().id(), form.topic().toString(), draft.data(), draft.mergeState(), version);
     }
 
-    private void write(PreparedForm form, ObjectNode data, @Nullable String mergeState, @Nullable FormVersion version) {
+    void write(String form, String topic, ObjectNode data, @Nullable String mergeState, @Nullable FormVersion version) {
         jdbc.sql(
                         """
                         INSERT INTO inbox_start_draft (person, form, topic, data, saved_at, merge_state, version)
@@ -194,8 +194,8 @@ public class StartDrafts {
                         """)
                 .params(
                         currentUser.person(),
-                        form.schema().id(),
-                        form.topic().toString(),
+                        form,
+                        topic,
                         data.toString(),
                         Timestamp.from(clock.instant()))
                 .param(mergeState)

@@ -1,11 +1,8 @@
 package org.hito.workflow.task.command;
 
-import java.sql.Timestamp;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.platform.CurrentUser;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -24,14 +21,12 @@ public class TextDrafts {
 
     private final JdbcClient jdbc;
     private final JsonMapper json;
-    private final CurrentUser currentUser;
-    private final Clock clock;
+    private final StartDrafts drafts;
 
-    TextDrafts(JdbcClient jdbc, JsonMapper json, CurrentUser currentUser, Clock clock) {
+    TextDrafts(JdbcClient jdbc, JsonMapper json, StartDrafts drafts) {
         this.jdbc = jdbc;
         this.json = json;
-        this.currentUser = currentUser;
-        this.clock = clock;
+        this.drafts = drafts;
     }
 
     public Optional<TextDraft> find(String command, UUID subject) {
@@ -47,18 +42,7 @@ public class TextDrafts {
     @Transactional
     public void save(String command, UUID subject, String text) {
         drop(command, subject);
-        jdbc.sql(
-                        """
-                        INSERT INTO inbox_start_draft (person, form, topic, data, saved_at) VALUES (?, ?, ?, ?, ?)
-                        ON CONFLICT (person, form, topic) DO UPDATE SET data = excluded.data, saved_at = excluded.saved_at
-                        """)
-                .params(
-                        currentUser.person(),
-                        command,
-                        subject.toString(),
-                        json.createObjectNode().put(TEXT, text).toString(),
-                        Timestamp.from(clock.instant()))
-                .update();
+        drafts.write(command, subject.toString(), json.createObjectNode().put(TEXT, text), null, null);
     }
 
     public void drop(String command, UUID subject) {
