@@ -53,7 +53,8 @@ public final class FormDataValidator {
         Set<String> known = new HashSet<>();
         level(fields, new Level(sent, initial, at, answers, known), false);
         for (String name : sent.propertyNames()) {
-            if (!known.contains(name)) {
+            boolean rowId = at.endsWith("].") && name.equals(RowIds.KEY) && RowIds.isValid(RowIds.of(sent));
+            if (!known.contains(name) && !rowId) {
                 validationCollector.reject(at + name, "unknown");
             }
         }

@@ -18,6 +18,9 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record ListIds(Map<String, List<String>> byList, @Nullable SourceValues sources) {
 
+    public static final String DESCRIPTION =
+            "The ids of the rows in `data`, in their order, by list. Send one as `_id` in its row to rename that row";
+
     public static final ListIds NONE = new ListIds(Map.of());
 
     private static final JsonMapper JSON = JsonMapper.builder()
@@ -44,10 +47,22 @@ public record ListIds(Map<String, List<String>> byList, @Nullable SourceValues s
         return stored == null ? NONE : JSON.readValue(stored, ListIds.class);
     }
 
-    /** The id of a row in the list with this path; empty if it has none. */
-    public String of(String list, int row) {
+    /** The id of a row in the list with this path; empty unless the source values know the row as a carried one. */
+    public String ofCarried(String list, int row) {
         List<String> ids = byList.getOrDefault("." + list, List.of());
-        return row < ids.size() ? ids.get(row) : "";
+        String id = row < ids.size() ? ids.get(row) : "";
+        return sources == null
+                        || sources.lists().getOrDefault(list, List.of()).stream()
+                                .anyMatch(it -> it.row().equals(id))
+                ? id
+                : "";
+    }
+
+    /** By the list's path, as the API returns them. */
+    public Map<String, List<String>> byPath() {
+        Map<String, List<String>> ids = new TreeMap<>();
+        byList.forEach((path, rows) -> ids.put(path.substring(1), rows));
+        return ids;
     }
 
     /** Null if there is nothing to store. */

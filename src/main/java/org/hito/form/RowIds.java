@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The ids by which a page and its draft recognise a row after it has changed or moved. While a form is edited, a row holds its
- * id under {@link #KEY}. Answers are validated without ids, and {@link ListIds} stores them. A row that is carried
+ * id under {@link #KEY}. A program may send it there too. Validation drops ids, and {@link ListIds} stores them. A row that is carried
  * into a later form keeps its id.
  */
 public final class RowIds {

@@ -21,6 +21,8 @@ import org.hito.workflow.task.MyTasks.TaskView;
 import org.hito.workflow.task.answer.FormEntries;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
 import org.springframework.test.web.servlet.MockMvc;
@@ -196,6 +198,52 @@ class FollowedSourcesTest {
         assertThat(refused.path("codes").toString()).isEqualTo("[\"SOURCE_ROW_REMOVED\"]");
         assertThat(money.api.status(stage.director(), "POST " + api + "/complete?confirm=SOURCE_ROW_REMOVED", body))
                 .isBetween(200, 204);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theApiAsksBeforeItRevivesAPledgeThatNoDraftHolds(boolean sendsId) {
+        pledge("Arranque");
+        reach(RESOURCES);
+        String api = "/api" + path(RESOURCES);
+        JsonNode form = money.get(api + "/form");
+        ObjectNode data = (ObjectNode) form.path("data");
+        ObjectNode row =
+                ((ObjectNode) data.at("/cash/0")).put("source", "PRIVATE").put("status", "SIGNED");
+        data.put("yearlyBudget", 100_000_000).put("yearsCovered", 2);
+        if (sendsId) {
+            row.set("_id", form.at("/rowIds/cash/0"));
+        }
+        Map<String, Object> body = Map.of("data", data);
+        withdraw("Arranque");
+
+        JsonNode refused = money.post(409, api + "/complete", body);
+
+        assertThat(refused.path("codes")).hasToString("[\"SOURCE_ROW_REMOVED\"]");
+        assertThat(refused.toString()).contains("Compromisos de dinero de la fase I");
+        money.post(200, api + "/complete?confirm=SOURCE_ROW_REMOVED", body);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCarriedRowThatAProgramRenamesInADraftKeepsTheIdOfItsSource(boolean inTask) {
+        reach(PRIORITIES);
+        String task = "/api" + path(PRIORITIES);
+        JsonNode form = money.get(task + "/form");
+        JsonNode id = form.at("/rowIds/priorities/0");
+        ((ObjectNode) form.at("/data/priorities/0"))
+                .put("activity", "Feria de Seattle")
+                .set("_id", id);
+
+        if (inTask) {
+            money.api.status(stage.director(), "PUT " + task + "/draft", Map.of("data", form.path("data")));
+        } else {
+            steps.draft(PRIORITIES, (ObjectNode) form.path("data"));
+        }
+
+        JsonNode saved = money.get(task + "/form");
+        assertThat(saved.at("/data/priorities/0/activity").asString()).isEqualTo("Feria de Seattle");
+        assertThat(saved.at("/rowIds/priorities/0")).isEqualTo(id);
     }
 
     @Test

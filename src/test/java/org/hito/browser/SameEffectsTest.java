@@ -203,6 +203,39 @@ class SameEffectsTest {
         assertThat(names()).containsExactlyInAnyOrder(renamed, townHall);
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void aProgramRenamesARowByItsId(Route route) {
+        listActors("Bello");
+        commit(firm);
+        UUID organisation = participant(firm).organisation();
+        Request request = request(route, ACTORS);
+        JsonNode ids = api(200, get(request.path.replace("/complete", "/form"))).at("/rowIds/actors");
+        row(request.data, 1).put("name", renamed).put("municipality", "Itagüí").put("_id", "not an id");
+        assertThat(send(422, request.path, request.data).toString()).contains("actors[1]._id");
+        row(request.data, 1).set("_id", ids.get(1));
+
+        assertThat(send(409, request.path, request.data).path("codes")).hasToString("[\"ORGANISATION_RENAMED\"]");
+        send(200, request.path + "?confirm=ORGANISATION_RENAMED", request.data);
+
+        assertThat(names()).containsExactlyInAnyOrder(university, renamed, townHall);
+        assertThat(participant(renamed).organisation()).isEqualTo(organisation);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theApiAsksBeforeARowWithoutAnIdReplacesAnOrganisationWithMoney(Route route) {
+        listActors("Bello");
+        commit(firm);
+        Request request = request(route, ACTORS);
+        row(request.data, 1).put("name", renamed).put("municipality", "Itagüí");
+
+        assertThat(send(409, request.path, request.data).path("codes")).hasToString("[\"ORGANISATION_NOT_RENAMED\"]");
+        send(200, request.path + "?confirm=ORGANISATION_NOT_RENAMED", request.data);
+
+        assertThat(names()).containsExactlyInAnyOrder(university, firm, renamed, townHall);
+    }
+
     @Test
     void aNewRowWithTheFormerNameOfARenamedOneIsAnotherOrganisation() {
         listActors("Bello");

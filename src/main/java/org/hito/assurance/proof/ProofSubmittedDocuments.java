@@ -125,7 +125,8 @@ class ProofSubmittedDocuments {
         }
         String address = Objects.requireNonNull(it.address);
         return Stream.concat(
-                Stream.of("es", "en").map(Locale::forLanguageTag)
+                Stream.of("es", "en")
+                        .map(Locale::forLanguageTag)
                         .map(language -> new ProofDocument(
                                 it.path + "." + language + ".html",
                                 "given",
@@ -134,7 +135,8 @@ class ProofSubmittedDocuments {
                                 Map.of(),
                                 null,
                                 auditValueLocation,
-                                out -> out.write(InLanguage.of(language, () -> page(it, texts, name, files, language))))),
+                                out -> out.write(
+                                        InLanguage.of(language, () -> page(it, texts, name, files, language))))),
                 Stream.of(new ProofDocument(
                         sealed,
                         ProofDocuments.SEALED,
@@ -156,7 +158,10 @@ class ProofSubmittedDocuments {
         try {
             return render(
                     found,
-                    frozenDocumentRenderers.stream().flatMap(it -> it.read(address).stream()).findFirst().orElse(null),
+                    frozenDocumentRenderers.stream()
+                            .flatMap(it -> it.read(address).stream())
+                            .findFirst()
+                            .orElse(null),
                     name,
                     files,
                     language);
@@ -178,30 +183,28 @@ class ProofSubmittedDocuments {
             Supplier<String> name,
             Map<String, String> files,
             Locale language) {
-            String own = found.path.replaceFirst(".*/", "");
-            Map<String, Object> values = new HashMap<>();
-            // Hito's template fragments use beans to format dates and amounts
-            values.put(
-                    ThymeleafEvaluationContext.THYMELEAF_EVALUATION_CONTEXT_CONTEXT_VARIABLE_NAME,
-                    new ThymeleafEvaluationContext(context, null));
-            values.put("language", language.getLanguage());
-            values.put("index", ProofHtmlWriter.index(language));
-            values.put("other", own + (language.getLanguage().equals("es") ? ".en.html" : ".es.html"));
-            values.put("sealed", own + ".json");
-            values.put("name", name.get());
-            values.put("paper", document);
-            values.put(
-                    "files",
-                    document == null
-                            ? List.of()
-                            : document.files().stream()
-                                    .map(it -> new File(
-                                            it.name(),
-                                            it.use(),
-                                            files.get(it.id().toString())))
-                                    .toList());
-            return templates
-                    .process("assurance/proof/paper", new Context(language, values))
-                    .getBytes(UTF_8);
+        String own = found.path.replaceFirst(".*/", "");
+        Map<String, Object> values = new HashMap<>();
+        // Hito's template fragments use beans to format dates and amounts
+        values.put(
+                ThymeleafEvaluationContext.THYMELEAF_EVALUATION_CONTEXT_CONTEXT_VARIABLE_NAME,
+                new ThymeleafEvaluationContext(context, null));
+        values.put("language", language.getLanguage());
+        values.put("index", ProofHtmlWriter.index(language));
+        values.put("other", own + (language.getLanguage().equals("es") ? ".en.html" : ".es.html"));
+        values.put("sealed", own + ".json");
+        values.put("name", name.get());
+        values.put("paper", document);
+        values.put(
+                "files",
+                document == null
+                        ? List.of()
+                        : document.files().stream()
+                                .map(it -> new File(
+                                        it.name(), it.use(), files.get(it.id().toString())))
+                                .toList());
+        return templates
+                .process("assurance/proof/paper", new Context(language, values))
+                .getBytes(UTF_8);
     }
 }

@@ -201,7 +201,7 @@ public class Contributions {
     }
 
     /** A form's contributions that a user has withdrawn or annulled. Their unchanged rows do not pledge them again. */
-    private List<Contribution> endedByUsers(UUID initiative, @Nullable UUID project, String form) {
+    List<Contribution> endedByUsers(UUID initiative, @Nullable UUID project, String form) {
         List<Contribution> ended = new ArrayList<>(table.everEntered(initiative, form));
         ended.removeIf(it -> !Objects.equals(it.project(), project) || !(it.withdrawn() || it.annulled()));
         Set<UUID> dropped =

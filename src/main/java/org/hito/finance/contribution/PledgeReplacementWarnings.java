@@ -6,6 +6,7 @@ import org.hito.finance.contribution.PledgeMatcher.Match;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.web.Amounts;
+import org.springframework.context.support.DefaultMessageSourceResolvable;
 import org.springframework.stereotype.Component;
 
 /** Asks the user when a row of phase III replaces a pledge in a way that they may not expect. */
@@ -61,6 +62,23 @@ class PledgeReplacementWarnings {
                             row.terms().purpose(),
                             organisations.name(pledge.terms().organisation()),
                             amounts.of(pledge.terms().amount(), pledge.terms().currency())));
+        }
+    }
+
+    /** A new row that repeats a withdrawn or annulled pledge. If it is known as carried from it, its user has been asked already. */
+    void checkRevived(FormPledge row, List<Contribution> ended, CarriedPledges carried) {
+        PledgeTerms terms = row.terms();
+        List<FormPledge> same =
+                ended.stream().map(FormPledge::of).filter(row::isSameCash).toList();
+        if (same.stream().noneMatch(it -> carried.connects(it, row))
+                && same.stream()
+                        .map(FormPledge::terms)
+                        .anyMatch(it -> it.purpose().equalsIgnoreCase(terms.purpose())
+                                || it.amount().compareTo(terms.amount()) == 0)) {
+            warnings.raise(
+                    "SOURCE_ROW_REMOVED",
+                    organisations.name(terms.organisation()),
+                    new DefaultMessageSourceResolvable("list.source.pledges"));
         }
     }
 

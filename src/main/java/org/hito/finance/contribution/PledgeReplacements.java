@@ -148,7 +148,12 @@ class PledgeReplacements {
         void run(List<Match<FormPledge>> before, CarriedPledges carried) {
             before.stream().filter(it -> contributions.isUsed(stored(it.row()))).forEach(this::keepReceipts);
             List<Match<FormPledge>> matches = MATCHER.match(pledges, rows, carried::connects);
+            List<Contribution> ended = contributions.endedByUsers(initiative, null, OF_PHASE_ONE);
             warnings.check(pledges, rows, matches, carried);
+            rows.stream()
+                    .filter(row -> row.stored() == null
+                            && matches.stream().noneMatch(it -> it.row().equals(row)))
+                    .forEach(row -> warnings.checkRevived(row, ended, carried));
             for (Match<FormPledge> it : matches) {
                 pledges.remove(it.pledge());
                 if (it.pledge().hasReceipts()) {

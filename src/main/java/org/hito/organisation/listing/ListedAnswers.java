@@ -74,14 +74,24 @@ final class ListedAnswers {
         return Optional.ofNullable(organisations.get(name));
     }
 
-    /** The rows that the newest version renames. A row whose organisation an earlier step lists only refers to another one. */
+    /** The rows that the newest version renames. */
     List<RenamedRow> renamedRows() {
-        List<Row> earlier = steps.subList(0, steps.indexOf(step)).stream()
+        return own(RenamedRow.between(step.versions.get(step.versions.size() - 2), step.newest(), this::identity));
+    }
+
+    /** Those that it may have renamed, because their successors have no ids. */
+    List<RenamedRow> possiblyRenamedRows() {
+        return own(RenamedRow.possible(step.versions.get(step.versions.size() - 2), step.newest(), this::identity));
+    }
+
+    /** A row whose organisation an earlier step lists only refers to another one. */
+    private List<RenamedRow> own(List<RenamedRow> renamed) {
+        Set<Object> earlier = steps.subList(0, steps.indexOf(step)).stream()
                 .flatMap(it -> it.newest().stream())
-                .toList();
-        return RenamedRow.between(step.versions.get(step.versions.size() - 2), step.newest(), this::identity).stream()
-                .filter(it ->
-                        earlier.stream().noneMatch(row -> identity(row.name()).equals(identity(it.was()))))
+                .map(it -> identity(it.name()))
+                .collect(Collectors.toSet());
+        return renamed.stream()
+                .filter(it -> !earlier.contains(identity(it.was())))
                 .toList();
     }
 

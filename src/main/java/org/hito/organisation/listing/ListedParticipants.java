@@ -90,6 +90,8 @@ public class ListedParticipants {
                         .toList());
         Map<UUID, RenamedRow> notRenamed = renamer.rename(initiative, answers.get(), grounds);
         ListedAnswers renamed = answers.get();
+        renamed.possiblyRenamedRows()
+                .forEach(row -> renamed.organisation(row.was()).ifPresent(it -> notRenamed.putIfAbsent(it, row)));
         corrector.correct(initiative, renamed.factsChanges(), firstCompletion);
         removeLeftOut(initiative, renamed, grounds);
         renamer.askAboutThoseThatStay(initiative, notRenamed);

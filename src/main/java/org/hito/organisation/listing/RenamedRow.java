@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * A row whose name has changed between two versions of a step's answers. Positions play no part.
  *
- * @param guessed whether it has no id, as in the API, and only resembles a row that is gone
+ * @param guessed whether it has no id, and only resembles a row that is gone
  */
 record RenamedRow(String was, String now, boolean guessed) {
 
@@ -42,6 +42,17 @@ record RenamedRow(String was, String now, boolean guessed) {
                 .filter(it ->
                         renamed.stream().noneMatch(other -> other.was.equals(it.was) && !other.now.equals(it.now)))
                 .distinct()
+                .toList();
+    }
+
+    /** Pairs each row that is gone with a new row of its list that has no id, and so may be the same. */
+    static List<RenamedRow> possible(List<Row> before, List<Row> after, Function<String, Object> organisation) {
+        List<Row> added = without(after, before, organisation);
+        return without(before, after, organisation).stream()
+                .flatMap(was -> added.stream()
+                        .filter(now -> was.list() == now.list()
+                                && RowIds.of(now.cells()).isEmpty())
+                        .map(now -> new RenamedRow(was.name(), now.name(), true)))
                 .toList();
     }
 

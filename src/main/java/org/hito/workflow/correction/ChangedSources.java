@@ -1,6 +1,5 @@
 package org.hito.workflow.correction;
 
-import org.hito.form.CarriedList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.hito.form.CarriedList;
 import org.hito.form.FormField;
 import org.hito.form.FormSchema;
 import org.hito.form.FormSources;
@@ -66,7 +66,11 @@ public class ChangedSources {
     private List<Source> changed(UUID initiative, FormEntry entry, FormSchema schema) {
         FormSources submitted = finder.submitted(schema, initiative, forms::title);
         List<Source> found = changed(entry, schema, submitted);
-        FormSources withDrafts = found.isEmpty() ? submitted : finder.find(schema, initiative, entry.partOf(), forms::title).after(SourceValues.UNKNOWN).sources();
+        FormSources withDrafts = found.isEmpty()
+                ? submitted
+                : finder.find(schema, initiative, entry.partOf(), forms::title)
+                        .after(SourceValues.UNKNOWN)
+                        .sources();
         return withDrafts.lists().equals(submitted.lists()) ? found : changed(entry, schema, withDrafts);
     }
 
@@ -106,7 +110,10 @@ public class ChangedSources {
     }
 
     private static Stream<String> sourceForms(FormField field) {
-        return CarriedList.of(field).map(CarriedList::sources).orElse(List.of(field.properties().getOrDefault(FormField.FROM, ""))).stream()
+        return CarriedList.of(field)
+                .map(CarriedList::sources)
+                .orElse(List.of(field.properties().getOrDefault(FormField.FROM, "")))
+                .stream()
                 .filter(it -> it.contains("."))
                 .map(EarlierAnswers::form);
     }

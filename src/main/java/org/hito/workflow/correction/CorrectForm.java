@@ -134,9 +134,9 @@ public class CorrectForm {
         }
         // Only a page has shown the choices of the user's draft.
         FormSources sources = FormVersion.sent().isPresent() ? drafts.sources(preparedForm) : preparedForm.sources();
-        sourceWarnings.raise(
-                preparedForm.schema(), ListIds.NONE.identify(preparedForm.identified(after, null)), sources);
-        ListIds rowIds = preparedForm.withSources(sources).idsOf(after);
+        ObjectNode identified = preparedForm.identified(ListIds.of(sent).applyTo(after), null);
+        sourceWarnings.raise(preparedForm.schema(), ListIds.NONE.identify(identified), sources);
+        ListIds rowIds = preparedForm.withSources(sources).idsOf(identified);
         if (changes.isEmpty()) {
             entries.replaceRowIds(before, rowIds);
             return;

@@ -194,7 +194,7 @@ public final class Draft {
     /** The {@link #mergeState()} of answers that replace this draft whole. Null if there is nothing to remember. */
     public @Nullable String mergeStateOf(ObjectNode replacement, UUID person) {
         Draft written = writtenBy(person, replacement);
-        if (!sources.isEmpty()) {
+        if (!sources.isEmpty() || replacement.findValue(RowIds.KEY) != null) {
             return written.following(sources).mergeState();
         }
         return written.authors.values().stream().allMatch(it -> person.equals(it.person()))

@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The fields in which replacing a draft would delete what other people wrote. Requests have no row ids, so an answer counts as kept
+ * The fields in which replacing a draft would delete what other people wrote. Requests need no row ids, so an answer counts as kept
  * if any row has it in the same field.
  *
  * @param readable the fields whose answers the API returns with the form

@@ -7,6 +7,7 @@ import org.hito.command.FormDataRequest;
 import org.hito.command.FormVersion;
 import org.hito.form.FormDataValidator;
 import org.hito.form.FormValidationResult;
+import org.hito.form.ListIds;
 import org.hito.platform.CurrentUser;
 import org.hito.workflow.draft.Draft;
 import org.hito.workflow.draft.DraftGuard;
@@ -86,7 +87,8 @@ public class StepDrafts {
                         .filter(it -> keys.contains(it.field())
                                 || keys.contains(it.field().split("[.\\[]", -1)[0]))
                         .toList());
-        Draft changed = current.draft().with(only(keys, checked.data()), currentUser.person());
+        Draft changed =
+                current.draft().with(only(keys, ListIds.of(sent).applyTo(checked.data())), currentUser.person());
         guard.requireSeen(current.draft(), changed);
         store(current, changed, keys);
         return read(current.step(), current.task(), form);

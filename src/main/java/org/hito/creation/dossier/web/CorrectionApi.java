@@ -2,11 +2,14 @@ package org.hito.creation.dossier.web;
 
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.hito.command.FormDataRequest;
 import org.hito.command.NotACommand;
 import org.hito.creation.dossier.DossierCorrections;
 import org.hito.form.FormDefinition;
+import org.hito.form.ListIds;
 import org.hito.platform.Ids;
 import org.hito.workflow.draft.Draft;
 import org.hito.workflow.task.form.FormSubmission;
@@ -29,6 +32,7 @@ class CorrectionApi {
     record CorrectionForm(
             @Schema(implementation = FormDefinition.class) ObjectNode schema,
             ObjectNode data,
+            @Schema(description = ListIds.DESCRIPTION) Map<String, List<String>> rowIds,
             @Schema(
                             description =
                                     "The answers after following their changed sources, as far as nobody edited them; else null")
@@ -54,6 +58,7 @@ class CorrectionApi {
         return new CorrectionForm(
                 preparedForm.schema().json(),
                 preparedForm.readable(),
+                ListIds.of(stored.answers()).byPath(),
                 followed.equals(stored.data()) ? null : preparedForm.readable(followed));
     }
 

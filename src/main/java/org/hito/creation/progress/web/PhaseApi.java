@@ -4,6 +4,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import org.hito.command.ETagSource;
 import org.hito.command.EntityTags;
 import org.hito.command.FormDataRequest;
@@ -17,6 +18,7 @@ import org.hito.creation.progress.StepRow;
 import org.hito.creation.progress.StepState;
 import org.hito.creation.progress.TeamSteps;
 import org.hito.form.FormDefinition;
+import org.hito.form.ListIds;
 import org.hito.identity.PersonView;
 import org.hito.platform.past.Timeless;
 import org.hito.workflow.correction.ChangedSources;
@@ -82,7 +84,10 @@ class PhaseApi {
             @Nullable String step) {}
 
     @Schema(name = "StepForm")
-    record FormJson(@Schema(implementation = FormDefinition.class) ObjectNode schema, ObjectNode data) {}
+    record FormJson(
+            @Schema(implementation = FormDefinition.class) ObjectNode schema,
+            ObjectNode data,
+            @Schema(description = ListIds.DESCRIPTION) Map<String, List<String>> rowIds) {}
 
     private final TeamSteps steps;
     private final PhaseViews views;
@@ -118,7 +123,10 @@ class PhaseApi {
     FormJson stepForm(@PathVariable String id, @PathVariable String step) {
         StepDraft draft = drafts.read(steps.get(id, step));
         tags.send(draft.state());
-        return new FormJson(draft.form().schema().json(), draft.data());
+        return new FormJson(
+                draft.form().schema().json(),
+                draft.data(),
+                ListIds.of(draft.draft().answers()).byPath());
     }
 
     @PatchMapping("/steps/{step}/draft")

@@ -79,7 +79,7 @@ class SecureResourcesHandler implements FormHandler<SecureResourcesForm> {
                             row.from(),
                             row.until(),
                             row.purpose(),
-                            rowIds.of("cash", index));
+                            rowIds.ofCarried("cash", index));
                 });
         Stream<PhaseContributions.SecuredResource> inKind = stream(form.inKind())
                 .map(row -> new PhaseContributions.SecuredResource(

@@ -192,12 +192,7 @@ public class StartDrafts {
                         ON CONFLICT (person, form, topic) DO UPDATE SET data = excluded.data, saved_at = excluded.saved_at,
                           merge_state = excluded.merge_state, version = excluded.version
                         """)
-                .params(
-                        currentUser.person(),
-                        form,
-                        topic,
-                        data.toString(),
-                        Timestamp.from(clock.instant()))
+                .params(currentUser.person(), form, topic, data.toString(), Timestamp.from(clock.instant()))
                 .param(mergeState)
                 .param(Objects.toString(version, null))
                 .update();

@@ -87,8 +87,9 @@ public class CompleteTask {
         boolean secret = forms.secret(row);
         String kept = secret ? "{}" : accepted.data().toString();
         FormSources sources = preparedForm.sourcesOf(task.draft());
-        ObjectNode identified =
-                preparedForm.identified(accepted.data(), sources.isEmpty() ? null : preparedForm.draft(task.draft()));
+        ObjectNode identified = preparedForm.identified(
+                ListIds.of(FormSubmission.required(data)).applyTo(accepted.data()),
+                sources.isEmpty() ? null : preparedForm.draft(task.draft()));
         sourceWarnings.raise(preparedForm.schema(), ListIds.NONE.identify(identified), sources);
         ListIds rowIds = preparedForm.idsOf(identified, sources);
         Map<String, Object> facts = forms.runHandler(row, preparedForm, accepted.data(), rowIds);

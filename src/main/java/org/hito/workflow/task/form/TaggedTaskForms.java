@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.command.EntityTags;
 import org.hito.command.Target;
+import org.hito.form.ListIds;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.draft.Draft;
@@ -70,12 +71,12 @@ public class TaggedTaskForms {
 
     /** Also sends the ETag. */
     @Transactional(readOnly = true)
-    public PreparedForm read(String id) {
+    public TaskDrafts.Opened read(String id) {
         LoadedTask task = myTasks.load(id);
         HandleTask.requireOpen(task.row());
         PreparedForm form = forms.prepare(task);
         tags.send(state(task, form, task.draft()));
-        return form;
+        return new TaskDrafts.Opened(form, form.draft(task.draft()), forms.secret(task.row()));
     }
 
     /** Types are checked, completeness is not. */
@@ -95,9 +96,8 @@ public class TaggedTaskForms {
             ObjectNode accepted = submission.acceptDraft(form.schema(), FormSubmission.required(data), form.initial());
             requireSeen(task, form, accepted);
             UUID person = currentUser.person();
-            String mergeState = drafts.stored(task, form)
-                    .map(it -> it.mergeStateOf(accepted, person))
-                    .orElse(null);
+            ObjectNode identified = ListIds.of(FormSubmission.required(data)).applyTo(accepted);
+            String mergeState = form.draft(task.draft()).mergeStateOf(identified, person);
             StoredDraft saved = new StoredDraft(accepted.toString(), mergeState, person, clock.instant(), false);
             table.saveDraft(id, person, saved.savedAt(), saved.data(), mergeState);
             return state(task, form, saved);

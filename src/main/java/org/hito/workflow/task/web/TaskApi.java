@@ -2,11 +2,14 @@ package org.hito.workflow.task.web;
 
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.hito.command.ETagSource;
 import org.hito.command.FormDataRequest;
 import org.hito.command.NotACommand;
 import org.hito.form.FormDefinition;
+import org.hito.form.ListIds;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -18,6 +21,7 @@ import org.hito.workflow.task.command.FormCommands;
 import org.hito.workflow.task.form.FormSubmission;
 import org.hito.workflow.task.form.HandleTask;
 import org.hito.workflow.task.form.TaggedTaskForms;
+import org.hito.workflow.task.form.TaskDrafts;
 import org.hito.workflow.task.form.TaskForms;
 import org.hito.workflow.task.page.OutdatedTasks;
 import org.hito.workflow.task.page.TaskContext;
@@ -39,9 +43,12 @@ import tools.jackson.databind.node.ObjectNode;
 class TaskApi {
 
     /** A form's schema and initial data. */
-    record FormView(@Schema(implementation = FormDefinition.class) ObjectNode schema, ObjectNode data) {
-        static FormView of(TaskForms.PreparedForm preparedForm) {
-            return new FormView(preparedForm.schema().json(), preparedForm.readable());
+    record FormView(
+            @Schema(implementation = FormDefinition.class) ObjectNode schema,
+            ObjectNode data,
+            @Schema(description = ListIds.DESCRIPTION) Map<String, List<String>> rowIds) {
+        static FormView of(TaskForms.PreparedForm preparedForm, ListIds rowIds) {
+            return new FormView(preparedForm.schema().json(), preparedForm.readable(), rowIds.byPath());
         }
     }
 
@@ -102,7 +109,8 @@ class TaskApi {
     @GetMapping("/api/tasks/{id}/form")
     @Operation(summary = "Get the schema and initial values of a task's form")
     FormView form(@PathVariable String id) {
-        return FormView.of(forms.read(id));
+        TaskDrafts.Opened opened = forms.read(id);
+        return FormView.of(opened.form(), ListIds.of(opened.draft().answers()));
     }
 
     @GetMapping("/api/tasks/{id}/context")
@@ -180,6 +188,8 @@ class TaskApi {
             @RequestParam(required = false) @Nullable UUID initiative,
             @RequestParam(required = false) @Nullable UUID body,
             @RequestParam(required = false) @Nullable UUID about) {
-        return FormView.of(commands.form(formId, initiative != null ? initiative : body != null ? body : about, true));
+        return FormView.of(
+                commands.form(formId, initiative != null ? initiative : body != null ? body : about, true),
+                ListIds.NONE);
     }
 }
