@@ -4,12 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import org.hito.command.FormVersion;
 import org.hito.form.RowIds;
 import org.hito.organisation.listing.ParticipantList.Row;
 import org.hito.platform.EditDistance;
 import org.hito.platform.NameNormaliser;
-import tools.jackson.databind.JsonNode;
 
 /**
  * A row whose name has changed between two versions of a step's answers. Positions play no part.
@@ -102,19 +101,7 @@ record RenamedRow(String was, String now, boolean guessed) {
     private static boolean differsOnlyInName(Row was, Row now) {
         return now.cells().propertyNames().stream()
                 .filter(key -> !key.equals(now.list().nameKey))
-                .allMatch(key -> isSame(was.cells().path(key), now.cells().path(key)));
-    }
-
-    private static boolean isSame(JsonNode one, JsonNode other) {
-        if (one.isNumber() && other.isNumber()) {
-            return one.decimalValue().compareTo(other.decimalValue()) == 0;
-        }
-        return one.equals(other) || Stream.of(one, other).allMatch(RenamedRow::isUnanswered);
-    }
-
-    private static boolean isUnanswered(JsonNode cell) {
-        return cell.isString()
-                ? cell.stringValue().isBlank()
-                : cell.isEmpty() && !cell.isNumber() && !cell.asBoolean(false);
+                .allMatch(key ->
+                        FormVersion.isSame(was.cells().path(key), now.cells().path(key)));
     }
 }
