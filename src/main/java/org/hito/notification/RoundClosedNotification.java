@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
+import org.hito.council.round.RoundClosed;
 import org.hito.council.round.SessionLookup;
 import org.hito.council.round.lifecycle.RoundAdjourned;
-import org.hito.council.round.lifecycle.RoundClosed;
 import org.hito.council.round.lifecycle.RoundLapsed;
 import org.hito.council.round.matter.RoundRecalled;
 import org.hito.council.rule.Outcome;
@@ -63,7 +63,7 @@ class RoundClosedNotification implements NotificationKind {
 
     @EventListener
     void on(RoundClosed event) {
-        put(event.round(), event.item());
+        put(event.round(), event.item().id());
     }
 
     @EventListener

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.hito.council.item.ItemDocument;
 import org.hito.platform.Ids;
 
 /**
@@ -26,6 +25,10 @@ record RequestDocument(UUID request, int number, UUID item, String content, Inst
     }
 
     String path() {
-        return ItemDocument.hrefOfRequestAnswers(request, number);
+        return path(request, number);
+    }
+
+    static String path(UUID request, int number) {
+        return "/requests/" + request + "/papers/" + number;
     }
 }

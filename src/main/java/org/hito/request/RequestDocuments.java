@@ -15,8 +15,6 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.council.item.FrozenDocumentRenderer;
 import org.hito.council.item.FrozenDocuments;
-import org.hito.council.item.Item;
-import org.hito.council.round.matter.FinalDecisions;
 import org.hito.document.DocumentView;
 import org.hito.document.FrozenFileReferences;
 import org.hito.platform.Rows;
@@ -31,7 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
  * also supplies them for the documents of a council meeting, and for the files that auditors verify offline.
  */
 @Component
-class RequestDocuments implements FrozenDocuments, FrozenDocumentRenderer, FrozenFileReferences, FinalDecisions {
+class RequestDocuments implements FrozenDocuments, FrozenDocumentRenderer, FrozenFileReferences {
 
     private static final Rows<RequestDocument> ROW = Rows.of(RequestDocument.class);
 
@@ -172,12 +170,6 @@ class RequestDocuments implements FrozenDocuments, FrozenDocumentRenderer, Froze
                         "request/steps :: steps",
                         steps,
                         steps.stream().flatMap(it -> File.in(it.values())).toList()));
-    }
-
-    /** The request has moved on, so a second vote would change nothing. */
-    @Override
-    public boolean isFinal(Item item) {
-        return item.aboutRequest();
     }
 
     private Optional<RequestDocument> find(String path) {

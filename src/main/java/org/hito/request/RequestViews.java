@@ -141,7 +141,7 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
     private final People people;
     private final Commands commands;
     private final RequestHolders holders;
-    private final SubmittedRequests submitted;
+    private final RequestMatter submitted;
     private final RequestAmounts amounts;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
@@ -157,7 +157,7 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
             People people,
             Commands commands,
             RequestHolders holders,
-            SubmittedRequests submitted,
+            RequestMatter submitted,
             RequestAmounts amounts,
             Initiatives initiatives,
             InitiativeAccess access,

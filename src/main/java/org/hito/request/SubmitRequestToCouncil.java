@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.hito.council.body.Bodies;
 import org.hito.council.item.FrozenText;
 import org.hito.council.item.ItemDocument;
-import org.hito.council.item.ItemKind;
+import org.hito.council.item.MatterType;
 import org.hito.council.item.MessageLineTemplates;
 import org.hito.council.item.Question;
 import org.hito.council.item.TitleTemplates;
@@ -77,15 +77,15 @@ public class SubmitRequestToCouncil implements TitleTemplates {
         int number = documents.of(request.id()).size() + 1;
         UUID item = openItem.execute(new Question(
                 council,
-                ItemKind.STRATEGIC,
+                MatterType.REQUEST,
                 request.initiative(),
-                null,
+                request.id(),
                 number,
                 request.title(),
                 summary(question, answers.currentStart(request.id().toString()), steps),
                 List.of(new ItemDocument(
                         text(PAPER, request.reference()),
-                        ItemDocument.hrefOfRequestAnswers(request.id(), number),
+                        RequestDocument.path(request.id(), number),
                         Sha256.hex(content))),
                 List.of(),
                 request.requester()));

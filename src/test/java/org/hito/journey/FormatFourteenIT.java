@@ -14,6 +14,8 @@ import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import tools.jackson.databind.JsonNode;
@@ -58,6 +60,27 @@ class FormatFourteenIT extends ReleasedScenario {
                         .contains(": Envasadora de Valleflor; Universidad de Valleflor."));
         assertThat(get("director", "/api/initiatives/" + initiative + "/actors").toString())
                 .contains("Envasadora de Valleflor", "Universidad de Valleflor", "Mieles del Altiplano");
+    }
+
+    @Test
+    void storedMattersGetTheirTypeAndSubject(@Autowired JdbcClient jdbc) {
+        List<String> matters = jdbc.sql(
+                        "SELECT DISTINCT concat_ws(' ', type, subject <> id, left(title, 22)) FROM council_item WHERE type <> 'MILESTONE'")
+                .query(String.class)
+                .list();
+
+        assertThat(matters)
+                .contains(
+                        "REQUEST t SOL-2027-002 · Comprar",
+                        "PROJECT t G2, proyecto: Centro d",
+                        "STRATEGY_REVISION t Revisión de la estrate",
+                        "ANNUAL_PLAN t Plan del año: Sombrero",
+                        "ANNUAL_REPORT t Informe del año: Energ",
+                        "MODEL_RELEASE t Versión 2 de los proce",
+                        "IMPORT t Confirmar la iniciativ",
+                        "BASELINE_CHANGE f Otra línea base para A",
+                        "CHOICE f Sede de la feria",
+                        "MOTION f En votación");
     }
 
     @Test

@@ -7,7 +7,7 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import org.hito.council.body.BodyKind;
 import org.hito.council.item.ItemDocument;
-import org.hito.council.item.ItemKind;
+import org.hito.council.item.MatterType;
 import org.hito.council.item.Question;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
@@ -109,15 +109,20 @@ public class NotificationFixture {
         initiatives.change(initiative, it -> it.enter(Phase.MOBILISATION));
         UUID item = openItem.execute(new Question(
                 council.body,
-                ItemKind.MILESTONE,
+                MatterType.MILESTONE,
                 initiative,
                 Phase.MOBILISATION,
+                initiative,
                 1,
                 title,
                 text,
                 documents,
                 List.of(),
-                council.director));
+                council.director,
+                null,
+                null,
+                false,
+                false));
         processes.start("council-approval", item.toString(), Map.of("initiativeId", initiative.toString()));
         return new SubmittedMilestone(council, initiative, item);
     }

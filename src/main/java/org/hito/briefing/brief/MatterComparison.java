@@ -7,7 +7,7 @@ import org.hito.council.comparison.LabelledValues;
 import org.hito.council.item.FrozenText;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemTitles;
-import org.hito.council.round.RequestOfItem;
+import org.hito.council.round.MatterHandlers;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.matter.EarlierSubmissions;
@@ -24,7 +24,7 @@ class MatterComparison {
 
     private final EarlierSubmissions earlierSubmissions;
     private final RoundAccess access;
-    private final RequestOfItem requests;
+    private final MatterHandlers matters;
     private final ItemTitles titles;
     private final BriefTexts texts;
     private final RevisionComparison revisions;
@@ -32,13 +32,13 @@ class MatterComparison {
     MatterComparison(
             EarlierSubmissions earlierSubmissions,
             RoundAccess access,
-            RequestOfItem requests,
+            MatterHandlers matters,
             ItemTitles titles,
             BriefTexts texts,
             RevisionComparison revisions) {
         this.earlierSubmissions = earlierSubmissions;
         this.access = access;
-        this.requests = requests;
+        this.matters = matters;
         this.titles = titles;
         this.texts = texts;
         this.revisions = revisions;
@@ -63,7 +63,7 @@ class MatterComparison {
         }
         LabelledValues values = new LabelledValues();
         if (item.aboutRequest()) {
-            requests.submittedSteps(item).forEach(it -> values.addAnswers(it.title(), it.values()));
+            matters.of(item).answers(item).forEach(it -> values.addAnswers(it.title(), it.values()));
         } else {
             values.add(texts.get("council.round.asked"), titles.sayAll(FrozenText.lines(item.text())));
             values.add(texts.get("council.choice.title"), item.options());

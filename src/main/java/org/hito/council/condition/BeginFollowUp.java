@@ -2,7 +2,7 @@ package org.hito.council.condition;
 
 import java.util.UUID;
 import org.hito.council.round.Condition;
-import org.hito.council.round.lifecycle.RoundClosed;
+import org.hito.council.round.RoundClosed;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -25,8 +25,8 @@ class BeginFollowUp {
     public void on(RoundClosed event) {
         for (Condition condition : event.conditions()) {
             UUID id = UUID.randomUUID();
-            table.add(id, event.round(), event.item(), condition, event.at());
-            process.begin(id, event.initiative());
+            table.add(id, event.round(), event.item().id(), condition, event.at());
+            process.begin(id, event.item().initiative());
         }
     }
 }

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.UUID;
 import org.hito.council.item.ItemKind;
-import org.hito.council.round.lifecycle.RoundClosed;
+import org.hito.council.round.RoundClosed;
 import org.hito.council.rule.Outcome;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
@@ -74,9 +74,9 @@ class InitiativeConditionsListener {
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(RoundClosed event) {
-        UUID initiative = event.initiative();
+        UUID initiative = event.item().initiative();
         if (event.outcome() == Outcome.REJECTED
-                && event.kind() == ItemKind.MILESTONE
+                && event.item().kind() == ItemKind.MILESTONE
                 && initiative != null
                 && initiatives.status(initiative) != InitiativeStatus.OPERATING) {
             drop(initiative);

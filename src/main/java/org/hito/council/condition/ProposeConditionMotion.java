@@ -9,7 +9,7 @@ import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.command.ReasonAndDateRequest;
 import org.hito.council.item.Item;
-import org.hito.council.item.ItemKind;
+import org.hito.council.item.MatterType;
 import org.hito.council.item.Question;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.insession.AgendaVoteTransfers;
@@ -105,9 +105,9 @@ public class ProposeConditionMotion implements InputCommand<ConditionContext, Re
         String late = condition.lapsed() == null ? "" : ".lapsed";
         return new Question(
                 condition.body(),
-                ItemKind.CONDITION,
+                MatterType.CONDITION,
                 condition.initiative(),
-                null,
+                condition.id(),
                 1,
                 say(until == null ? "waiver" : "time", condition.title()),
                 say(

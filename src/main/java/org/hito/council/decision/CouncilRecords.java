@@ -92,6 +92,8 @@ class CouncilRecords implements RecordDeclaration {
             "choice",
             "parties",
             "itemKind",
+            "matterType",
+            "matterSubject",
             "phase",
             "aboutProject",
             "onlyInSession",
@@ -100,7 +102,7 @@ class CouncilRecords implements RecordDeclaration {
             "submitter",
             "submittedAt");
     private static final String AS_ASKED =
-            "i.choice AS \"choice:json\", i.parties AS \"parties:json\", i.kind AS \"itemKind\", i.phase, i.project AS \"aboutProject\", i.only_in_session AS \"onlyInSession\", i.submission, i.supersedes, i.submitter, i.submitted_at AS \"submittedAt\", ";
+            "i.choice AS \"choice:json\", i.parties AS \"parties:json\", i.kind AS \"itemKind\", i.type AS \"matterType\", i.subject AS \"matterSubject\", i.phase, i.project AS \"aboutProject\", i.only_in_session AS \"onlyInSession\", i.submission, i.supersedes, i.submitter, i.submitted_at AS \"submittedAt\", ";
     private static final List<String> SEAT_OF_ROUND = List.of(ROUND, "seat");
     private static final List<String> SAID = List.of("vote", "grounds", "conditions", "steps");
     private static final List<String> MARKED = List.of("marked");

@@ -9,7 +9,7 @@ import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
-import org.hito.council.item.ItemKind;
+import org.hito.council.item.MatterType;
 import org.hito.council.item.Question;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
@@ -138,7 +138,7 @@ class AskToChoose
         }
         Question question = new Question(
                 body.id(),
-                ItemKind.STRATEGIC,
+                MatterType.CHOICE,
                 null,
                 null,
                 null,

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A matter: a question put to a council or committee for a vote. It is decided in one or more numbered voting rounds,
  * of which only the last may be open.
  *
+ * @param subject what all its submissions are about; see {@link MatterType}
  * @param project set for a project at a gate, else null
  * @param submission how often the same matter came before the body, this time included
  * @param text the summary that members read first, about ten lines
@@ -23,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 public record Item(
         UUID id,
         UUID body,
-        ItemKind kind,
+        MatterType type,
+        UUID subject,
         @Nullable UUID initiative,
         @Nullable Phase phase,
         @Nullable UUID project,
@@ -37,6 +39,10 @@ public record Item(
         @Nullable UUID supersedes,
         @Nullable Choice choice,
         boolean secret) {
+
+    public ItemKind kind() {
+        return type.kind();
+    }
 
     /** @param known the cluster's firms, so that a firm is recognised by any of its names */
     public boolean hasParty(String institution, KnownFirms known) {
@@ -53,6 +59,6 @@ public record Item(
 
     /** Whether it is a request of the chamber's own. Its text then lists what is asked for, such as the amount. */
     public boolean aboutRequest() {
-        return papers.stream().anyMatch(ItemDocument::holdsRequestAnswers);
+        return type == MatterType.REQUEST;
     }
 }

@@ -1,9 +1,7 @@
 package org.hito.council.minutes;
 
 import java.time.Instant;
-import java.util.Collection;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
@@ -70,11 +68,4 @@ public class MinutesApprovalTable {
     }
 
     private record ScheduledApprovalKey(UUID minutes) {}
-
-    public Set<UUID> among(Collection<UUID> items) {
-        return Set.copyOf(jdbc.sql("SELECT item FROM council_minutes_point WHERE item = ANY (?)")
-                .param(items.toArray(UUID[]::new))
-                .query(UUID.class)
-                .list());
-    }
 }

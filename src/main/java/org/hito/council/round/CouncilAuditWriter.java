@@ -70,6 +70,8 @@ public class CouncilAuditWriter {
                 .with("title", item.title())
                 .with("papers", SubmittedDocuments.of(item.papers()))
                 .with("itemKind", item.kind().name())
+                .with("matterType", item.type().name())
+                .with("matterSubject", item.subject().toString())
                 .with("phase", text(item.phase()))
                 .with("aboutProject", text(item.project()))
                 .with("choice", item.choice())

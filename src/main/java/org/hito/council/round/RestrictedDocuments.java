@@ -16,15 +16,16 @@ public record RestrictedDocuments(List<SubmittedMatter> items) {
 
     public static final RestrictedDocuments NONE = new RestrictedDocuments(List.of());
 
-    record SubmittedMatter(UUID id, Instant at, boolean recused, Set<UUID> rounds, @Nullable UUID project) {}
+    record SubmittedMatter(
+            UUID id, Instant at, boolean recused, Set<UUID> rounds, @Nullable UUID project, boolean revision) {}
 
     public boolean all() {
         return !items.isEmpty() && items.get(items.size() - 1).recused();
     }
 
-    RestrictedDocuments without(Set<UUID> matters) {
+    RestrictedDocuments withoutRevisions() {
         return new RestrictedDocuments(
-                items.stream().filter(it -> !matters.contains(it.id())).toList());
+                items.stream().filter(it -> !it.revision()).toList());
     }
 
     /** Whether the user is recused from that round's matter. Other members' ballots then stay hidden even after the round. */

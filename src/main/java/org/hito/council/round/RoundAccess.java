@@ -39,7 +39,6 @@ public class RoundAccess implements DossierRestrictions {
     private final People people;
     private final CurrentUser currentUser;
     private final AsOfReader asOfReader;
-    private final RevisionOfItem revisions;
 
     RoundAccess(
             RoundTable rounds,
@@ -48,8 +47,7 @@ public class RoundAccess implements DossierRestrictions {
             InitiativeAccess access,
             People people,
             CurrentUser currentUser,
-            AsOfReader asOfReader,
-            RevisionOfItem revisions) {
+            AsOfReader asOfReader) {
         this.asOfReader = asOfReader;
         this.rounds = rounds;
         this.bodies = bodies;
@@ -57,7 +55,6 @@ public class RoundAccess implements DossierRestrictions {
         this.access = access;
         this.people = people;
         this.currentUser = currentUser;
-        this.revisions = revisions;
     }
 
     /** Returns the round if the current user may see it. */
@@ -118,8 +115,7 @@ public class RoundAccess implements DossierRestrictions {
     public boolean areRestricted(UUID initiative) {
         RestrictedDocuments restricted = restrictedDocuments(initiative);
         // A recusal from a revision of the strategy hides that revision, and not the strategy before it.
-        return restricted.all()
-                && restricted.without(revisions.itemsIn(initiative)).all();
+        return restricted.all() && restricted.withoutRevisions().all();
     }
 
     /** Returns which of an initiative's documents are hidden from the current user by a conflict of interest. */

@@ -13,6 +13,7 @@ import org.hito.council.body.BodyTable;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.ItemVisibilitySql;
+import org.hito.council.item.MatterType;
 import org.hito.platform.AsOfTime;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotFound;
@@ -39,7 +40,7 @@ public class RoundTable {
     private static final String ROUNDS =
             """
             SELECT r.*, r.in_session AS call_in_session, r.second_call AS call_second, r.closed_at AS at, r.ended_by AS by,
-              r.adjourned_until AS until, i.id AS item_id, i.body AS item_body, i.kind AS item_kind,
+              r.adjourned_until AS until, i.id AS item_id, i.body AS item_body, i.type AS item_type, i.subject AS item_subject,
               i.initiative AS item_initiative, i.phase AS item_phase, i.project AS item_project, i.submission AS item_submission,
               i.title AS item_title, i.text AS item_text, i.papers AS item_papers, i.parties AS item_parties,
               i.submitter AS item_submitter, i.submitted_at AS item_submitted_at, i.supersedes AS item_supersedes,
@@ -78,22 +79,12 @@ public class RoundTable {
     private final JdbcClient jdbc;
     private final AsOfReader asOfReader;
     private final CommunityCalendar calendar;
-    private final RevisionOfItem revisions;
-    private final RequestOfItem requests;
     private final InitiativeLocks locks;
 
-    RoundTable(
-            JdbcClient jdbc,
-            AsOfReader asOfReader,
-            CommunityCalendar calendar,
-            RevisionOfItem revisions,
-            RequestOfItem requests,
-            InitiativeLocks locks) {
+    RoundTable(JdbcClient jdbc, AsOfReader asOfReader, CommunityCalendar calendar, InitiativeLocks locks) {
         this.jdbc = jdbc;
         this.asOfReader = asOfReader;
         this.calendar = calendar;
-        this.revisions = revisions;
-        this.requests = requests;
         this.locks = locks;
     }
 
@@ -134,28 +125,30 @@ public class RoundTable {
                 new Last(item), () -> read(ROUNDS + " WHERE r.item = ? ORDER BY r.number DESC LIMIT 1", item));
     }
 
-    /** The last round on an earlier submission of the same milestone or revision. */
+    /** The last round on an earlier submission of the same milestone, request or revision, or on the approval that set a condition. */
     public Optional<Round> lastOnMatter(Item item) {
-        if (item.aboutRequest() || revisions.isRevision(item)) {
-            return (item.aboutRequest() ? requests.earlierItems(item) : revisions.earlierItems(item))
-                    .stream().reduce((earlier, later) -> later).flatMap(this::last);
-        }
-        if (item.kind() == ItemKind.CONDITION) {
-            return first(jdbc.sql(
-                            ROUNDS
-                                    + """
-                                     WHERE i.id = (SELECT c.item FROM council_condition_motion m
-                                       JOIN council_condition c ON c.id = m.condition WHERE m.item = ?)
-                                    ORDER BY r.number DESC LIMIT 1
-                                    """)
-                    .param(item.id()));
-        }
-        return item.initiative() == null || item.phase() == null
-                ? Optional.empty()
-                : first(jdbc.sql(
-                                ROUNDS
-                                        + " WHERE i.initiative = ? AND i.phase = ? AND i.id <> ? ORDER BY i.submitted_at DESC, r.number DESC LIMIT 1")
-                        .params(item.initiative(), String.valueOf(item.phase()), item.id()));
+        return switch (item.type()) {
+            case MILESTONE, REQUEST, STRATEGY_REVISION ->
+                onEarlierSubmissions(item).stream().findFirst();
+            case CONDITION ->
+                read(
+                        ROUNDS
+                                + " WHERE i.id = (SELECT item FROM council_condition WHERE id = ?) ORDER BY r.number DESC LIMIT 1",
+                        item.subject());
+            default -> Optional.empty();
+        };
+    }
+
+    /** The rounds on the earlier submissions of a matter's subject, newest first. */
+    public List<Round> onEarlierSubmissions(Item item) {
+        return rounds(jdbc.sql(
+                        ROUNDS
+                                + """
+                        JOIN council_item later ON later.id = ? AND (i.subject, i.type) = (later.subject, later.type)
+                          AND i.phase IS NOT DISTINCT FROM later.phase AND (i.submitted_at, i.submission) < (later.submitted_at, later.submission)
+                        ORDER BY i.submitted_at DESC, i.submission DESC, r.number DESC
+                        """)
+                .param(item.id()));
     }
 
     /** Whether the round is a written vote that was postponed to a session. */
@@ -200,7 +193,7 @@ public class RoundTable {
     private Map<UUID, RestrictedDocuments> restrictedDocumentsToday(Collection<UUID> initiatives, UUID person) {
         Map<UUID, List<RestrictedDocuments.SubmittedMatter>> mattersByInitiative = new HashMap<>();
         jdbc.sql(
-                        "SELECT i.id, i.initiative, i.project, i.submitted_at AS at, ARRAY(SELECT r.id FROM council_round r WHERE r.item = i.id) AS rounds, "
+                        "SELECT i.id, i.type, i.initiative, i.project, i.submitted_at AS at, ARRAY(SELECT r.id FROM council_round r WHERE r.item = i.id) AS rounds, "
                                 + RECUSED
                                 + " FROM council_item i WHERE i.initiative = ANY (:initiatives) ORDER BY i.submitted_at, i.id")
                 .param("person", person)
@@ -213,7 +206,8 @@ public class RoundTable {
                                     row.getTimestamp("at").toInstant(),
                                     row.getBoolean("recused"),
                                     Set.of((UUID[]) row.getArray("rounds").getArray()),
-                                    row.getObject("project", UUID.class)));
+                                    row.getObject("project", UUID.class),
+                                    row.getString("type").equals(MatterType.STRATEGY_REVISION.name())));
                 });
         Map<UUID, RestrictedDocuments> closed = new HashMap<>();
         mattersByInitiative.forEach(

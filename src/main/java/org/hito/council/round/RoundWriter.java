@@ -35,13 +35,15 @@ public class RoundWriter {
         jdbc.update(
                 """
                 INSERT INTO council_item
-                  (id, body, kind, initiative, phase, project, submission, title, text, papers, parties, submitter, submitted_at,
+                  (id, body, kind, type, subject, initiative, phase, project, submission, title, text, papers, parties, submitter, submitted_at,
                    supersedes, choice, secret, only_in_session)
-                VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+                VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
                 """,
                 item.id(),
                 item.body(),
                 item.kind().name(),
+                item.type().name(),
+                item.subject(),
                 item.initiative(),
                 name(item.phase()),
                 item.project(),

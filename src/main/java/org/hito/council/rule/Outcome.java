@@ -17,4 +17,8 @@ public enum Outcome {
     public Vote vote() {
         return vote;
     }
+
+    public boolean approves() {
+        return this == APPROVED || this == APPROVED_WITH_CONDITIONS;
+    }
 }

@@ -2,7 +2,7 @@ package org.hito.council.session;
 
 import java.util.Map;
 import java.util.UUID;
-import org.hito.council.round.RequestOfItem;
+import org.hito.council.round.MatterHandlers;
 import org.hito.council.round.Round;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.platform.Permission;
@@ -36,7 +36,7 @@ public record SessionRoles(
     }
 
     /** Refused while the open agenda item is a request that the user wrote. */
-    public Permission conductOfVote(RequestOfItem requests) {
-        return voting == null ? Permission.granted() : requests.conductOfVote(voting.item(), person);
+    public Permission conductOfVote(MatterHandlers matters) {
+        return voting == null ? Permission.granted() : matters.conductOfVote(voting.item(), person);
     }
 }

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
-import org.hito.council.item.ItemKind;
+import org.hito.council.item.MatterType;
 import org.hito.council.item.MessageLineTemplates;
 import org.hito.council.item.Question;
 import org.hito.council.item.TitleTemplates;
@@ -77,7 +77,7 @@ class ImportQuestions implements TitleTemplates {
     private UUID ask(Initiative initiative, String title, List<String> lines, String event) {
         UUID item = putToVote.execute(new Question(
                 Objects.requireNonNull(initiative.body()),
-                ItemKind.STRATEGIC,
+                MatterType.IMPORTED_WORKBOOK,
                 initiative.id(),
                 null,
                 1,

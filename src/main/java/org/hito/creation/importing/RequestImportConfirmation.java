@@ -12,7 +12,7 @@ import org.hito.audit.SharedAuditEvents;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.council.body.Bodies;
-import org.hito.council.item.ItemKind;
+import org.hito.council.item.MatterType;
 import org.hito.council.item.MessageLineTemplates;
 import org.hito.council.item.Question;
 import org.hito.council.item.TitleTemplates;
@@ -171,17 +171,20 @@ public class RequestImportConfirmation
                 .toList();
         UUID item = putToVote.execute(new Question(
                 Objects.requireNonNull(initiative.body()),
-                ItemKind.STRATEGIC,
+                MatterType.IMPORT,
                 id,
                 null,
-                null,
+                id,
                 1,
                 beginning(LocaleContextHolder.getLocale()) + initiative.name(),
                 text(initiativeImport, included),
                 List.of(),
                 List.of(),
                 initiative.directing(),
-                initiativeImport.item()));
+                initiativeImport.item(),
+                null,
+                false,
+                false));
         importTable.confirmationRequested(id, item);
         included.forEach(it -> workbooks.update(it, InitiativeImport.Confirmation.ASKED, item));
         AuditEntry requestEntry = AuditEntry.of(

@@ -9,7 +9,7 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.audit.SharedAuditEvents;
 import org.hito.council.item.ItemDocument;
-import org.hito.council.item.ItemKind;
+import org.hito.council.item.MatterType;
 import org.hito.council.item.Question;
 import org.hito.council.round.matter.OpenItem;
 import org.hito.creation.dossier.DossierContent;
@@ -131,16 +131,19 @@ public class CompileDossier {
         String href = "/initiatives/%s/dossier?phase=%s&round=%d".formatted(initiative.id(), phase, round);
         return new Question(
                 initiative.body(),
-                ItemKind.MILESTONE,
+                MatterType.MILESTONE,
                 initiative.id(),
                 phase,
-                null,
+                initiative.id(),
                 round,
                 milestoneItemTexts.title(initiative, phase),
                 text,
                 List.of(new ItemDocument(milestoneItemTexts.documentName(phase, round), href, sha256)),
                 register.firmNames(initiative.id()),
                 initiative.directing(),
-                supersedes);
+                supersedes,
+                null,
+                false,
+                false);
     }
 }

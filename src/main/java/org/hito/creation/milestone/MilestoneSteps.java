@@ -3,8 +3,6 @@ package org.hito.creation.milestone;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.item.Item;
-import org.hito.council.item.ItemKind;
-import org.hito.council.item.ItemSteps;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.form.FormOption;
 import org.hito.initiative.Phase;
@@ -15,7 +13,7 @@ import org.springframework.stereotype.Component;
 
 /** Lists the steps of a submitted phase for the ballots on its milestone. */
 @Component
-class MilestoneSteps implements ItemSteps {
+class MilestoneSteps {
 
     private record StepsOf(UUID item) {}
 
@@ -29,19 +27,17 @@ class MilestoneSteps implements ItemSteps {
         this.models = models;
     }
 
-    @Override
-    public List<FormOption> done(Item item) {
+    List<FormOption> done(Item item) {
         UUID initiative = item.initiative();
         Phase phase = item.phase();
-        if (item.kind() != ItemKind.MILESTONE || initiative == null || phase == null) {
+        if (initiative == null || phase == null) {
             return List.of();
         }
         return RequestCache.read(new StepsOf(item.id()), () -> returned.steps(initiative, phase));
     }
 
     /** A return starts the phase again on its latest model. The return of a reopened milestone starts no phase. */
-    @Override
-    public List<FormOption> repeatable(Item item) {
+    List<FormOption> repeatable(Item item) {
         Phase phase = item.phase();
         if (phase == null || item.supersedes() != null) {
             return List.of();

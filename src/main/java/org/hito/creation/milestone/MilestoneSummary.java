@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.hito.council.item.Item;
-import org.hito.council.item.ItemSummarySource;
 import org.hito.creation.dossier.FrozenDossiers;
 import org.hito.platform.Excerpts;
 import org.hito.platform.web.Amounts;
@@ -19,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Summarises a submitted milestone: the director's request, and the cash contributions that its dossier lists. */
 @Component
-class MilestoneSummary implements ItemSummarySource {
+class MilestoneSummary {
 
     /** A notification quotes the summary. The page of the vote has the whole request. */
     private static final int LONGEST_REQUEST = 1_000;
@@ -36,8 +35,7 @@ class MilestoneSummary implements ItemSummarySource {
         this.messages = messages;
     }
 
-    @Override
-    public List<String> summary(Item item) {
+    List<String> of(Item item) {
         try {
             return dossiers.ofItem(item.id())
                     .map(it -> summary(json.readTree(it.content())))

@@ -5,9 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.council.item.ItemKind;
-import org.hito.council.round.lifecycle.RoundClosed;
-import org.hito.council.rule.Outcome;
+import org.hito.council.round.RoundClosed;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
@@ -99,9 +97,9 @@ class StepListener {
 
     @EventListener
     void on(RoundClosed event) {
-        boolean approved = event.outcome() == Outcome.APPROVED || event.outcome() == Outcome.APPROVED_WITH_CONDITIONS;
-        if (approved && event.kind() == ItemKind.MILESTONE && event.initiative() != null && event.phase() != null) {
-            drafts.deleteAll(event.initiative(), PhaseModels.process(event.phase()));
+        Phase phase = event.item().phase();
+        if (event.outcome().approves() && phase != null) {
+            drafts.deleteAll(event.item().subject(), PhaseModels.process(phase));
         }
     }
 }

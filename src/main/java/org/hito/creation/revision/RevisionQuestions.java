@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.item.FrozenText;
 import org.hito.council.item.ItemDocument;
-import org.hito.council.item.ItemKind;
+import org.hito.council.item.MatterType;
 import org.hito.council.item.MessageLineTemplates;
 import org.hito.council.item.Question;
 import org.hito.council.item.TitleTemplates;
@@ -47,9 +47,9 @@ class RevisionQuestions implements TitleTemplates {
                 sha256);
         return new Question(
                 Objects.requireNonNull(initiative.body()),
-                ItemKind.STRATEGIC,
+                MatterType.STRATEGY_REVISION,
                 initiative.id(),
-                null,
+                revision.id(),
                 submission,
                 prefixes(language).get(0) + initiative.name() + " (" + revision.number() + ")",
                 Stream.concat(Stream.of(content.grounds()), changes).collect(Collectors.joining("\n")),

@@ -11,7 +11,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.hito.council.item.FrozenDocuments;
 import org.hito.council.item.Item;
-import org.hito.council.round.RevisionOfItem;
 import org.hito.platform.Ids;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
@@ -22,7 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Stores the submissions of revisions. The table rejects any change, and callers check access. */
 @Component
-public class RevisionSubmissions implements FrozenDocuments, RevisionOfItem {
+public class RevisionSubmissions implements FrozenDocuments {
 
     /** The SQL for a submission's path, in a query with the submission as s and its revision as r. */
     static final String PATH =
@@ -113,27 +112,7 @@ public class RevisionSubmissions implements FrozenDocuments, RevisionOfItem {
         return at(path).map(RevisionSubmission::content);
     }
 
-    @Override
-    public boolean isRevision(Item item) {
-        return item.papers().stream().anyMatch(it -> handles(it.href()));
-    }
-
-    /** It reads the address, because the vote opens before its own submission is stored. */
-    @Override
-    public List<UUID> earlierItems(Item item) {
-        return item.papers().stream()
-                .map(it -> ADDRESS.matcher(it.href()))
-                .filter(Matcher::matches)
-                .flatMap(address -> Ids.find(address.group(1)).stream()
-                        .flatMap(it -> in(it).stream())
-                        .filter(it -> it.revision().toString().equals(address.group(2))
-                                && it.number() < Integer.parseInt(address.group(3))))
-                .map(RevisionSubmission::item)
-                .toList();
-    }
-
-    @Override
-    public Set<UUID> itemsIn(UUID initiative) {
+    Set<UUID> itemsIn(UUID initiative) {
         return in(initiative).stream().map(RevisionSubmission::item).collect(Collectors.toSet());
     }
 }

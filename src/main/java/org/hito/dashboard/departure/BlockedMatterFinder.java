@@ -13,13 +13,13 @@ import org.hito.council.body.Seat;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.round.RemainingVotes;
-import org.hito.council.round.roll.AuthorsOfProject;
 import org.hito.dashboard.departure.BodyAfterDeparture.SeatAfterDeparture;
 import org.hito.dashboard.departure.DepartureImpact.BlockedMatter;
 import org.hito.dashboard.departure.DepartureImpact.Matter;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Phase;
+import org.hito.project.register.AuthorsOfProjects;
 import org.hito.project.register.Gate;
 import org.hito.project.register.GateDeciders;
 import org.hito.project.register.MacroProjects;
@@ -37,10 +37,10 @@ class BlockedMatterFinder {
 
     private final MacroProjects macro;
     private final GateDeciders deciders;
-    private final AuthorsOfProject authors;
+    private final AuthorsOfProjects authors;
     private final Bodies bodies;
 
-    BlockedMatterFinder(MacroProjects macro, GateDeciders deciders, AuthorsOfProject authors, Bodies bodies) {
+    BlockedMatterFinder(MacroProjects macro, GateDeciders deciders, AuthorsOfProjects authors, Bodies bodies) {
         this.macro = macro;
         this.deciders = deciders;
         this.authors = authors;

@@ -9,12 +9,11 @@ import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
-import org.hito.council.item.ItemKind;
+import org.hito.council.item.MatterType;
 import org.hito.council.item.Question;
-import org.hito.council.item.SupersededDecisions;
-import org.hito.council.round.lifecycle.RoundClosed;
+import org.hito.council.round.MatterHandler;
+import org.hito.council.round.RoundClosed;
 import org.hito.council.round.matter.PutToVote;
-import org.hito.council.rule.Outcome;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CurrentUser;
@@ -25,12 +24,9 @@ import org.hito.platform.StateConflict;
 import org.hito.platform.web.DateFormatter;
 import org.hito.workflow.task.pending.InAppNotifications;
 import org.springframework.context.MessageSource;
-import org.springframework.context.event.EventListener;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.http.HttpStatus;
-import org.springframework.transaction.annotation.Propagation;
-import org.springframework.transaction.annotation.Transactional;
 
 /**
  * Asks the initiative's council to vote on letting a firm receive a second free service in the same category, and
@@ -44,7 +40,8 @@ import org.springframework.transaction.annotation.Transactional;
         operation = "delivery_ask",
         status = HttpStatus.CREATED,
         notice = "delivery.override.asked")
-class RequestFreeServiceOverride implements InputCommand<ClusterService, ServiceOverrideRequest, ServiceOverride> {
+class RequestFreeServiceOverride
+        implements InputCommand<ClusterService, ServiceOverrideRequest, ServiceOverride>, MatterHandler {
 
     private static final List<String> TEAM = List.of("director", "professional");
 
@@ -54,7 +51,6 @@ class RequestFreeServiceOverride implements InputCommand<ClusterService, Service
     private final TeamAccess access;
     private final Initiatives initiatives;
     private final PutToVote putToVote;
-    private final SupersededDecisions supersededDecisions;
     private final ServiceAuditWriter auditLog;
     private final InAppNotifications inAppNotifications;
     private final CurrentUser currentUser;
@@ -69,7 +65,6 @@ class RequestFreeServiceOverride implements InputCommand<ClusterService, Service
             TeamAccess access,
             Initiatives initiatives,
             PutToVote putToVote,
-            SupersededDecisions supersededDecisions,
             ServiceAuditWriter auditLog,
             InAppNotifications inAppNotifications,
             CurrentUser currentUser,
@@ -82,7 +77,6 @@ class RequestFreeServiceOverride implements InputCommand<ClusterService, Service
         this.access = access;
         this.initiatives = initiatives;
         this.putToVote = putToVote;
-        this.supersededDecisions = supersededDecisions;
         this.auditLog = auditLog;
         this.inAppNotifications = inAppNotifications;
         this.currentUser = currentUser;
@@ -139,7 +133,7 @@ class RequestFreeServiceOverride implements InputCommand<ClusterService, Service
     private Question question(UUID body, ClusterService service, ServiceDelivery earlier, String grounds) {
         return new Question(
                 body,
-                ItemKind.STRATEGIC,
+                MatterType.SERVICE_OVERRIDE,
                 null,
                 null,
                 1,
@@ -159,19 +153,15 @@ class RequestFreeServiceOverride implements InputCommand<ClusterService, Service
                 currentUser.person());
     }
 
-    @EventListener
-    @Transactional(propagation = Propagation.MANDATORY)
-    void decided(RoundClosed event) {
-        if (event.kind() == ItemKind.STRATEGIC) {
-            findRequest(event.item()).ifPresent(it -> decided(it, event));
-        }
+    @Override
+    public MatterType type() {
+        return MatterType.SERVICE_OVERRIDE;
     }
 
-    /** Finds the request behind a matter or behind one that it supersedes, so that the body's latest decision counts. */
-    private Optional<ServiceOverride> findRequest(UUID item) {
-        return overrides.ofItem(item).or(() -> Optional.ofNullable(
-                        supersededDecisions.of(List.of(item)).earlier().get(item))
-                .flatMap(it -> findRequest(it.item())));
+    /** The body's latest decision counts. */
+    @Override
+    public void decided(RoundClosed event) {
+        overrides.ofItem(event.item().subject()).ifPresent(it -> decided(it, event));
     }
 
     /** An exception that a delivery has already used stays granted. */
@@ -184,9 +174,7 @@ class RequestFreeServiceOverride implements InputCommand<ClusterService, Service
 
     private void decide(ServiceOverride override, RoundClosed event) {
         ServiceOverride.Status status =
-                event.outcome() == Outcome.APPROVED || event.outcome() == Outcome.APPROVED_WITH_CONDITIONS
-                        ? ServiceOverride.Status.GRANTED
-                        : ServiceOverride.Status.REFUSED;
+                event.outcome().approves() ? ServiceOverride.Status.GRANTED : ServiceOverride.Status.REFUSED;
         overrides.decide(override.id(), status, event.round(), event.at());
         auditLog.decided(override, status);
         inAppNotifications.put(

@@ -9,9 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.hito.council.item.FrozenDocumentRenderer;
 import org.hito.council.item.FrozenDocuments;
-import org.hito.council.item.Item;
 import org.hito.council.item.ItemDocument;
-import org.hito.council.round.matter.FinalDecisions;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.modelling.release.ReleaseFiles;
@@ -24,7 +22,7 @@ import org.springframework.stereotype.Component;
  * file names with their hashes), whose SHA-256 is the release's hash.
  */
 @Component
-class ReleaseVoteDocument implements FrozenDocuments, FrozenDocumentRenderer, FinalDecisions {
+class ReleaseVoteDocument implements FrozenDocuments, FrozenDocumentRenderer {
 
     private static final Pattern PATH = Pattern.compile("/model-releases/([0-9a-f-]{36})/changes");
 
@@ -57,11 +55,6 @@ class ReleaseVoteDocument implements FrozenDocuments, FrozenDocumentRenderer, Fi
     public Optional<RenderedDocument> read(String path) {
         return find(path)
                 .map(it -> new RenderedDocument(it.description(), "modelling/change-list :: proof", it, List.of()));
-    }
-
-    @Override
-    public boolean isFinal(Item item) {
-        return item.papers().stream().anyMatch(it -> handles(it.href()));
     }
 
     private Optional<ModelRelease> find(String path) {

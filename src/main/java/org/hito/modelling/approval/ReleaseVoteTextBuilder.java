@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
-import org.hito.council.item.ItemKind;
+import org.hito.council.item.MatterType;
 import org.hito.council.item.MessageLineTemplates;
 import org.hito.council.item.Question;
 import org.hito.council.item.TitleTemplates;
@@ -70,9 +70,9 @@ class ReleaseVoteTextBuilder implements TitleTemplates {
         lines.add(text(EFFECT));
         return new Question(
                 council,
-                ItemKind.STRATEGIC,
+                MatterType.MODEL_RELEASE,
                 null,
-                null,
+                release.id(),
                 1,
                 text(TITLE, number),
                 String.join("\n", lines),

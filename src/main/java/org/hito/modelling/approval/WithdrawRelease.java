@@ -34,17 +34,13 @@ class WithdrawRelease implements InputCommand<ModelRelease, ReasonRequest, Model
 
     private final ModelReleases releases;
     private final InitiativeRoundUpdater rounds;
-    private final ReleaseVoteListener releaseVoteListener;
+    private final ReleaseMatter matter;
     private final People people;
 
-    WithdrawRelease(
-            ModelReleases releases,
-            InitiativeRoundUpdater rounds,
-            ReleaseVoteListener releaseVoteListener,
-            People people) {
+    WithdrawRelease(ModelReleases releases, InitiativeRoundUpdater rounds, ReleaseMatter matter, People people) {
         this.releases = releases;
         this.rounds = rounds;
-        this.releaseVoteListener = releaseVoteListener;
+        this.matter = matter;
         this.people = people;
     }
 
@@ -86,6 +82,6 @@ class WithdrawRelease implements InputCommand<ModelRelease, ReasonRequest, Model
         String grounds = check.grounds(input.grounds());
         check.validate();
         rounds.recall(Objects.requireNonNull(release.item()), grounds);
-        return releaseVoteListener.end(release, ReleaseStatus.WITHDRAWN);
+        return matter.end(release, ReleaseStatus.WITHDRAWN);
     }
 }

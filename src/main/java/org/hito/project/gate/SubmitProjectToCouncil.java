@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.audit.AuditLog;
 import org.hito.council.item.ItemDocument;
-import org.hito.council.item.ItemKind;
+import org.hito.council.item.MatterType;
 import org.hito.council.item.Question;
 import org.hito.council.round.matter.OpenItem;
 import org.hito.initiative.Initiative;
@@ -66,17 +66,15 @@ class SubmitProjectToCouncil {
                 1 + (int) earlier.stream().filter(it -> it.item() != null).count();
         UUID item = openItem.execute(new Question(
                 body,
-                ItemKind.PROJECT,
+                MatterType.PROJECT,
                 initiative.id(),
-                null,
                 project.id(),
                 submission,
                 text.title(project),
                 text.of(project),
                 List.of(new ItemDocument(text.sheetName(draft), draft.href(), draft.sha256())),
                 parties(project),
-                initiative.directing(),
-                null));
+                initiative.directing()));
         sheets.freeze(draft.asked(body, item, null, clock.instant()));
         auditLog.record(ProjectAuditWriter.of(project, ProjectAuditEvents.BEFORE_COUNCIL)
                 .with("gate", project.gate().name())

@@ -3,14 +3,13 @@ package org.hito.project.register;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.council.round.roll.AuthorsOfProject;
 import org.hito.workflow.task.answer.FormEntries;
 import org.hito.workflow.task.answer.FormEntry;
 import org.springframework.stereotype.Component;
 
 /** Finds a project's authors: its proposer, the members of its working group, and the people who submitted work for it. */
 @Component
-class AuthorsOfProjects implements AuthorsOfProject {
+public class AuthorsOfProjects {
 
     private final Projects projects;
     private final WorkingGroups groups;
@@ -22,7 +21,6 @@ class AuthorsOfProjects implements AuthorsOfProject {
         this.entries = entries;
     }
 
-    @Override
     public Set<UUID> authorsOf(UUID id) {
         Project project = projects.get(id);
         Set<UUID> authors = new HashSet<>();

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import org.hito.council.item.ItemKind;
+import org.hito.council.item.MatterType;
 import org.hito.council.item.MessageLineTemplates;
 import org.hito.council.item.Question;
 import org.hito.council.item.TitleTemplates;
@@ -47,7 +47,7 @@ class BaselineQuestion implements TitleTemplates {
         Initiative initiative = initiatives.get(indicator.initiative());
         return new Question(
                 Objects.requireNonNull(initiative.body()),
-                ItemKind.STRATEGIC,
+                MatterType.BASELINE_CHANGE,
                 initiative.id(),
                 null,
                 1,

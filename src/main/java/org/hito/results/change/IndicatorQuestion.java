@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.council.item.ItemKind;
+import org.hito.council.item.MatterType;
 import org.hito.council.item.MessageLineTemplates;
 import org.hito.council.item.Question;
 import org.hito.council.item.TitleTemplates;
@@ -43,7 +43,7 @@ class IndicatorQuestion implements TitleTemplates {
         }
         return new Question(
                 body,
-                ItemKind.STRATEGIC,
+                MatterType.INDICATOR_CHANGE,
                 indicator.initiative(),
                 null,
                 1,

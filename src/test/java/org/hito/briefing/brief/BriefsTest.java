@@ -6,7 +6,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import java.util.List;
 import java.util.function.Consumer;
 import org.hito.council.comparison.ValueDifference;
-import org.hito.council.item.ItemKind;
+import org.hito.council.item.MatterType;
 import org.hito.council.item.Question;
 import org.hito.council.round.matter.PutToVote;
 import org.hito.council.rule.Vote;
@@ -97,7 +97,7 @@ class BriefsTest {
                 stage.director(),
                 () -> community.inTransaction(() -> putToVote.execute(new Question(
                         fixture.initiative(stage).body(),
-                        ItemKind.STRATEGIC,
+                        MatterType.MOTION,
                         stage.initiative(),
                         null,
                         1,

@@ -409,8 +409,8 @@ class DecisionRegisterTest {
             status.setRollbackOnly();
             jdbc.sql(
                             """
-                            INSERT INTO council_item (id, body, kind, submission, title, text, papers, parties, submitter, submitted_at)
-                            SELECT gen_random_uuid(), body, kind, submission, title, text, papers, parties, submitter, submitted_at
+                            INSERT INTO council_item (id, body, kind, type, subject, submission, title, text, papers, parties, submitter, submitted_at)
+                            SELECT gen_random_uuid(), body, kind, type, subject, submission, title, text, papers, parties, submitter, submitted_at
                             FROM council_item, generate_series(1, 300) WHERE id = ?
                             """)
                     .param(council.item())

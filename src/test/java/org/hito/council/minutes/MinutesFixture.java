@@ -13,6 +13,7 @@ import org.hito.council.body.BodyKind;
 import org.hito.council.body.Position;
 import org.hito.council.item.ItemDocument;
 import org.hito.council.item.ItemKind;
+import org.hito.council.item.MatterType;
 import org.hito.council.item.Question;
 import org.hito.council.minutes.approval.ApproveMinutes;
 import org.hito.council.round.Round;
@@ -150,15 +151,20 @@ public class MinutesFixture {
                     initiatives.change(initiative, it -> it.enter(Phase.MOBILISATION));
                     UUID asked = openItem.execute(new Question(
                             council.body,
-                            ItemKind.MILESTONE,
+                            MatterType.MILESTONE,
                             initiative,
                             Phase.MOBILISATION,
+                            initiative,
                             1,
                             title,
                             text,
                             documents,
                             List.of("Entidad 3"),
-                            council.director));
+                            council.director,
+                            null,
+                            null,
+                            false,
+                            false));
                     processes.start(
                             "council-approval", asked.toString(), Map.of("initiativeId", initiative.toString()));
                     return asked;

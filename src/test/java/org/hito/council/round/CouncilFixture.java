@@ -11,7 +11,7 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.council.body.BodyKind;
 import org.hito.council.item.ItemDocument;
-import org.hito.council.item.ItemKind;
+import org.hito.council.item.MatterType;
 import org.hito.council.item.Question;
 import org.hito.council.round.ballot.CastBallot;
 import org.hito.council.round.matter.OpenItem;
@@ -200,15 +200,20 @@ public class CouncilFixture {
     private UUID ask(UUID body, UUID initiative, UUID director, Phase phase, int submission, List<String> parties) {
         UUID opened = openItem.execute(new Question(
                 body,
-                ItemKind.MILESTONE,
+                MatterType.MILESTONE,
                 initiative,
                 phase,
+                initiative,
                 submission,
                 "M1 Actores movilizados",
                 "Resumen para el consejo",
                 List.of(new ItemDocument("Expediente", "/initiatives", "00")),
                 parties,
-                director));
+                director,
+                null,
+                null,
+                false,
+                false));
         processes.start("council-approval", opened.toString(), Map.of("initiativeId", initiative.toString()));
         return opened;
     }
@@ -223,21 +228,21 @@ public class CouncilFixture {
 
     /** Opens a strategic matter in the body, unrelated to any initiative. */
     public UUID strategic(SubmittedMilestone council, String title) {
-        return free(council, ItemKind.STRATEGIC, null, title);
+        return free(council, MatterType.MOTION, null, title);
     }
 
     /** Opens a matter in which the body decides on a project of the initiative. */
     public UUID project(SubmittedMilestone council, String title) {
-        return free(council, ItemKind.PROJECT, council.initiative(), title);
+        return free(council, MatterType.PROJECT, council.initiative(), title);
     }
 
-    private UUID free(SubmittedMilestone council, ItemKind kind, @Nullable UUID initiative, String title) {
+    private UUID free(SubmittedMilestone council, MatterType type, @Nullable UUID initiative, String title) {
         return as(
                 council.director(),
                 () -> community.inTransaction(() -> {
                     UUID opened = openItem.execute(new Question(
                             council.body(),
-                            kind,
+                            type,
                             initiative,
                             null,
                             1,

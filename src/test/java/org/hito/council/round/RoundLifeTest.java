@@ -18,7 +18,6 @@ import org.camunda.bpm.engine.ManagementService;
 import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.round.ballot.CastBallot;
 import org.hito.council.round.lifecycle.CloseRound;
-import org.hito.council.round.lifecycle.RoundClosed;
 import org.hito.council.round.lifecycle.RoundLapsed;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Outcome;

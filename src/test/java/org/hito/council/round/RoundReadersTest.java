@@ -7,7 +7,7 @@ import com.jayway.jsonpath.JsonPath;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.item.FrozenText;
-import org.hito.council.item.ItemKind;
+import org.hito.council.item.MatterType;
 import org.hito.council.item.Question;
 import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.round.lifecycle.OpenRound;
@@ -128,7 +128,7 @@ class RoundReadersTest {
                 () -> community.inTransaction(() -> {
                     UUID item = openItem.execute(new Question(
                             council.body(),
-                            ItemKind.STRATEGIC,
+                            MatterType.MOTION,
                             null,
                             null,
                             1,

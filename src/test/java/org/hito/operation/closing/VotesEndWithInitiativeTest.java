@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.council.item.ItemKind;
+import org.hito.council.item.MatterType;
 import org.hito.council.item.Question;
 import org.hito.council.round.EndedBy;
 import org.hito.council.round.RoundList;
@@ -72,7 +72,7 @@ class VotesEndWithInitiativeTest {
                 stage.director(),
                 () -> fixture.inTransaction(() -> putToVote.execute(new Question(
                         body,
-                        ItemKind.STRATEGIC,
+                        MatterType.MOTION,
                         stage.initiative(),
                         null,
                         1,

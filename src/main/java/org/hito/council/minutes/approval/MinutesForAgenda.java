@@ -1,16 +1,14 @@
 package org.hito.council.minutes.approval;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemDocument;
-import org.hito.council.item.ItemKind;
+import org.hito.council.item.MatterType;
 import org.hito.council.item.Question;
 import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesApprovalTable;
@@ -96,9 +94,9 @@ class MinutesForAgenda implements MinutesAwaitingApproval {
     private UUID ask(Minutes drafted, UUID secretary) {
         Item item = openItem.submit(new Question(
                         drafted.body(),
-                        ItemKind.STRATEGIC,
+                        MatterType.MINUTES,
                         null,
-                        null,
+                        drafted.id(),
                         1,
                         approvalTexts.title(drafted.number()),
                         approvalTexts.text(),
@@ -118,10 +116,5 @@ class MinutesForAgenda implements MinutesAwaitingApproval {
                 .flatMap(minutes::find)
                 .map(it -> drafts.commentsSettled(it, true))
                 .orElse(Permission.granted());
-    }
-
-    @Override
-    public Set<UUID> among(Collection<UUID> itemIds) {
-        return approvalTable.among(itemIds);
     }
 }

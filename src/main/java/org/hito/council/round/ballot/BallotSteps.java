@@ -3,7 +3,7 @@ package org.hito.council.round.ballot;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.item.Item;
-import org.hito.council.item.ItemSteps;
+import org.hito.council.round.MatterHandlers;
 import org.hito.council.round.RoundTable;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
@@ -22,12 +22,12 @@ public class BallotSteps {
 
     public static final String KEY = "steps";
 
-    private final ItemSteps steps;
+    private final MatterHandlers matters;
     private final RoundTable rounds;
     private final MessageSource messages;
 
-    BallotSteps(ItemSteps steps, RoundTable rounds, MessageSource messages) {
-        this.steps = steps;
+    BallotSteps(MatterHandlers matters, RoundTable rounds, MessageSource messages) {
+        this.matters = matters;
         this.rounds = rounds;
         this.messages = messages;
     }
@@ -61,7 +61,8 @@ public class BallotSteps {
 
     /** A form that has its own question with the key stays as it is. */
     private FormSchema add(FormSchema form, Item item, String hint) {
-        List<FormOption> options = form.field(KEY).isPresent() ? List.of() : steps.repeatable(item);
+        List<FormOption> options =
+                form.field(KEY).isPresent() ? List.of() : matters.of(item).repeatableSteps(item);
         return options.isEmpty()
                 ? form
                 : form.withChecklist(KEY, text("council.steps"), options).withHelp(KEY, text(hint));

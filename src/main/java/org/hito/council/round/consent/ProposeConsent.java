@@ -6,7 +6,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.None;
 import org.hito.command.Redirect;
 import org.hito.council.item.Item;
-import org.hito.council.round.RequestOfItem;
+import org.hito.council.round.MatterHandlers;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
@@ -29,13 +29,13 @@ public class ProposeConsent implements ButtonCommand<RoundContext, None> {
 
     private final Consent consent;
     private final SessionLookup session;
-    private final RequestOfItem requests;
+    private final MatterHandlers matters;
     private final RoundAccess access;
 
-    ProposeConsent(Consent consent, SessionLookup session, RequestOfItem requests, RoundAccess access) {
+    ProposeConsent(Consent consent, SessionLookup session, MatterHandlers matters, RoundAccess access) {
         this.consent = consent;
         this.session = session;
-        this.requests = requests;
+        this.matters = matters;
         this.access = access;
     }
 
@@ -43,8 +43,7 @@ public class ProposeConsent implements ButtonCommand<RoundContext, None> {
     public Permission permission(RoundContext context) {
         Permission asChair = context.asChair();
         return asChair.isGranted()
-                ? requests.conductOfVote(
-                        context.round().item(), context.reader().person())
+                ? matters.conductOfVote(context.round().item(), context.reader().person())
                 : asChair;
     }
 
@@ -74,7 +73,7 @@ public class ProposeConsent implements ButtonCommand<RoundContext, None> {
 
     /** Silence counts for everybody who is recorded as present, so the requester must not be the one who records that. */
     private boolean isOrganisedByAuthor(Item item) {
-        return requests.authors(item).stream().anyMatch(it -> access.organisesSessionOn(item, it));
+        return matters.requestAuthors(item).stream().anyMatch(it -> access.organisesSessionOn(item, it));
     }
 
     @Override

@@ -12,7 +12,7 @@ import org.hito.council.body.Bodies;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemDocument;
 import org.hito.council.round.CouncilAuditWriter;
-import org.hito.council.round.RequestOfItem;
+import org.hito.council.round.MatterHandlers;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
@@ -74,7 +74,7 @@ public class AgendaVoteTransfers {
     private final CouncilAuditWriter auditLog;
     private final ApplicationEventPublisher events;
     private final Clock clock;
-    private final RequestOfItem requests;
+    private final MatterHandlers matters;
     private final CurrentUser currentUser;
     private final InitiativeLocks locks;
 
@@ -90,7 +90,7 @@ public class AgendaVoteTransfers {
             CouncilAuditWriter auditLog,
             ApplicationEventPublisher events,
             Clock clock,
-            RequestOfItem requests,
+            MatterHandlers matters,
             CurrentUser currentUser,
             InitiativeLocks locks) {
         this.jdbc = jdbc;
@@ -104,7 +104,7 @@ public class AgendaVoteTransfers {
         this.auditLog = auditLog;
         this.events = events;
         this.clock = clock;
-        this.requests = requests;
+        this.matters = matters;
         this.currentUser = currentUser;
         this.locks = locks;
     }
@@ -263,7 +263,7 @@ public class AgendaVoteTransfers {
     /** A session votes anew, so a requester could use one to set aside the ballots against their request. */
     private void requireImpartial(Round round) {
         if (round.roll().stream().anyMatch(RollSeat::voted)
-                && requests.authors(round.item()).contains(currentUser.person())) {
+                && matters.requestAuthors(round.item()).contains(currentUser.person())) {
             throw new StateConflict(
                     "problem.own-request-postponed", round.item().title());
         }

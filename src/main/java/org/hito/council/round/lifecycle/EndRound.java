@@ -8,8 +8,10 @@ import org.hito.council.round.BallotContent;
 import org.hito.council.round.CouncilAuditWriter;
 import org.hito.council.round.Dispute;
 import org.hito.council.round.EndedBy;
+import org.hito.council.round.MatterHandlers;
 import org.hito.council.round.Remark;
 import org.hito.council.round.Round;
+import org.hito.council.round.RoundClosed;
 import org.hito.council.round.RoundWriter;
 import org.hito.council.round.SessionLookup;
 import org.hito.council.round.recordedvote.DecisionDisputed;
@@ -41,6 +43,7 @@ public class EndRound {
     private final PhonedVotes phoned;
     private final MessageSource texts;
     private final WithdrawCandidates withdrawCandidates;
+    private final MatterHandlers matters;
 
     EndRound(
             RoundWriter writer,
@@ -50,7 +53,8 @@ public class EndRound {
             CurrentUser currentUser,
             PhonedVotes phoned,
             MessageSource texts,
-            WithdrawCandidates withdrawCandidates) {
+            WithdrawCandidates withdrawCandidates,
+            MatterHandlers matters) {
         this.writer = writer;
         this.auditLog = auditLog;
         this.events = events;
@@ -59,6 +63,7 @@ public class EndRound {
         this.phoned = phoned;
         this.texts = texts;
         this.withdrawCandidates = withdrawCandidates;
+        this.matters = matters;
     }
 
     /**
@@ -94,19 +99,15 @@ public class EndRound {
             return;
         }
         Outcome outcome = tally.outcome();
-        events.publishEvent(
-                outcome == null
-                        ? new RoundLapsed(round.id(), item.id(), item.initiative(), item.phase(), round.nobodyLeft())
-                        : new RoundClosed(
-                                round.id(),
-                                item.id(),
-                                item.kind(),
-                                item.initiative(),
-                                item.phase(),
-                                outcome,
-                                now,
-                                remarks(round, outcome),
-                                round.conditions()));
+        if (outcome == null) {
+            events.publishEvent(
+                    new RoundLapsed(round.id(), item.id(), item.initiative(), item.phase(), round.nobodyLeft()));
+            return;
+        }
+        RoundClosed closed =
+                new RoundClosed(round.id(), item, outcome, now, remarks(round, outcome), round.conditions());
+        matters.of(item).decided(closed);
+        events.publishEvent(closed);
     }
 
     /** A secret ballot can refuse a matter without any reasons. The team then reads that none were given. */

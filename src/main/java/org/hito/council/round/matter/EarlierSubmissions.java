@@ -6,10 +6,10 @@ import java.util.UUID;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.ItemTitles;
-import org.hito.council.round.RequestOfItem;
-import org.hito.council.round.RevisionOfItem;
+import org.hito.council.item.MatterType;
 import org.hito.council.round.Round;
-import org.hito.council.round.RoundList;
+import org.hito.council.round.RoundStatus;
+import org.hito.council.round.RoundTable;
 import org.hito.council.rule.Outcome;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -23,18 +23,13 @@ import org.springframework.stereotype.Component;
 public class EarlierSubmissions {
 
     private final JdbcClient jdbc;
-    private final RoundList rounds;
-    private final RequestOfItem requests;
+    private final RoundTable rounds;
     private final ItemTitles titles;
-    private final RevisionOfItem revisions;
 
-    EarlierSubmissions(
-            JdbcClient jdbc, RoundList rounds, RequestOfItem requests, ItemTitles titles, RevisionOfItem revisions) {
+    EarlierSubmissions(JdbcClient jdbc, RoundTable rounds, ItemTitles titles) {
         this.jdbc = jdbc;
         this.rounds = rounds;
-        this.requests = requests;
         this.titles = titles;
-        this.revisions = revisions;
     }
 
     /** The round that decided it. */
@@ -43,12 +38,10 @@ public class EarlierSubmissions {
         if (superseded != null) {
             return rounds.last(superseded);
         }
-        if (item.aboutRequest() || revisions.isRevision(item)) {
-            return (item.aboutRequest() ? requests.earlierItems(item) : revisions.earlierItems(item))
-                    .stream()
-                            .filter(rounds::isDecided)
-                            .reduce((earlier, later) -> later)
-                            .flatMap(rounds::last);
+        if (item.aboutRequest() || item.type() == MatterType.STRATEGY_REVISION) {
+            return rounds.onEarlierSubmissions(item).stream()
+                    .filter(it -> it.end().status() == RoundStatus.CLOSED)
+                    .findFirst();
         }
         boolean motion = item.kind() == ItemKind.STRATEGIC || item.kind() == ItemKind.CONDITION;
         return motion && item.choice() == null ? refusedWithSameTitle(item) : Optional.empty();
@@ -77,7 +70,7 @@ public class EarlierSubmissions {
                 .stream()
                 .filter(it -> titles.say(it.title()).equals(title))
                 .findFirst()
-                .map(it -> rounds.get(it.round()))
+                .flatMap(it -> rounds.find(it.round()))
                 .filter(it -> it.end().outcome() == Outcome.RETURNED || it.end().outcome() == Outcome.REJECTED);
     }
 }

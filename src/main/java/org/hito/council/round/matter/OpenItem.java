@@ -2,8 +2,10 @@ package org.hito.council.round.matter;
 
 import java.time.Clock;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.hito.council.item.Item;
+import org.hito.council.item.MatterType;
 import org.hito.council.item.Question;
 import org.hito.council.round.CouncilAuditWriter;
 import org.hito.council.round.RoundWriter;
@@ -36,13 +38,15 @@ public class OpenItem {
     /** Submits the matter and returns it. */
     @Transactional(propagation = Propagation.MANDATORY)
     public Item submit(Question question) {
+        UUID id = UUID.randomUUID();
         Item item = new Item(
-                UUID.randomUUID(),
+                id,
                 question.body(),
-                question.kind(),
+                question.type(),
+                Objects.requireNonNullElse(question.subject(), id),
                 question.initiative(),
                 question.phase(),
-                question.project(),
+                question.type() == MatterType.PROJECT ? question.subject() : null,
                 question.submission(),
                 question.title(),
                 question.text(),

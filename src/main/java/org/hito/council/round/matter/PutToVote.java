@@ -2,8 +2,8 @@ package org.hito.council.round.matter;
 
 import java.util.UUID;
 import org.hito.council.item.Question;
+import org.hito.council.round.RoundClosed;
 import org.hito.council.round.RoundProcess;
-import org.hito.council.round.lifecycle.RoundClosed;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;

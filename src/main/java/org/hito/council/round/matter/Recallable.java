@@ -3,14 +3,10 @@ package org.hito.council.round.matter;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.council.item.Item;
+import org.hito.council.round.MatterHandler;
 
-/**
- * Implemented for each kind of submission to a council, such as a milestone or an annual plan, that its submitter can
- * take back before voting begins.
- */
-public interface Recallable {
-
-    boolean covers(Item item);
+/** The handler of a type of matter that its submitter can take back before voting begins, unless it reopens a decision. */
+public interface Recallable extends MatterHandler {
 
     /** Reopens the team's work. It is called after the round was withdrawn, and before the process moves. */
     void recalled(Item item, String grounds);

@@ -1,6 +1,5 @@
 package org.hito.council.round.matter;
 
-import java.util.List;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
@@ -39,19 +38,12 @@ public class ReopenDecision implements InputCommand<RoundContext, ReasonRequest,
     private final CouncilAuditWriter auditLog;
     private final Bodies bodies;
     private final RoundList rounds;
-    private final List<FinalDecisions> finalDecisions;
 
-    ReopenDecision(
-            PutToVote putToVote,
-            CouncilAuditWriter auditLog,
-            Bodies bodies,
-            RoundList rounds,
-            List<FinalDecisions> finalDecisions) {
+    ReopenDecision(PutToVote putToVote, CouncilAuditWriter auditLog, Bodies bodies, RoundList rounds) {
         this.putToVote = putToVote;
         this.auditLog = auditLog;
         this.bodies = bodies;
         this.rounds = rounds;
-        this.finalDecisions = finalDecisions;
     }
 
     @Override
@@ -68,9 +60,7 @@ public class ReopenDecision implements InputCommand<RoundContext, ReasonRequest,
                 .unless(
                         item.kind() != ItemKind.STRATEGIC,
                         () -> new StateConflict("problem.milestone-not-reopened-here"))
-                .unless(
-                        finalDecisions.stream().anyMatch(it -> it.isFinal(item)),
-                        () -> new StateConflict("problem.decision-is-final"))
+                .unless(item.type().isFinal(), () -> new StateConflict("problem.decision-is-final"))
                 .unless(round.end().status() != RoundStatus.CLOSED, () -> new StateConflict("problem.not-decided"));
         return permission.unless(
                 permission.isGranted() && context.reader().successions().later().containsKey(item.id()),
@@ -83,22 +73,11 @@ public class ReopenDecision implements InputCommand<RoundContext, ReasonRequest,
         check.validate();
         Round round = context.round();
         Item item = round.item();
-        UUID again = putToVote.execute(new Question(
-                item.body(),
-                item.kind(),
-                item.initiative(),
-                item.phase(),
-                null,
-                item.submission() + 1,
-                item.title(),
-                item.text(),
-                item.papers(),
-                item.parties(),
-                item.submitter(),
+        UUID again = putToVote.execute(Question.again(
+                item,
                 item.id(),
                 item.choice(),
-                item.secret() && bodies.get(item.body()).rule().secretBallot(),
-                false));
+                item.secret() && bodies.get(item.body()).rule().secretBallot()));
         auditLog.reopened(round, again, grounds);
         return rounds.last(again).orElseThrow();
     }

@@ -8,10 +8,11 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.council.item.AllowedVotes;
-import org.hito.council.item.VoteExplanations;
 import org.hito.council.round.BallotContent;
+import org.hito.council.round.MatterHandler;
+import org.hito.council.round.MatterHandlers;
 import org.hito.council.round.Round;
+import org.hito.council.round.RoundTable;
 import org.hito.council.round.ballot.AdoptedConditions;
 import org.hito.council.round.ballot.BallotSteps;
 import org.hito.council.round.ballot.CastBallot;
@@ -33,28 +34,28 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
     public static final String FORM = "vote-on-milestone";
 
     private final CastBallot castBallot;
-    private final AllowedVotes allowedVotes;
-    private final List<VoteExplanations> explanations;
     private final CommunityCalendar calendar;
     private final MessageSource texts;
     private final BallotSteps steps;
     private final AdoptedConditions adopted;
+    private final RoundTable rounds;
+    private final MatterHandlers matters;
 
     VoteOnMilestoneHandler(
             CastBallot castBallot,
-            AllowedVotes allowedVotes,
-            List<VoteExplanations> explanations,
             CommunityCalendar calendar,
             MessageSource texts,
             BallotSteps steps,
-            AdoptedConditions adopted) {
+            AdoptedConditions adopted,
+            RoundTable rounds,
+            MatterHandlers matters) {
         this.castBallot = castBallot;
-        this.allowedVotes = allowedVotes;
-        this.explanations = explanations;
         this.calendar = calendar;
         this.texts = texts;
         this.steps = steps;
         this.adopted = adopted;
+        this.rounds = rounds;
+        this.matters = matters;
     }
 
     @Override
@@ -86,13 +87,12 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
 
     /** The same for any field that offers votes. */
     public FormSchema offered(FormSchema ballot, UUID item, String path) {
-        Set<Vote> possible = allowedVotes.of(item);
+        MatterHandler matter = matters.of(rounds.item(item).orElseThrow());
         Set<String> refused = Stream.of(Vote.values())
-                .filter(it -> !possible.contains(it))
+                .filter(it -> !matter.votes().contains(it))
                 .map(Vote::name)
                 .collect(Collectors.toSet());
-        Map<String, String> labelsByValue = explanations.stream()
-                .flatMap(it -> it.of(item).entrySet().stream())
+        Map<String, String> labelsByValue = matter.voteLabels().entrySet().stream()
                 .collect(Collectors.toMap(it -> it.getKey().name(), Map.Entry::getValue));
         if (refused.isEmpty() && labelsByValue.isEmpty()) {
             return ballot;

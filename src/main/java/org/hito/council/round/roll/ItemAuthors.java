@@ -4,9 +4,8 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.council.item.Item;
-import org.hito.council.round.RequestOfItem;
+import org.hito.council.round.MatterHandlers;
 import org.hito.initiative.Initiatives;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /**
@@ -17,16 +16,11 @@ import org.springframework.stereotype.Component;
 public class ItemAuthors {
 
     private final Initiatives initiatives;
-    private final ObjectProvider<AuthorsOfProject> projects;
-    private final ObjectProvider<RequestOfItem> requests;
+    private final MatterHandlers matters;
 
-    ItemAuthors(
-            Initiatives initiatives,
-            ObjectProvider<AuthorsOfProject> projects,
-            ObjectProvider<RequestOfItem> requests) {
+    ItemAuthors(Initiatives initiatives, MatterHandlers matters) {
         this.initiatives = initiatives;
-        this.projects = projects;
-        this.requests = requests;
+        this.matters = matters;
     }
 
     public Set<UUID> of(Item item) {
@@ -35,11 +29,7 @@ public class ItemAuthors {
         if (initiative != null) {
             authors.addAll(initiatives.get(initiative).directors());
         }
-        UUID project = item.project();
-        if (project != null) {
-            projects.forEach(it -> authors.addAll(it.authorsOf(project)));
-        }
-        authors.addAll(requests.getObject().authors(item));
+        authors.addAll(matters.of(item).authors(item));
         return authors;
     }
 }

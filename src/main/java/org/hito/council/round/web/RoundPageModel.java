@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.hito.council.item.Item;
-import org.hito.council.item.ItemSteps;
 import org.hito.council.item.ItemTitles;
+import org.hito.council.round.MatterHandlers;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
@@ -34,7 +34,7 @@ public class RoundPageModel {
     private final RoundViews views;
     private final SessionLookup sessions;
     private final ItemTitles titles;
-    private final ItemSteps steps;
+    private final MatterHandlers matters;
     private final CurrentUser currentUser;
     private final RoundLinksLoader links;
     private final StuckJobs stuckJobs;
@@ -46,7 +46,7 @@ public class RoundPageModel {
             RoundViews views,
             SessionLookup sessions,
             ItemTitles titles,
-            ItemSteps steps,
+            MatterHandlers matters,
             CurrentUser currentUser,
             RoundLinksLoader links,
             StuckJobs stuckJobs,
@@ -56,7 +56,7 @@ public class RoundPageModel {
         this.views = views;
         this.sessions = sessions;
         this.titles = titles;
-        this.steps = steps;
+        this.matters = matters;
         this.currentUser = currentUser;
         this.links = links;
         this.stuckJobs = stuckJobs;
@@ -70,7 +70,7 @@ public class RoundPageModel {
 
     /** @param needed whether the page may show a ballot that names steps */
     private StepTitles stepTitles(Round round, boolean needed) {
-        return new StepTitles(needed ? steps.done(round.item()) : List.of());
+        return new StepTitles(needed ? matters.of(round.item()).steps(round.item()) : List.of());
     }
 
     /** Fills only what the fragment {@code count} shows. */
@@ -110,7 +110,8 @@ public class RoundPageModel {
                 stepTitles(
                         round,
                         view.open() || view.namesSteps() || others.stream().anyMatch(RoundView::namesSteps)));
-        model.addAttribute("phoneSteps", view.may("phone") ? steps.repeatable(round.item()) : List.of());
+        model.addAttribute(
+                "phoneSteps", view.may("phone") ? matters.of(round.item()).repeatableSteps(round.item()) : List.of());
         List<RoundView> earlier = others.stream()
                 .filter(other -> other.openedAt().isBefore(view.openedAt()))
                 .toList();

@@ -18,10 +18,10 @@ import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.council.item.Item;
 import org.hito.council.round.BallotContent;
+import org.hito.council.round.MatterHandlers;
 import org.hito.council.round.Objection;
 import org.hito.council.round.RecusalClaim;
 import org.hito.council.round.RemainingVotes;
-import org.hito.council.round.RequestOfItem;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundContext;
@@ -64,7 +64,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
     private final CommunityCalendar calendar;
     private final ClaimRecusal claims;
     private final Commands commands;
-    private final RequestOfItem requests;
+    private final MatterHandlers matters;
     private final Objections objections;
 
     RoundViews(
@@ -78,7 +78,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
             CommunityCalendar calendar,
             ClaimRecusal claims,
             Commands commands,
-            RequestOfItem requests,
+            MatterHandlers matters,
             Objections objections) {
         this.contextLoader = contextLoader;
         this.bodies = bodies;
@@ -90,7 +90,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
         this.calendar = calendar;
         this.claims = claims;
         this.commands = commands;
-        this.requests = requests;
+        this.matters = matters;
         this.objections = objections;
     }
 
@@ -137,7 +137,8 @@ public class RoundViews implements ApiView<Round, RoundView> {
         List<String> rule = sentences(round.explanation().ruleDescription());
         boolean documentsRestricted = reader.documentsHidden(round);
         boolean sealed = reader.countIsSealed(round);
-        List<AnswerDifference> changes = documentsRestricted ? List.of() : requests.changedSince(item);
+        List<AnswerDifference> changes =
+                documentsRestricted ? List.of() : matters.of(item).changedSince(item);
         RoundContext context = new RoundContext(round, reader);
         SortedSet<String> may = new TreeSet<>(commands.may(context));
         Set<UUID> parts = new HashSet<>();

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.council.body.Bodies;
 import org.hito.council.item.Item;
-import org.hito.council.item.ItemKind;
+import org.hito.council.item.MatterType;
 import org.hito.council.item.Question;
 import org.hito.council.round.insession.AgendaVoteTransfers;
 import org.hito.council.round.matter.OpenItem;
@@ -67,9 +67,7 @@ public class AgendaBuilder {
 
     /** Returns those of the matters that ask to approve minutes. */
     public List<Item> minutes(List<Item> waiting) {
-        Set<UUID> asking =
-                minutesAwaitingApproval.among(waiting.stream().map(Item::id).toList());
-        return waiting.stream().filter(it -> asking.contains(it.id())).toList();
+        return waiting.stream().filter(it -> it.type() == MatterType.MINUTES).toList();
     }
 
     /** Returns the body's pending matters in the order of the ids; fails for any other id. */
@@ -124,7 +122,7 @@ public class AgendaBuilder {
 
     private Item added(UUID body, UUID secretary, NewMatter other) {
         Question question = new Question(
-                body, ItemKind.STRATEGIC, null, null, 1, other.title(), other.text(), List.of(), List.of(), secretary);
+                body, MatterType.MOTION, null, null, 1, other.title(), other.text(), List.of(), List.of(), secretary);
         Item item = openItem.submit(other.heard() || other.onlyInSession() ? question.atSessions() : question);
         voteTransfers.changeSecrecy(item.id(), other.secret() && !other.heard());
         if (other.heard()) {

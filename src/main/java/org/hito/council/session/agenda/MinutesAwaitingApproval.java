@@ -1,8 +1,6 @@
 package org.hito.council.session.agenda;
 
-import java.util.Collection;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import org.hito.platform.Permission;
 
@@ -30,7 +28,4 @@ public interface MinutesAwaitingApproval {
 
     /** Permission to vote on the matter now. For minutes, their comments must be settled; for any other matter it is granted. */
     Permission vote(UUID item);
-
-    /** Returns those of the matters that ask to approve minutes. */
-    Set<UUID> among(Collection<UUID> items);
 }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.council.body.Position;
-import org.hito.council.round.RequestOfItem;
+import org.hito.council.round.MatterHandlers;
 import org.hito.council.round.insession.NoteAttendance;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.AttendanceChoice;
@@ -45,7 +45,7 @@ public class TakeAttendance {
     private final SessionOfficers officers;
     private final DateFormatter dateFormatter;
     private final Clock clock;
-    private final RequestOfItem requests;
+    private final MatterHandlers matters;
 
     TakeAttendance(
             SessionAccess access,
@@ -57,7 +57,7 @@ public class TakeAttendance {
             SessionOfficers officers,
             DateFormatter dateFormatter,
             Clock clock,
-            RequestOfItem requests) {
+            MatterHandlers matters) {
         this.access = access;
         this.writer = writer;
         this.process = process;
@@ -67,7 +67,7 @@ public class TakeAttendance {
         this.officers = officers;
         this.dateFormatter = dateFormatter;
         this.clock = clock;
-        this.requests = requests;
+        this.matters = matters;
     }
 
     /** A session that has begun cannot be cancelled, and it closes only if a member can sign its minutes. */
@@ -75,7 +75,7 @@ public class TakeAttendance {
         Session session = context.session();
         return context.attendanceTaker()
                 .and(context.notEnded())
-                .and(context.standing().conductOfVote(requests))
+                .and(context.standing().conductOfVote(matters))
                 .unless(
                         session.status() == SessionStatus.CONVENED
                                 && seats(session).stream().allMatch(it -> it.holder() == null),

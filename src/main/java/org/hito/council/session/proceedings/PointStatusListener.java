@@ -3,9 +3,9 @@ package org.hito.council.session.proceedings;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.council.round.EndedBy;
+import org.hito.council.round.RoundClosed;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.lifecycle.RoundAdjourned;
-import org.hito.council.round.lifecycle.RoundClosed;
 import org.hito.council.round.lifecycle.RoundLapsed;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.AgendaStatus;
@@ -50,7 +50,7 @@ public class PointStatusListener {
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(RoundClosed event) {
-        ended(event.item(), AgendaStatus.DECIDED);
+        ended(event.item().id(), AgendaStatus.DECIDED);
     }
 
     /** Nobody is left who may vote. */

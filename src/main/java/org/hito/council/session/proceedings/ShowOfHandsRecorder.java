@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.council.round.BallotContent;
-import org.hito.council.round.RequestOfItem;
+import org.hito.council.round.MatterHandlers;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.round.insession.SessionRounds;
@@ -37,7 +37,7 @@ public class ShowOfHandsRecorder {
     private final SessionRounds rounds;
     private final CurrentUser currentUser;
     private final Clock clock;
-    private final RequestOfItem requests;
+    private final MatterHandlers matters;
 
     ShowOfHandsRecorder(
             SessionAccess access,
@@ -45,13 +45,13 @@ public class ShowOfHandsRecorder {
             SessionRounds rounds,
             CurrentUser currentUser,
             Clock clock,
-            RequestOfItem requests) {
+            MatterHandlers matters) {
         this.access = access;
         this.writer = writer;
         this.rounds = rounds;
         this.currentUser = currentUser;
         this.clock = clock;
-        this.requests = requests;
+        this.matters = matters;
     }
 
     public record Hand(UUID seat, BallotContent said) {}
@@ -63,7 +63,7 @@ public class ShowOfHandsRecorder {
                 .and(context.initiativeActive())
                 .unless(context.point().heard(), () -> new StateConflict("problem.point-heard"))
                 .unless(context.roles().secret(), () -> new StateConflict("problem.secret-vote"))
-                .and(context.roles().conductOfVote(requests));
+                .and(context.roles().conductOfVote(matters));
     }
 
     @Transactional

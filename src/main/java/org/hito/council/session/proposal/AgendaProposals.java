@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.council.round.lifecycle.RoundClosed;
+import org.hito.council.round.RoundClosed;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.Rows;
@@ -84,6 +84,6 @@ public class AgendaProposals {
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(RoundClosed event) {
-        remove(List.of(event.item()));
+        remove(List.of(event.item().id()));
     }
 }

@@ -12,6 +12,7 @@ import org.hito.command.ReasonRequest;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.council.item.Item;
+import org.hito.council.round.MatterHandlers;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.matter.Recallable;
@@ -23,7 +24,6 @@ import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.task.pending.InAppNotifications;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.ApplicationEventPublisher;
 
 /**
@@ -48,30 +48,30 @@ public class RecallSubmission
 
     private final RoundAccess access;
     private final RecalledRounds rounds;
-    private final ObjectProvider<Recallable> recallables;
     private final ObsoleteAgendaItemRemover obsoleteAgendaItemRemover;
     private final Initiatives initiatives;
     private final InAppNotifications inAppNotifications;
     private final CurrentUser currentUser;
     private final ApplicationEventPublisher events;
+    private final MatterHandlers matters;
 
     RecallSubmission(
             RoundAccess access,
             RecalledRounds rounds,
-            ObjectProvider<Recallable> recallables,
             ObsoleteAgendaItemRemover obsoleteAgendaItemRemover,
             Initiatives initiatives,
             InAppNotifications inAppNotifications,
             CurrentUser currentUser,
-            ApplicationEventPublisher events) {
+            ApplicationEventPublisher events,
+            MatterHandlers matters) {
         this.access = access;
         this.rounds = rounds;
-        this.recallables = recallables;
         this.obsoleteAgendaItemRemover = obsoleteAgendaItemRemover;
         this.initiatives = initiatives;
         this.inAppNotifications = inAppNotifications;
         this.currentUser = currentUser;
         this.events = events;
+        this.matters = matters;
     }
 
     /** Whether the round's page shows the button. */
@@ -133,7 +133,9 @@ public class RecallSubmission
     }
 
     private Optional<Recallable> kind(Item item) {
-        return recallables.stream().filter(it -> it.covers(item)).findFirst();
+        return item.supersedes() == null && matters.of(item) instanceof Recallable it
+                ? Optional.of(it)
+                : Optional.empty();
     }
 
     @Override

@@ -10,9 +10,8 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Redirect;
 import org.hito.council.CouncilAuditEvents;
-import org.hito.council.item.ItemSteps;
 import org.hito.council.round.CouncilAuditWriter;
-import org.hito.council.round.RequestOfItem;
+import org.hito.council.round.MatterHandlers;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
@@ -61,8 +60,7 @@ class RecordPhonedVote
     private final CouncilAuditWriter auditLog;
     private final RecordedVoteNotices notices;
     private final PhonedVotesOfRound phoned;
-    private final RequestOfItem requests;
-    private final ItemSteps itemSteps;
+    private final MatterHandlers matters;
     private final RoundList rounds;
 
     RecordPhonedVote(
@@ -72,8 +70,7 @@ class RecordPhonedVote
             CouncilAuditWriter auditLog,
             RecordedVoteNotices notices,
             PhonedVotesOfRound phoned,
-            RequestOfItem requests,
-            ItemSteps itemSteps,
+            MatterHandlers matters,
             RoundList rounds) {
         this.access = access;
         this.sessions = sessions;
@@ -81,8 +78,7 @@ class RecordPhonedVote
         this.auditLog = auditLog;
         this.notices = notices;
         this.phoned = phoned;
-        this.requests = requests;
-        this.itemSteps = itemSteps;
+        this.matters = matters;
         this.rounds = rounds;
     }
 
@@ -96,7 +92,7 @@ class RecordPhonedVote
                         () -> new NotAllowed("problem.secretary-writes-votes"))
                 .and(
                         isOpenInWriting(context)
-                                ? requests.conductOfVote(
+                                ? matters.conductOfVote(
                                         context.round().item(), context.reader().person())
                                 : Permission.granted());
     }
@@ -145,7 +141,7 @@ class RecordPhonedVote
         if (sent == null) {
             return List.of();
         }
-        List<String> offered = itemSteps.repeatable(round.item()).stream()
+        List<String> offered = matters.of(round.item()).repeatableSteps(round.item()).stream()
                 .map(FormOption::value)
                 .toList();
         if (!offered.containsAll(sent)) {

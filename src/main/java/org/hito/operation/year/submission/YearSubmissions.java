@@ -8,7 +8,7 @@ import org.hito.council.advisory.AdviceQuestion;
 import org.hito.council.advisory.AskAdvisers;
 import org.hito.council.body.Bodies;
 import org.hito.council.item.ItemDocument;
-import org.hito.council.item.ItemKind;
+import org.hito.council.item.MatterType;
 import org.hito.council.item.Question;
 import org.hito.council.round.matter.OpenItem;
 import org.hito.council.round.matter.PutToVote;
@@ -148,9 +148,9 @@ public class YearSubmissions {
         Draft draft = draft(year, Kind.PLAN, plan);
         UUID item = putToVote.execute(new Question(
                 body(initiative),
-                ItemKind.STRATEGIC,
+                MatterType.PLAN_AMENDMENT,
                 initiative.id(),
-                null,
+                year.id(),
                 1,
                 text.amendmentTitle(initiative.name(), year.number()),
                 text.amendment(plan, year.goal(), grounds),
@@ -177,9 +177,9 @@ public class YearSubmissions {
                         .count();
         UUID item = openItem.execute(new Question(
                 body,
-                ItemKind.YEAR,
+                draft.kind == Kind.PLAN ? MatterType.ANNUAL_PLAN : MatterType.ANNUAL_REPORT,
                 initiative.id(),
-                null,
+                year.id(),
                 submission,
                 text.title(draft.kind, initiative.name(), year.number()),
                 description + waivedStepsNote.lines(initiative.id()),

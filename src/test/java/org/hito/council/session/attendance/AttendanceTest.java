@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.council.item.ItemKind;
+import org.hito.council.item.MatterType;
 import org.hito.council.item.Question;
 import org.hito.council.round.CouncilFixture;
 import org.hito.council.round.CouncilFixture.SubmittedMilestone;
@@ -77,7 +77,7 @@ class AttendanceTest {
                 () -> transaction.execute(status -> {
                     UUID item = openItem.execute(new Question(
                             council.body(),
-                            ItemKind.STRATEGIC,
+                            MatterType.MOTION,
                             null,
                             null,
                             1,

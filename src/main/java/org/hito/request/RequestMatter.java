@@ -5,11 +5,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.hito.council.item.Item;
-import org.hito.council.item.ItemSummarySource;
-import org.hito.council.round.RequestOfItem;
+import org.hito.council.item.MatterType;
+import org.hito.council.round.MatterHandler;
 import org.hito.workflow.task.answer.AnswerDifference;
 import org.hito.workflow.task.answer.AnswerDifferences;
 import org.hito.workflow.task.answer.DoneStep;
@@ -21,7 +19,7 @@ import org.springframework.stereotype.Component;
 
 /** Tells who wrote a request that was put to the council, what it asked for, and what has changed in it since. */
 @Component
-class SubmittedRequests implements RequestOfItem, ItemSummarySource {
+class RequestMatter implements MatterHandler {
 
     private final RequestDocuments documents;
     private final FormEntries entries;
@@ -29,7 +27,7 @@ class SubmittedRequests implements RequestOfItem, ItemSummarySource {
     private final AnswerDifferences differences;
     private final StepAnswers answers;
 
-    SubmittedRequests(
+    RequestMatter(
             RequestDocuments documents,
             FormEntries entries,
             Reviews reviews,
@@ -43,10 +41,13 @@ class SubmittedRequests implements RequestOfItem, ItemSummarySource {
     }
 
     @Override
+    public MatterType type() {
+        return MatterType.REQUEST;
+    }
+
+    @Override
     public Set<UUID> authors(Item item) {
-        return requests(item)
-                .flatMap(it -> reviews.history(it.toString()).excludedFromApproving(null).stream())
-                .collect(Collectors.toSet());
+        return Set.copyOf(reviews.history(item.subject().toString()).excludedFromApproving(null));
     }
 
     @Override
@@ -63,16 +64,7 @@ class SubmittedRequests implements RequestOfItem, ItemSummarySource {
     }
 
     @Override
-    public List<UUID> earlierItems(Item item) {
-        return requests(item)
-                .flatMap(it -> documents.of(it).stream())
-                .map(RequestDocument::item)
-                .takeWhile(it -> !it.equals(item.id()))
-                .toList();
-    }
-
-    @Override
-    public List<DoneStep> submittedSteps(Item item) {
+    public List<DoneStep> answers(Item item) {
         return answers.own(submittedEntries(item));
     }
 
@@ -93,13 +85,8 @@ class SubmittedRequests implements RequestOfItem, ItemSummarySource {
     }
 
     private Optional<RequestDocument> document(Item item) {
-        return requests(item)
-                .flatMap(it -> documents.of(it).stream())
+        return documents.of(item.subject()).stream()
                 .filter(it -> it.item().equals(item.id()))
                 .findFirst();
-    }
-
-    private static Stream<UUID> requests(Item item) {
-        return item.papers().stream().flatMap(it -> RequestDocument.requestAt(it.href()).stream());
     }
 }

@@ -1,17 +1,22 @@
 package org.hito.project.gate;
 
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import org.hito.audit.AuditLog;
 import org.hito.council.condition.ConditionLapsed;
 import org.hito.council.condition.LapseResolved;
+import org.hito.council.item.Item;
+import org.hito.council.item.MatterType;
+import org.hito.council.round.RoundClosed;
 import org.hito.council.round.lifecycle.RoundAdjourned;
-import org.hito.council.round.lifecycle.RoundClosed;
 import org.hito.council.round.lifecycle.RoundResumed;
+import org.hito.council.round.matter.Recallable;
 import org.hito.council.rule.Outcome;
 import org.hito.project.ProjectAuditEvents;
 import org.hito.project.gate.DecideGate.Verdict;
+import org.hito.project.register.AuthorsOfProjects;
 import org.hito.project.register.GateOutcome;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAuditWriter;
@@ -27,42 +32,68 @@ import org.springframework.transaction.annotation.Transactional;
 
 /**
  * Applies a council's vote on a project to that project, in the same transaction. It also pauses the project while the
- * vote is adjourned, and freezes its money while a condition of the approval is overdue. Votes on other subjects are
- * ignored.
+ * vote is adjourned, and freezes its money while a condition of the approval is overdue.
  */
 @Component
-class ProjectCouncilListener {
+class ProjectMatter implements Recallable {
 
     private final Projects projects;
     private final ProjectSheets sheets;
     private final DecideGate decideGate;
     private final Processes processes;
     private final AuditLog auditLog;
+    private final AuthorsOfProjects authors;
 
-    ProjectCouncilListener(
-            Projects projects, ProjectSheets sheets, DecideGate decideGate, Processes processes, AuditLog auditLog) {
+    ProjectMatter(
+            Projects projects,
+            ProjectSheets sheets,
+            DecideGate decideGate,
+            Processes processes,
+            AuditLog auditLog,
+            AuthorsOfProjects authors) {
         this.projects = projects;
         this.sheets = sheets;
         this.decideGate = decideGate;
         this.processes = processes;
         this.auditLog = auditLog;
+        this.authors = authors;
     }
 
-    @EventListener
-    @Transactional(propagation = Propagation.MANDATORY)
-    public void on(RoundClosed event) {
-        sheets.ofItem(event.item())
+    @Override
+    public MatterType type() {
+        return MatterType.PROJECT;
+    }
+
+    @Override
+    public void decided(RoundClosed event) {
+        UUID item = event.item().id();
+        sheets.ofItem(item)
                 .ifPresent(sheet -> decideGate.execute(
-                        sheet.project(),
-                        new Verdict(outcome(event.outcome()), null, reason(event), null, event.item())));
+                        sheet.project(), new Verdict(outcome(event.outcome()), null, event.reasons(), null, item)));
     }
 
-    /** Joins the members' remarks, each with its institution. The matter itself already shows that the council decided. */
-    private static String reason(RoundClosed event) {
-        return event.remarks().stream()
-                .filter(it -> !it.grounds().isBlank())
-                .map(it -> it.institution() + ": " + it.grounds())
-                .collect(Collectors.joining("\n"));
+    @Override
+    public Set<UUID> authors(Item item) {
+        UUID project = item.project();
+        return project == null ? Set.of() : authors.authorsOf(project);
+    }
+
+    /** A project that waited for an adjourned vote becomes active again. */
+    @Override
+    public void recalled(Item item, String grounds) {
+        projects.change(item.subject(), project -> {
+            project.adjourned(false);
+            auditLog.record(ProjectAuditWriter.moved(project, ProjectAuditEvents.SUBMISSION_RECALLED)
+                    .with("item", item.id().toString())
+                    .with("grounds", grounds));
+            return project;
+        });
+    }
+
+    /** A return by the council would send the project back to the previous gate. */
+    @Override
+    public Optional<String> reopenedForm() {
+        return Optional.of("formulate-project");
     }
 
     private static GateOutcome outcome(Outcome resolution) {

@@ -1,7 +1,12 @@
-package org.hito.council.item;
+package org.hito.council.round.matter;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.hito.council.item.FrozenText;
+import org.hito.council.item.Item;
+import org.hito.council.item.ItemKind;
+import org.hito.council.item.ItemTitles;
+import org.hito.council.round.MatterHandlers;
 import org.springframework.stereotype.Component;
 
 /** Says in a few lines, in the current language, what a matter asks for and for how much. Callers check access. */
@@ -10,25 +15,20 @@ public class ItemSummaries {
 
     private static final int MAX_LINES_WITH_AMOUNTS = 5;
 
-    private final List<ItemSummarySource> sources;
     private final ItemTitles titles;
+    private final MatterHandlers matters;
 
-    ItemSummaries(List<ItemSummarySource> sources, ItemTitles titles) {
-        this.sources = sources;
+    ItemSummaries(ItemTitles titles, MatterHandlers matters) {
         this.titles = titles;
+        this.matters = matters;
     }
 
     public List<String> of(Item item) {
-        return sources.stream()
-                .map(it -> it.summary(item))
-                .filter(it -> !it.isEmpty())
-                .findFirst()
-                .orElseGet(() -> item.aboutRequest()
-                        ? FrozenText.firstList(item.text())
-                        : titles.sayAll(
-                                item.kind() == ItemKind.CONDITION
-                                        ? FrozenText.lines(item.text())
-                                        : keyLines(item.text())));
+        List<String> own = matters.of(item).summary(item);
+        if (!own.isEmpty() || item.aboutRequest()) {
+            return own.isEmpty() ? FrozenText.firstList(item.text()) : own;
+        }
+        return titles.sayAll(item.kind() == ItemKind.CONDITION ? FrozenText.lines(item.text()) : keyLines(item.text()));
     }
 
     /** The first line, and those that name an amount. */

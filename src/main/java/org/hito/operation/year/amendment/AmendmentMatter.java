@@ -1,12 +1,10 @@
 package org.hito.operation.year.amendment;
 
-import java.util.Objects;
 import org.hito.audit.AuditLog;
 import org.hito.council.item.Item;
-import org.hito.council.item.ItemKind;
-import org.hito.council.round.matter.FinalDecisions;
+import org.hito.council.item.MatterType;
+import org.hito.council.round.RoundClosed;
 import org.hito.council.round.matter.Recallable;
-import org.hito.council.rule.Outcome;
 import org.hito.operation.OperationAuditEvents;
 import org.hito.operation.year.OperatingYear;
 import org.hito.operation.year.OperatingYearRepository;
@@ -17,12 +15,11 @@ import org.hito.operation.year.document.YearSubmissionTexts;
 import org.hito.operation.year.document.YearView;
 import org.hito.operation.year.query.ApprovedPlans;
 import org.hito.workflow.teamwork.DirectorTodos;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Applies the council's decision on an amendment. It changes neither the year's status nor its outcome. */
 @Component
-public class AmendmentDecisions implements FinalDecisions, Recallable {
+class AmendmentMatter implements Recallable {
 
     private final YearDocuments documents;
     private final OperatingYearRepository years;
@@ -32,7 +29,7 @@ public class AmendmentDecisions implements FinalDecisions, Recallable {
     private final YearSubmissionTexts text;
     private final AuditLog auditLog;
 
-    AmendmentDecisions(
+    AmendmentMatter(
             YearDocuments documents,
             OperatingYearRepository years,
             ApprovedPlans plans,
@@ -50,24 +47,15 @@ public class AmendmentDecisions implements FinalDecisions, Recallable {
     }
 
     @Override
-    public boolean covers(Item item) {
-        return item.kind() == ItemKind.STRATEGIC && documents.ofItem(item.id()).isPresent();
-    }
-
-    /** A second vote would have no document of its own. The director submits another amendment instead. */
-    @Override
-    public boolean isFinal(Item item) {
-        return covers(item);
+    public MatterType type() {
+        return MatterType.PLAN_AMENDMENT;
     }
 
     @Override
-    public void recalled(Item item, String grounds) {
-        edits.changed(years.lock(documents.ofItem(item.id()).orElseThrow().year()));
-    }
-
-    public void decided(YearDocument document, Outcome outcome, @Nullable String remarks) {
+    public void decided(RoundClosed event) {
+        YearDocument document = documents.ofItem(event.item().id()).orElseThrow();
         OperatingYear year = years.lock(document.year());
-        if (ApprovedPlans.isApproval(outcome)) {
+        if (event.outcome().approves()) {
             plans.content(document)
                     .map(YearView::goal)
                     .filter(it -> !it.equals(year.goal()))
@@ -79,7 +67,12 @@ public class AmendmentDecisions implements FinalDecisions, Recallable {
                     "revise " + document.id(),
                     year.initiative(),
                     text.message("operation.todo.revise", String.valueOf(year.number())),
-                    Objects.requireNonNullElse(remarks, ""));
+                    event.reasons());
         }
+    }
+
+    @Override
+    public void recalled(Item item, String grounds) {
+        edits.changed(years.lock(item.subject()));
     }
 }

@@ -1,14 +1,18 @@
 package org.hito.council.minutes.approval;
 
+import java.util.Set;
 import java.util.UUID;
+import org.hito.council.item.MatterType;
 import org.hito.council.minutes.MinutesApprovalTable;
 import org.hito.council.minutes.MinutesApproved;
+import org.hito.council.round.MatterHandler;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
+import org.hito.council.round.RoundClosed;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.insession.AgendaVoteTransfers;
-import org.hito.council.round.lifecycle.RoundClosed;
 import org.hito.council.rule.Outcome;
+import org.hito.council.rule.Vote;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -19,7 +23,7 @@ import org.springframework.transaction.annotation.Transactional;
  * back to their editors, because approved text cannot change.
  */
 @Component
-class MinutesVoteListener {
+class MinutesMatter implements MatterHandler {
 
     private final MinutesApprovalTable approvalTable;
     private final ApproveMinutes approve;
@@ -27,7 +31,7 @@ class MinutesVoteListener {
     private final RoundList rounds;
     private final AgendaVoteTransfers voteTransfers;
 
-    MinutesVoteListener(
+    MinutesMatter(
             MinutesApprovalTable approvalTable,
             ApproveMinutes approve,
             VoteRemarksAsComments remarks,
@@ -40,18 +44,27 @@ class MinutesVoteListener {
         this.voteTransfers = voteTransfers;
     }
 
-    @EventListener
-    @Transactional(propagation = Propagation.MANDATORY)
-    public void on(RoundClosed event) {
-        approvalTable.minutes(event.item()).ifPresent(minutes -> {
+    @Override
+    public MatterType type() {
+        return MatterType.MINUTES;
+    }
+
+    @Override
+    public void decided(RoundClosed event) {
+        approvalTable.minutes(event.item().id()).ifPresent(minutes -> {
             boolean carried = event.outcome() == Outcome.APPROVED;
-            approvalTable.end(event.item(), carried ? event.round() : null);
+            approvalTable.end(event.item().id(), carried ? event.round() : null);
             if (carried) {
                 approve.byBody(minutes, event.round());
             } else {
                 returned(minutes, rounds.get(event.round()));
             }
         });
+    }
+
+    @Override
+    public Set<Vote> votes() {
+        return Set.of(Vote.APPROVE, Vote.RETURN, Vote.ABSTAIN);
     }
 
     private void returned(UUID minutes, Round round) {

@@ -1,20 +1,17 @@
 package org.hito.council.condition;
 
 import java.time.LocalDate;
-import org.hito.council.item.ItemKind;
-import org.hito.council.round.lifecycle.RoundClosed;
-import org.hito.council.rule.Outcome;
-import org.springframework.context.event.EventListener;
+import org.hito.council.item.MatterType;
+import org.hito.council.round.MatterHandler;
+import org.hito.council.round.RoundClosed;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Propagation;
-import org.springframework.transaction.annotation.Transactional;
 
 /**
  * Waives or extends a condition of an approval when the council votes in favour of a request to do so. Does nothing for
  * any other outcome, or if the condition has ended in the meantime.
  */
 @Component
-class ConditionMotionListener {
+class ConditionMatter implements MatterHandler {
 
     private final ConditionTable table;
     private final ConditionMotions motions;
@@ -23,7 +20,7 @@ class ConditionMotionListener {
     private final ConditionDates dates;
     private final LapseCleanup lapseCleanup;
 
-    ConditionMotionListener(
+    ConditionMatter(
             ConditionTable table,
             ConditionMotions motions,
             ConditionProcess process,
@@ -38,16 +35,16 @@ class ConditionMotionListener {
         this.lapseCleanup = lapseCleanup;
     }
 
-    @EventListener
-    @Transactional(propagation = Propagation.MANDATORY)
-    public void on(RoundClosed event) {
-        if (event.kind() == ItemKind.CONDITION) {
-            motions.find(event.item()).ifPresent(motion -> {
-                motions.settle(event.item(), event.at());
-                if (event.outcome() == Outcome.APPROVED || event.outcome() == Outcome.APPROVED_WITH_CONDITIONS) {
-                    applyMotion(motion, event);
-                }
-            });
+    @Override
+    public MatterType type() {
+        return MatterType.CONDITION;
+    }
+
+    @Override
+    public void decided(RoundClosed event) {
+        motions.settle(event.item().id(), event.at());
+        if (event.outcome().approves()) {
+            motions.find(event.item().id()).ifPresent(motion -> applyMotion(motion, event));
         }
     }
 

@@ -2,70 +2,53 @@ package org.hito.results.change;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.council.item.Item;
-import org.hito.council.item.ItemKind;
-import org.hito.council.item.SupersededDecisions;
-import org.hito.council.round.lifecycle.RoundClosed;
+import org.hito.council.item.MatterType;
+import org.hito.council.round.RoundClosed;
 import org.hito.council.round.matter.Recallable;
 import org.hito.council.rule.Outcome;
 import org.hito.results.ResultAuditEvents;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
 import org.hito.workflow.task.pending.InAppNotifications;
-import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Propagation;
-import org.springframework.transaction.annotation.Transactional;
 
 /** Applies the council's decision on a proposed baseline change. */
 @Component
-class BaselineDecisionListener implements Recallable {
+class BaselineMatter implements Recallable {
 
     private static final List<String> TEAM = List.of("director", "professional");
 
     private final BaselineChanges changes;
     private final Indicators indicators;
-    private final SupersededDecisions supersededDecisions;
     private final InAppNotifications inAppNotifications;
     private final AuditLog auditLog;
 
-    BaselineDecisionListener(
-            BaselineChanges changes,
-            Indicators indicators,
-            SupersededDecisions supersededDecisions,
-            InAppNotifications inAppNotifications,
-            AuditLog auditLog) {
+    BaselineMatter(
+            BaselineChanges changes, Indicators indicators, InAppNotifications inAppNotifications, AuditLog auditLog) {
         this.changes = changes;
         this.indicators = indicators;
-        this.supersededDecisions = supersededDecisions;
         this.inAppNotifications = inAppNotifications;
         this.auditLog = auditLog;
     }
 
-    @EventListener
-    @Transactional(propagation = Propagation.MANDATORY)
-    public void on(RoundClosed event) {
-        if (event.kind() == ItemKind.STRATEGIC) {
-            proposalOf(event.item()).ifPresent(it -> decide(it, event.outcome()));
-        }
+    @Override
+    public MatterType type() {
+        return MatterType.BASELINE_CHANGE;
     }
 
-    /** Finds the proposal of this matter or of one that it supersedes, because the council's latest decision counts. */
-    private Optional<BaselineChange> proposalOf(UUID item) {
-        return changes.ofItem(item).or(() -> Optional.ofNullable(
-                        supersededDecisions.of(List.of(item)).earlier().get(item))
-                .flatMap(it -> proposalOf(it.item())));
+    @Override
+    public void decided(RoundClosed event) {
+        changes.ofItem(event.item().subject()).ifPresent(it -> decide(it, event.outcome()));
     }
 
     /** An adopted baseline is not undone by a later decision. Changing it takes a new proposal. */
     private void decide(BaselineChange seen, Outcome outcome) {
         Indicator indicator = indicators.locked(seen.indicator());
-        boolean adopted = outcome == Outcome.APPROVED || outcome == Outcome.APPROVED_WITH_CONDITIONS;
+        boolean adopted = outcome.approves();
         BaselineChange.Status status = adopted ? BaselineChange.Status.ADOPTED : BaselineChange.Status.REFUSED;
         BaselineChange it = changes.ofItem(seen.item()).orElseThrow();
         if (it.status() == BaselineChange.Status.ADOPTED) {
@@ -90,11 +73,6 @@ class BaselineDecisionListener implements Recallable {
                 event,
                 Map.of("indicator", indicator.name(), "path", "/indicators/" + indicator.id()),
                 indicator.initiative());
-    }
-
-    @Override
-    public boolean covers(Item item) {
-        return item.kind() == ItemKind.STRATEGIC && changes.ofItem(item.id()).isPresent();
     }
 
     @Override

@@ -9,10 +9,9 @@ import org.hito.annulment.batch.ImportBatches;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
-import org.hito.council.item.ItemKind;
-import org.hito.council.item.SupersededDecisions;
-import org.hito.council.round.lifecycle.RoundClosed;
-import org.hito.council.rule.Outcome;
+import org.hito.council.item.MatterType;
+import org.hito.council.round.MatterHandler;
+import org.hito.council.round.RoundClosed;
 import org.hito.creation.CreationAuditEvents;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
@@ -20,30 +19,25 @@ import org.hito.initiative.TeamRole;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
 import org.hito.workflow.task.pending.InAppNotifications;
-import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Propagation;
-import org.springframework.transaction.annotation.Transactional;
 
 /** Applies the council's decision on the confirmation or the annulment of an imported workbook. */
 @Component
-class WorkbookDecisionListener {
+class WorkbookMatter implements MatterHandler {
 
     private final ImportedWorkbooks workbooks;
     private final ImportBatches batches;
     private final ImportAnnulment annulment;
-    private final SupersededDecisions supersededDecisions;
     private final Initiatives initiatives;
     private final Team team;
     private final InAppNotifications inAppNotifications;
     private final CurrentUser currentUser;
     private final AuditLog auditLog;
 
-    WorkbookDecisionListener(
+    WorkbookMatter(
             ImportedWorkbooks workbooks,
             ImportBatches batches,
             ImportAnnulment annulment,
-            SupersededDecisions supersededDecisions,
             Initiatives initiatives,
             Team team,
             InAppNotifications inAppNotifications,
@@ -52,7 +46,6 @@ class WorkbookDecisionListener {
         this.workbooks = workbooks;
         this.batches = batches;
         this.annulment = annulment;
-        this.supersededDecisions = supersededDecisions;
         this.initiatives = initiatives;
         this.team = team;
         this.inAppNotifications = inAppNotifications;
@@ -60,14 +53,19 @@ class WorkbookDecisionListener {
         this.auditLog = auditLog;
     }
 
-    @EventListener
-    @Transactional(propagation = Propagation.MANDATORY)
-    public void on(RoundClosed event) {
-        if (event.kind() != ItemKind.STRATEGIC || event.initiative() == null) {
-            return;
-        }
-        boolean approved = event.outcome() == Outcome.APPROVED || event.outcome() == Outcome.APPROVED_WITH_CONDITIONS;
-        UUID itemId = workbooks.ofItem(event.item()).isEmpty() ? earlier(event.item()) : event.item();
+    @Override
+    public MatterType type() {
+        return MatterType.IMPORTED_WORKBOOK;
+    }
+
+    @Override
+    public void decided(RoundClosed event) {
+        boolean approved = event.outcome().approves();
+        UUID id = event.item().id();
+        // The chair may have put the same question to the vote again, which makes a new item.
+        UUID itemId = workbooks.ofItem(id).isEmpty()
+                ? Objects.requireNonNullElse(event.item().supersedes(), id)
+                : id;
         for (ImportedWorkbook past : workbooks.ofItem(itemId)) {
             if (itemId.equals(past.annulmentItem())) {
                 decideAnnulment(past, approved);
@@ -75,19 +73,12 @@ class WorkbookDecisionListener {
                 workbooks.update(
                         past,
                         approved ? InitiativeImport.Confirmation.CONFIRMED : InitiativeImport.Confirmation.REFUSED,
-                        event.item());
+                        id);
                 if (!past.summary().isEmpty()) {
                     announce(past, approved ? CreationAuditEvents.PAST_CONFIRMED : CreationAuditEvents.PAST_REFUSED);
                 }
             }
         }
-    }
-
-    /** The chair may have put the same question to the vote again, which makes a new item. */
-    private UUID earlier(UUID item) {
-        SupersededDecisions.Link link =
-                supersededDecisions.of(List.of(item)).earlier().get(item);
-        return link == null ? item : link.item();
     }
 
     /** The annulment is logged under the person who asked for it, who must still be allowed to annul each record. */

@@ -7,18 +7,23 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.council.item.Item;
+import org.hito.council.item.MatterType;
 import org.hito.council.round.Remark;
+import org.hito.council.round.RoundClosed;
 import org.hito.council.round.lifecycle.RoundAdjourned;
-import org.hito.council.round.lifecycle.RoundClosed;
 import org.hito.council.round.lifecycle.RoundResumed;
+import org.hito.council.round.matter.Recallable;
 import org.hito.council.rule.Outcome;
 import org.hito.creation.CreationAuditEvents;
+import org.hito.creation.dossier.FrozenDossier;
 import org.hito.creation.dossier.FrozenDossiers;
 import org.hito.creation.phase.LifecycleTransition;
 import org.hito.creation.phase.PhaseEndRecorder;
 import org.hito.creation.phase.Remarks;
 import org.hito.creation.phase.ReopenedMilestones;
 import org.hito.creation.phase.Reopening;
+import org.hito.form.FormOption;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
@@ -31,12 +36,9 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/**
- * Applies the council's decision on a submitted dossier to its initiative, in the transaction of the decision. Ignores
- * matters without a dossier.
- */
+/** Applies the council's decision on a submitted dossier to its initiative, and reopens the phase when the director recalls it. */
 @Component
-class MilestoneDecisionListener {
+class MilestoneMatter implements Recallable {
 
     private final Initiatives initiatives;
     private final FrozenDossiers frozen;
@@ -45,15 +47,19 @@ class MilestoneDecisionListener {
     private final ReopenedMilestones reopenedMilestones;
     private final LifecycleTransition transition;
     private final AuditLog auditLog;
+    private final MilestoneSummary summary;
+    private final MilestoneSteps steps;
 
-    MilestoneDecisionListener(
+    MilestoneMatter(
             Initiatives initiatives,
             FrozenDossiers frozen,
             Remarks remarks,
             PhaseEndRecorder ends,
             ReopenedMilestones reopenedMilestones,
             LifecycleTransition transition,
-            AuditLog auditLog) {
+            AuditLog auditLog,
+            MilestoneSummary summary,
+            MilestoneSteps steps) {
         this.initiatives = initiatives;
         this.frozen = frozen;
         this.remarks = remarks;
@@ -61,12 +67,18 @@ class MilestoneDecisionListener {
         this.reopenedMilestones = reopenedMilestones;
         this.transition = transition;
         this.auditLog = auditLog;
+        this.summary = summary;
+        this.steps = steps;
     }
 
-    @EventListener
-    @Transactional(propagation = Propagation.MANDATORY)
-    public void on(RoundClosed event) {
-        frozen.ofItem(event.item()).ifPresent(it -> decided(it.initiative(), it.phase(), event));
+    @Override
+    public MatterType type() {
+        return MatterType.MILESTONE;
+    }
+
+    @Override
+    public void decided(RoundClosed event) {
+        frozen.ofItem(event.item().id()).ifPresent(it -> decided(it.initiative(), it.phase(), event));
     }
 
     private void decided(UUID initiative, Phase phase, RoundClosed event) {
@@ -86,8 +98,8 @@ class MilestoneDecisionListener {
                 .with("outcome", outcome.name())
                 .with("decidedAt", event.at().toString())
                 .with("remarks", remarks.fingerprint(initiative, phase, round))
-                .with("item", event.item().toString()));
-        Optional<Reopening> reopening = reopenedMilestones.ofItem(event.item());
+                .with("item", event.item().id().toString()));
+        Optional<Reopening> reopening = reopenedMilestones.ofItem(event.item().id());
         if (reopening.isPresent()) {
             decidedAgain(decided, outcome, reopening.get(), event);
             return;
@@ -134,6 +146,36 @@ class MilestoneDecisionListener {
                     it.adjourned(frozenDossier.phase(), held);
                     return it;
                 }));
+    }
+
+    @Override
+    public void recalled(Item item, String grounds) {
+        FrozenDossier dossier = frozen.ofItem(item.id()).orElseThrow();
+        initiatives.change(dossier.initiative(), it -> {
+            it.recall(dossier.phase());
+            return it;
+        });
+        auditLog.record(
+                AuditEntry.of(AuditStream.initiative(dossier.initiative()), CreationAuditEvents.MILESTONE_RECALLED)
+                        .with("milestone", dossier.phase().milestone())
+                        .with("round", dossier.round())
+                        .with("item", item.id().toString())
+                        .with("grounds", grounds));
+    }
+
+    @Override
+    public List<String> summary(Item item) {
+        return summary.of(item);
+    }
+
+    @Override
+    public List<FormOption> steps(Item item) {
+        return steps.done(item);
+    }
+
+    @Override
+    public List<FormOption> repeatableSteps(Item item) {
+        return steps.repeatable(item);
     }
 
     private static List<Remarks.Numbered> numbered(List<Remark> remarks) {

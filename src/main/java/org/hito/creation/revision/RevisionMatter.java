@@ -7,9 +7,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.council.item.Item;
-import org.hito.council.item.ItemKind;
-import org.hito.council.round.lifecycle.RoundClosed;
-import org.hito.council.round.matter.FinalDecisions;
+import org.hito.council.item.MatterType;
+import org.hito.council.round.RoundClosed;
 import org.hito.council.round.matter.Recallable;
 import org.hito.creation.CreationAuditEvents;
 import org.hito.initiative.Initiatives;
@@ -24,7 +23,7 @@ import org.springframework.stereotype.Component;
 
 /** Applies the council's decision, a recall or the closing of the initiative to its open revision. */
 @Component
-class RevisionDecisions implements FinalDecisions, Recallable {
+class RevisionMatter implements Recallable {
 
     private final RevisionTable table;
     private final RevisionSubmissions submissions;
@@ -36,7 +35,7 @@ class RevisionDecisions implements FinalDecisions, Recallable {
     private final MessageSource messages;
     private final Clock clock;
 
-    RevisionDecisions(
+    RevisionMatter(
             RevisionTable table,
             RevisionSubmissions submissions,
             RevisionWriter writer,
@@ -57,17 +56,6 @@ class RevisionDecisions implements FinalDecisions, Recallable {
         this.clock = clock;
     }
 
-    @Override
-    public boolean covers(Item item) {
-        return submissions.isRevision(item);
-    }
-
-    /** Another decision needs another revision. */
-    @Override
-    public boolean isFinal(Item item) {
-        return covers(item);
-    }
-
     /** A revision passes to the next director. */
     @Override
     public UUID recaller(Item item) {
@@ -86,12 +74,15 @@ class RevisionDecisions implements FinalDecisions, Recallable {
                         it.withStatus(RevisionStatus.DRAFT, clock.instant()), CreationAuditEvents.REVISION_RECALLED));
     }
 
-    @EventListener
-    void on(RoundClosed event) {
-        if (event.kind() == ItemKind.STRATEGIC && event.initiative() != null) {
-            lockSubmitted(event.item())
-                    .ifPresent(it -> decided(it.withStatus(RevisionStatus.of(event.outcome()), event.at()), event));
-        }
+    @Override
+    public MatterType type() {
+        return MatterType.STRATEGY_REVISION;
+    }
+
+    @Override
+    public void decided(RoundClosed event) {
+        lockSubmitted(event.item().id())
+                .ifPresent(it -> decided(it.withStatus(RevisionStatus.of(event.outcome()), event.at()), event));
     }
 
     @EventListener
@@ -118,11 +109,7 @@ class RevisionDecisions implements FinalDecisions, Recallable {
             writer.save(revision, CreationAuditEvents.REVISION_RETURNED);
             String title = messages.getMessage(
                     "revision.todo.returned", new Object[] {revision.number()}, LocaleContextHolder.getLocale());
-            String remarks = event.remarks().stream()
-                    .filter(it -> !it.grounds().isBlank())
-                    .map(it -> it.institution() + ": " + it.grounds())
-                    .collect(Collectors.joining("\n"));
-            todos.raise(RevisionWriter.returnedTodo(revision), revision.initiative(), title, remarks);
+            todos.raise(RevisionWriter.returnedTodo(revision), revision.initiative(), title, event.reasons());
         } else {
             writer.save(revision, CreationAuditEvents.REVISION_REJECTED);
         }

@@ -6,9 +6,8 @@ import java.util.Objects;
 import java.util.UUID;
 import org.hito.audit.AuditLog;
 import org.hito.council.item.Item;
-import org.hito.council.item.ItemKind;
-import org.hito.council.item.SupersededDecisions;
-import org.hito.council.round.lifecycle.RoundClosed;
+import org.hito.council.item.MatterType;
+import org.hito.council.round.RoundClosed;
 import org.hito.council.round.matter.Recallable;
 import org.hito.council.rule.Outcome;
 import org.hito.platform.ActingUser;
@@ -18,33 +17,28 @@ import org.hito.results.ResultAuditEvents;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
 import org.hito.workflow.task.pending.InAppNotifications;
-import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Propagation;
-import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Applies the council's decision on the correction or the annulment of an indicator. */
 @Component
-class IndicatorDecisionListener implements Recallable {
+class IndicatorMatter implements Recallable {
 
     private static final List<String> TEAM = List.of("director", "professional");
 
     private final IndicatorChanges changes;
     private final Indicators indicators;
     private final RowCorrections rowCorrections;
-    private final SupersededDecisions supersededDecisions;
     private final InAppNotifications inAppNotifications;
     private final CurrentUser currentUser;
     private final AuditLog auditLog;
     private final JsonMapper json;
 
-    IndicatorDecisionListener(
+    IndicatorMatter(
             IndicatorChanges changes,
             Indicators indicators,
             RowCorrections indicatorCorrectionRegister,
-            SupersededDecisions supersededDecisions,
             InAppNotifications inAppNotifications,
             CurrentUser currentUser,
             AuditLog auditLog,
@@ -52,28 +46,22 @@ class IndicatorDecisionListener implements Recallable {
         this.changes = changes;
         this.indicators = indicators;
         this.rowCorrections = indicatorCorrectionRegister;
-        this.supersededDecisions = supersededDecisions;
         this.inAppNotifications = inAppNotifications;
         this.currentUser = currentUser;
         this.auditLog = auditLog;
         this.json = json;
     }
 
-    @EventListener
-    @Transactional(propagation = Propagation.MANDATORY)
-    public void on(RoundClosed event) {
-        UUID initiative = event.initiative();
-        if (event.kind() == ItemKind.STRATEGIC && initiative != null) {
-            UUID item = original(event.item());
-            changes.ofItem(initiative, item).ifPresent(it -> decide(initiative, item, it, event.outcome()));
-        }
+    @Override
+    public MatterType type() {
+        return MatterType.INDICATOR_CHANGE;
     }
 
-    /** A reopened decision has a new item, which supersedes the one with the request. */
-    private UUID original(UUID item) {
-        SupersededDecisions.Link earlier =
-                supersededDecisions.of(List.of(item)).earlier().get(item);
-        return earlier == null ? item : original(earlier.item());
+    @Override
+    public void decided(RoundClosed event) {
+        UUID initiative = Objects.requireNonNull(event.item().initiative());
+        UUID item = event.item().subject();
+        changes.ofItem(initiative, item).ifPresent(it -> decide(initiative, item, it, event.outcome()));
     }
 
     /** A change that was applied stays, whatever is decided later. */
@@ -82,7 +70,7 @@ class IndicatorDecisionListener implements Recallable {
             return;
         }
         Indicator indicator = indicators.locked(change.id());
-        boolean approved = outcome == Outcome.APPROVED || outcome == Outcome.APPROVED_WITH_CONDITIONS;
+        boolean approved = outcome.approves();
         boolean prevented = approved && change.annuls() && rowCorrections.isUsed(change.id());
         String event = prevented
                 ? ResultAuditEvents.INDICATOR_CHANGE_NOT_APPLIED
@@ -112,14 +100,6 @@ class IndicatorDecisionListener implements Recallable {
         ObjectNode columns = json.valueToTree(change.columns());
         IndicatorRegister.putTargets(columns, change.applyTo(indicator.running().targets()));
         rowCorrections.correctApproved(change.id(), columns, change.grounds());
-    }
-
-    @Override
-    public boolean covers(Item item) {
-        UUID initiative = item.initiative();
-        return item.kind() == ItemKind.STRATEGIC
-                && initiative != null
-                && changes.ofItem(initiative, item.id()).isPresent();
     }
 
     @Override
