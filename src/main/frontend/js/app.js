@@ -1,5 +1,6 @@
 import htmx from "htmx.org";
 import "./form-patch.js"; // first, because it has to see the fields as the server rendered them
+import "./submit-check.js"; // before the scripts that take a form for submitted
 import "./alike.js";
 import "./amounts.js";
 import "./units.js";

@@ -13,8 +13,7 @@ const LONGEST_WAIT = 10000;
 const RETRY = 15000;
 /** In these states a request would only be refused again until the session is back. */
 const WITHOUT_SESSION = ["signed-out", "other-account"];
-const UNREACHABLE = [...WITHOUT_SESSION, "offline"];
-const TEMPORARY = [...UNREACHABLE, "failed"];
+const TEMPORARY = [...WITHOUT_SESSION, "offline", "failed"];
 
 const form = document.querySelector("form[data-autosave-url]");
 /** When the oldest change was made that is not on its way to the server. */
@@ -24,8 +23,6 @@ let unconfirmed = false;
 /** The state of the last save, if it failed. */
 let failure;
 let submitted = false;
-/** Whether the server has just responded, whatever the browser believes about its connection. */
-let reached = false;
 /** The next page may have been rendered before a save that this page still sees confirmed. */
 let leaving = false;
 let timer;
@@ -134,20 +131,18 @@ function failed({ state, message }) {
   }
 }
 
-/** Without a session or a connection, submitting would replace the page that has the text. */
+/** Without a session, submitting would replace the page that has the text. */
 async function submitOnceSaved(event) {
-  if (reached || (navigator.onLine && !UNREACHABLE.includes(failure))) {
+  if (!WITHOUT_SESSION.includes(failure)) {
     return;
   }
   event.preventDefault();
   event.stopImmediatePropagation();
   await saveInTurn();
-  if (UNREACHABLE.includes(failure)) {
+  if (WITHOUT_SESSION.includes(failure)) {
     form.querySelector("[data-draft-status]").focus();
   } else {
-    reached = true;
     form.requestSubmit(event.submitter);
-    reached = false;
   }
 }
 

@@ -1,3 +1,5 @@
+import { whenReachable } from "./submit-check.js";
+
 const sure = new WeakSet();
 
 document.addEventListener("submit", async (event) => {
@@ -9,14 +11,18 @@ document.addEventListener("submit", async (event) => {
   event.stopImmediatePropagation();
   const subject = event.target.dataset.confirmSubject ?? document.querySelector("main h1")?.textContent;
   if (await agreed(question, subject)) {
-    sure.add(event.target);
-    // The dialog has asked, so the server does not show its confirmation page.
-    const answer = Object.assign(document.createElement("input"), { type: "hidden", name: "_confirmed", value: "true" });
-    event.target.append(answer);
-    event.target.requestSubmit(event.submitter);
-    answer.remove();
+    whenReachable(event.target, event.submitter, () => submitConfirmed(event.target, event.submitter));
   }
 }, true);
+
+/** The dialog has asked, so the server does not show its confirmation page. */
+function submitConfirmed(form, button) {
+  const answer = Object.assign(document.createElement("input"), { type: "hidden", name: "_confirmed", value: "true" });
+  sure.add(form);
+  form.append(answer);
+  form.requestSubmit(button);
+  answer.remove();
+}
 
 export function agreed(question, subject = "") {
   const dialog = document.getElementById("ask");

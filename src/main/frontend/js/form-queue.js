@@ -8,16 +8,17 @@ const queues = new WeakMap();
  * Resolves when the step has run.
  *
  * @param step.run resolves to `failed` if it can be repeated, and to `stop` if a waiting submission must be cancelled. `stop` may
- *     be an element that the user has to see
+ *     be an element that the user has to see. `focus` moves the focus to the notice
  * @param step.key a later step with this key makes up for a failure
  * @param step.background whether the form may be submitted without waiting for it
+ * @param step.immediate whether it runs without waiting for earlier steps
  * @param step.explained whether it explains its failure itself
  */
 export function enqueue(form, step) {
   const queue = queues.get(form) ?? { last: Promise.resolve(), changes: 0, failures: new Map() };
   queues.set(form, queue);
   count(form, queue, step, 1);
-  return (queue.last = queue.last.then(() => run(form, queue, step)).catch(reportError));
+  return step.immediate ? run(form, queue, step) : (queue.last = queue.last.then(() => run(form, queue, step)).catch(reportError));
 }
 
 function count(form, queue, step, change) {
@@ -36,6 +37,9 @@ async function run(form, queue, step) {
   }
   if (result?.failed ? queue.failures.set(step.key, step) : queue.failures.delete(step.key)) {
     showFailures(form, queue.failures);
+  }
+  if (result?.focus) {
+    form.querySelector("[data-retry]").focus();
   }
   count(form, queue, step, -1);
   const { submission } = queue;
@@ -104,16 +108,16 @@ function submit(form, { button, stop }) {
   }
 }
 
-function showNote(form, place, text) {
+export function showNote(form, place, text) {
   const note = element("p", { className: "submit-note", role: "status" });
   place?.append(note);
   // A screen reader announces only text that arrives after its live region.
   requestAnimationFrame(() => (note.textContent = textOf(form, text)));
 }
 
-/** @param name of a data attribute of the form's fields */
+/** @param name of a data attribute of the page's body or of the form's fields */
 function textOf(form, name) {
-  return form.querySelector(".hf-form").dataset[name];
+  return document.body.dataset[name] ?? form.querySelector(".hf-form").dataset[name];
 }
 
 function element(tag, properties) {

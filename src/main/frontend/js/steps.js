@@ -24,8 +24,16 @@ document.addEventListener("click", (event) => {
 /** The browser's own Back goes a step back. */
 window.addEventListener("popstate", () => opened(true));
 
+/** A redirect keeps the fragment, so a saved draft opens at the same step. It is no element's id, so the page does not scroll. */
+document.addEventListener("submit", ({ target: form, submitter: button }) => {
+  const step = form.querySelector(".hf-step.is-current:not(.is-first) > fieldset");
+  if (["draft", "follow"].includes(button?.value) && form.elements._step) {
+    button.formAction = form.getAttribute("action") + (step ? `#at:${step.id}` : "");
+  }
+});
+
 function opened(focus) {
-  const place = location.hash ? document.getElementById(location.hash.slice(1)) : null;
+  const place = location.hash ? document.getElementById(location.hash.replace(/^#(at:)?/, "")) : null;
   if (place?.closest(".hf-step")) {
     open(place, focus);
   } else if (focus) {

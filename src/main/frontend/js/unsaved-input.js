@@ -1,5 +1,6 @@
 // Protects what was typed into forms that have no draft, and into fields that are no part of one.
 import { author, onReturn, resumeSession } from "./session.js";
+import { whenReachable } from "./submit-check.js";
 
 /** A refused form exists only in the page that shows it again. */
 const unsaved = new Set(
@@ -40,8 +41,10 @@ onReturn(() => author && hasUnsavedInput() && resumeSession());
 document.getElementById("unsent")?.addEventListener("submit", async (event) => {
   event.preventDefault();
   await resumeSession();
-  unsaved.delete(event.target);
-  HTMLFormElement.prototype.submit.call(event.target);
+  whenReachable(event.target, event.submitter, () => {
+    unsaved.delete(event.target);
+    HTMLFormElement.prototype.submit.call(event.target);
+  });
 });
 
 /** A part of the page that reloads itself must not lead away to the sign-in. */

@@ -152,6 +152,18 @@ class FollowedSourcesTest {
     }
 
     @Test
+    void aReaderOfTheDraftSeesWhichRowsAwaitAChoice() {
+        pledge("Arranque");
+        task(RESOURCES).type("cash[0].status", "SIGNED").autosave();
+        withdraw("Arranque");
+        money.post(200, "/api" + steps.home() + "/hold", Map.of("grounds", MoneyFixture.GROUNDS));
+
+        FormTab reader = ahead(RESOURCES);
+
+        assertThat(reader.text("undecided")).contains("aún debe elegir", "se retiró o se anuló");
+    }
+
+    @Test
     void aRowThatIsKeptIsSubmitted() {
         pledge("Arranque");
         task(RESOURCES).type("cash[0].status", "SIGNED").autosave();

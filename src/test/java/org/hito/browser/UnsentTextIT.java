@@ -180,6 +180,39 @@ class UnsentTextIT {
     }
 
     @Test
+    void aFormWithoutADraftStaysOpenWhileTheServerIsUnreachable() {
+        open(true);
+        director.open("/comments/tasks/" + task);
+        page.fill(COMMENT, "Falta");
+        page.context().setOffline(true);
+        press("Comentar");
+        assertThat(page.innerText(".request-failure")).contains("no hay conexión");
+        director.perform(() -> page.fill(COMMENT, "Falta el censo"));
+        assertThat(page.locator(".request-failure").count()).isZero();
+        press("Comentar");
+        page.context().setOffline(false);
+
+        press("Reintentar");
+
+        assertThat(comments()).containsExactly("Falta el censo");
+    }
+
+    @Test
+    void withoutScriptACommentThatNoOtherButtonKeepsIsWrittenInItsOwnTab() {
+        open(false);
+        creation.work(stage);
+        director.open("/tasks/" + task);
+        assertThat(page.isVisible(COMMENT)).isFalse();
+
+        Page tab = page.context().waitForPage(() -> page.click("#team-comments a[target=_blank]"));
+        tab.fill(COMMENT, "Falta el censo");
+        tab.click(".comment-form button");
+        tab.locator(".typed-text").waitFor();
+
+        assertThat(comments()).containsExactly("Falta el censo");
+    }
+
+    @Test
     void aFullListOfOrganisationsPointsToTheirImport() {
         open(false);
         creation.workUntil(stage, "identify-actors");

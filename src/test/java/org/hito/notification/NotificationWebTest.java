@@ -116,7 +116,8 @@ class NotificationWebTest {
         assertThat(ok(get("/mail-queue").with(as.visitor("admin"))))
                 .contains("connection refused", "Reintentar todos")
                 .doesNotContain("M1 que nadie");
-        assertThat(ok(get("/mail-queue").with(as.visitor("auditor")))).doesNotContain("Reintentar");
+        assertThat(ok(get("/mail-queue").with(as.visitor("auditor"))))
+                .doesNotContain("Reintentar todos", "Reintentar<");
 
         sender.shut = Optional.empty();
         List<String> tried = JsonPath.read(queue, "$.items[?(@.tries > 0)].id");

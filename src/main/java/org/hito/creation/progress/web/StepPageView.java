@@ -63,6 +63,9 @@ class StepPageView {
                 draft.filter(it -> it.stored() != null)
                         .map(it -> browser.values(form, it.draft().data(), initiative))
                         .orElse(List.of()));
+        draft.ifPresent(it -> model.addAttribute(
+                "undecided",
+                draftViews.opened(it.draft(), it.savedAt(), documents(step)).sourceQuestions()));
         return "creation/step";
     }
 
