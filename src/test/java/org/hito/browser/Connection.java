@@ -23,6 +23,13 @@ final class Connection {
         page.route(
                 url -> url.contains("/tasks/") || url.contains("/initiatives/") || url.contains("/forms/"),
                 this::carry);
+        page.route("**/actuator/health/liveness", route -> {
+            if (state == State.CUT) {
+                route.abort();
+            } else {
+                route.resume();
+            }
+        });
     }
 
     private void carry(Route route) {

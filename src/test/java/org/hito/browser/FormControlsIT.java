@@ -12,14 +12,20 @@ import com.microsoft.playwright.options.SelectOption;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import org.hito.browser.Visitor.Screen;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.progress.StepsClient;
+import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
+import org.hito.testing.TestClock;
+import org.hito.workflow.task.answer.FormEntries;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,6 +36,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.web.servlet.MockMvc;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A director uses every kind of control that a form has, with script, on a normal, a slow and a lost connection. The test fails if
@@ -49,6 +57,8 @@ class FormControlsIT {
     }
 
     private static final String NO_CONNECTION = "no hay conexión";
+    private static final String AHEAD = "/steps/assess-environment/draft";
+    private static final String MARKETS = "/dossier/identify-markets/correction";
 
     @LocalServerPort
     int port;
@@ -62,7 +72,14 @@ class FormControlsIT {
     @Autowired
     JdbcClient jdbc;
 
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    FormEntries entries;
+
     private CreationFixture.Stage stage;
+    private StepsClient steps;
     private Visitor director;
     private Page page;
     private Connection connection;
@@ -85,6 +102,7 @@ class FormControlsIT {
     @BeforeEach
     void signIn() throws IOException {
         stage = creation.registered();
+        steps = new StepsClient(new Api(mvc, as), stage);
         director = Visitor.withSession(
                 port, Screen.DESK, as.cookie(stage.director()).getValue());
         page = director.page;
@@ -102,6 +120,8 @@ class FormControlsIT {
     void everyControlDoesItsWorkAndLosesNoText(Network network) {
         this.network = network;
 
+        settleConflicts();
+        leaveAndFinishADraft();
         openTheHypothesis();
         claimAndRelease();
         typeAnswers();
@@ -113,9 +133,14 @@ class FormControlsIT {
         walkThroughALongForm();
         listActors();
         carryActorsIntoCommitments();
+        renameAnActorDespiteTheWarning();
+        answerQuestionsAboutASource();
+        followASourceInACorrection();
+        noteAnUnansweredCall();
         discardADraft();
 
-        assertThat(controls.shown()).contains("action restore", "field _sheet", "button tickAll");
+        assertThat(controls.shown())
+                .contains("action restore", "action follow", "choice conflict BOTH", "field _sheet", "button tickAll");
         assertThat(controls.used()).as("the kinds of control that were used").containsAll(controls.shown());
     }
 
@@ -166,6 +191,184 @@ class FormControlsIT {
         connection.restoreWithoutAnswers();
         retry();
         assertThat(elsewhere).hasValue(typed);
+    }
+
+    private void settleConflicts() {
+        UUID colleague = creation.member(stage, "PROFESSIONAL");
+        steps.assign(204, stage.director(), "assess-environment", stage.director(), TestClock.today());
+        tab(stage.director(), AHEAD).answer().press("draft");
+        openAhead();
+        Locator contested = page.locator("[name=marketDynamicsGrounds]");
+        for (String choice : List.of("CURRENT", "OTHER", "BOTH")) {
+            String hers = "De ella " + choice;
+            String his = "De él " + choice;
+            tab(colleague, AHEAD).type("marketDynamicsGrounds", his).autosave();
+            contested.fill(hers);
+            director.press(use(button(status(), "Comparar y elegir")));
+            use(page.locator("#draft-review [value=" + choice + "]")).check();
+
+            String typed = submit("Aplicar lo elegido");
+
+            assertThat(page.locator("#draft-review fieldset")).hasCount(0);
+            assertThat(contested).isVisible();
+            assertThat(contested)
+                    .hasValue(Map.of("CURRENT", hers, "OTHER", his).getOrDefault(choice, hers + "\n\n" + his));
+            assertThat(elsewhere).hasValue(typed);
+        }
+    }
+
+    private void leaveAndFinishADraft() {
+        for (String name : List.of("Guardar y volver a la fase", "Terminé mi parte")) {
+            String typed = submit(name);
+            assertThat(director.path()).startsWith(steps.home()).doesNotContain("/steps/");
+            openAhead();
+            assertThat(elsewhere).hasValue(typed);
+        }
+        assertThat(button(page.locator("main"), "Terminé mi parte")).hasCount(0);
+    }
+
+    /** Opens a part of the form that is not its first. */
+    private void openAhead() {
+        director.open(steps.home() + AHEAD);
+        elsewhere = page.locator("[name=interviewFindings]");
+        assertThat(elsewhere).isHidden();
+        page.click(".hf-steps [href='#" + elsewhere.evaluate("it => it.closest('.hf-step > fieldset').id") + "']");
+    }
+
+    private void renameAnActorDespiteTheWarning() {
+        creation.workOn(stage, "record-commitments", data -> {
+            data.remove("bottlenecks");
+            data.putArray("commitments")
+                    .addObject()
+                    .put("actor", "Mieles")
+                    .put("kindOfCommitment", "MONEY")
+                    .put("description", "Aporte al arranque")
+                    .put("amount", 5_000_000)
+                    .put("currency", "COP")
+                    .put("signatory", "Gerencia")
+                    .put("until", TestClock.today().plusYears(1).toString());
+        });
+        director.open(steps.home() + "/dossier/identify-actors/correction");
+        elsewhere = page.getByLabel("¿Qué actores falta convocar?");
+        String name = "Apiario " + UUID.randomUUID();
+        page.fill("[name='actors[1].name']", name);
+        director.press(button(page.locator("main"), "Guardar la corrección"));
+
+        if (elsewhere.isHidden()) {
+            page.getByText("Balance general").first().click();
+        }
+        String typed = submit("Continuar de todos modos");
+
+        assertThat(stored("identify-actors")).contains(name, typed);
+    }
+
+    private void answerQuestionsAboutASource() {
+        creation.completeAllSteps(stage);
+        creation.council(stage, Vote.APPROVE);
+        creation.workUntil(stage, "identify-markets");
+        List<String> markets = List.of("Corea", "Japón", "Suiza");
+        creation.workOn(stage, "identify-markets", data -> {
+            ObjectNode row = (ObjectNode) data.withArray("markets").remove(0);
+            markets.forEach(it -> data.withArray("markets").add(row.deepCopy().put("market", it)));
+        });
+        creation.workUntil(stage, "write-narrative");
+        FormTab narrative = new FormTab(mvc, as.visitor(stage.director()), "/tasks/" + taskOf("write-narrative"));
+        narrative.type(
+                "_carry.segments",
+                markets.stream()
+                        .map(it -> narrative.option("_carry.segments", it))
+                        .toArray(String[]::new));
+        narrative.press("carry:segments");
+        List.of(0, 1, 2).forEach(it -> narrative.type("segments[" + it + "].source", "Visita propia"));
+        narrative.answer().press("draft");
+        FormTab correction = tab(stage.director(), MARKETS);
+        correction.press("remove:markets[2]");
+        correction.press("remove:markets[1]");
+        correction.type("markets[0].source", "Aduana").press("complete");
+        openTask("write-narrative", "segments");
+        elsewhere = page.getByLabel("La idea en una frase");
+        Locator source = page.locator("[name='segments[0].source']");
+        unfoldRowsThatLeft();
+        choose("Corea", "OTHER");
+        choose("Japón", "CURRENT");
+        choose("Suiza", "OTHER");
+
+        String typed = submit("Aplicar lo elegido");
+
+        assertThat(elsewhere).hasValue(typed);
+        unfoldRowsThatLeft();
+        assertThat(rows()).hasCount(2);
+        assertThat(source).hasValue("Aduana");
+        assertThat(page.locator("[name='segments[1].market']")).hasValue("Japón");
+        if (source.isHidden()) {
+            row(1).locator("summary").first().click();
+        }
+        source.fill("Encuesta");
+        submit("Completar la tarea");
+    }
+
+    private void followASourceInACorrection() {
+        tab(stage.director(), MARKETS)
+                .type("markets[0].market", "Noruega")
+                .type("markets[0].source", "Embajada")
+                .press("complete");
+        director.open(steps.home() + "/dossier/write-narrative/correction");
+        unfoldRowsThatLeft();
+        use(page.locator("#source-offers [value=CURRENT]").first()).check();
+
+        String typed = submit("Traer los cambios al formulario");
+
+        assertThat(elsewhere).hasValue(typed);
+        assertThat(page.locator("[name='segments[0].market']")).hasValue("Noruega");
+        assertThat(page.locator("[name='segments[0].source']")).hasValue("Encuesta");
+    }
+
+    private void noteAnUnansweredCall() {
+        String day = TestClock.today().plusDays(20).toString();
+        Map<String, String> fair = Map.of(
+                "kind",
+                "FAIR",
+                "name",
+                "Feria",
+                "purpose",
+                "Vender",
+                "firstDay",
+                day,
+                "lastDay",
+                day,
+                "place",
+                "Plaza",
+                "agenda",
+                "8:00 Registro",
+                "guests",
+                "ALL");
+        steps.api().call(201, stage.director(), "POST /api" + steps.home() + "/encounters", Map.of("data", fair));
+        director.open("/tasks/" + taskOf("answer-invitation"));
+        elsewhere =
+                page.locator("#form-fields :is(textarea, [type=text]):visible").first();
+
+        String typed = submit("Aún no contesta");
+
+        assertThat(elsewhere).hasValue(typed);
+        assertThat(page.locator("#team-comments .typed-text")).containsText("Aún no contesta");
+    }
+
+    private void unfoldRowsThatLeft() {
+        page.locator("#source-notices summary").all().forEach(it -> use(it).click());
+    }
+
+    private void choose(String row, String choice) {
+        Locator question = page.locator("[data-source-question]", new Page.LocatorOptions().setHasText(row));
+        use(question.locator("[value=" + choice + "]")).check();
+    }
+
+    /** Another tab, which prepares what she then finds. */
+    private FormTab tab(UUID user, String path) {
+        return new FormTab(mvc, as.visitor(user), steps.home() + path);
+    }
+
+    private String stored(String form) {
+        return entries.newest(stage.initiative(), form).orElseThrow().data().toString();
     }
 
     private void openTheHypothesis() {
@@ -391,16 +594,17 @@ class FormControlsIT {
         Locator button = use(button(page.locator("main"), name));
         if (network == Network.SLOW) {
             connection.holdDuring(this::typeElsewhere);
-        } else if (network == Network.LOST) {
+        }
+        String typed = typeElsewhere();
+        if (network == Network.LOST) {
             connection.cut();
-            String typed = typeElsewhere();
-            assertThat(status()).containsText(NO_CONNECTION);
             button.click();
-            assertThat(status()).isFocused();
+            button = button(status(), "Reintentar");
+            assertThat(button).isFocused();
+            assertThat(status()).containsText(NO_CONNECTION);
             assertThat(elsewhere).hasValue(typed);
             connection.restore();
         }
-        String typed = typeElsewhere();
         page.waitForResponse(it -> it.request().isNavigationRequest() && it.ok(), button::click);
         director.perform(connection::restoreWithoutAnswers);
         return typed;
