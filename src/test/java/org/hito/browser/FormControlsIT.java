@@ -257,7 +257,7 @@ class FormControlsIT {
         if (elsewhere.isHidden()) {
             page.getByText("Balance general").first().click();
         }
-        String typed = submit("Continuar de todos modos");
+        String typed = submit("Confirmar y continuar");
 
         assertThat(stored("identify-actors")).contains(name, typed);
     }
