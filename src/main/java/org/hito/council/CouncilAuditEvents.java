@@ -147,7 +147,9 @@ public final class CouncilAuditEvents {
     public static final String USUAL_AGENDA_KEPT = "council.usual-agenda-kept";
     public static final String VOTE_OBJECTED_LATE = "council.vote-objected-late";
     public static final String VOTE_PHONED = "council.vote-phoned";
+    public static final String VOTE_PHONED_AGAIN = "council.vote-phoned-again";
     public static final String VOTE_PHONED_OBJECTED = "council.vote-phoned-objected";
+    public static final String VOTE_PHONED_TOLD = "council.vote-phoned-told";
     public static final String VOTE_TOLD = "council.vote-told";
 
     private CouncilAuditEvents() {}

@@ -11,6 +11,7 @@ import org.hito.audit.History;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundStatus;
+import org.hito.council.session.recordedvote.RecordedVoteNotices;
 import org.hito.history.InitiativeHistory;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -40,6 +41,10 @@ public class StartPage {
 
     private static final int TASKS = 5;
     private static final Set<String> BALLOTS = Set.of("vote-on-milestone", "choose-among");
+
+    /** Enough that newer notifications do not hide that of a phone vote. */
+    private static final int NOTICES_READ = 50;
+
     private static final int LINES = 8;
     private static final int ENTRIES = 8;
     private static final int DECIDED = 3;
@@ -75,6 +80,7 @@ public class StartPage {
      * The sections of the page; a null section does not apply to the user.
      *
      * @param pending without ballots, which are listed with the votes
+     * @param phoneVotes the notifications of phone votes in the user's name, which lead the page
      * @param awaited pending actions that are not tasks
      * @param mine initiatives on whose team the user is
      * @param decided recent council decisions on these initiatives
@@ -84,6 +90,7 @@ public class StartPage {
             PersonView person,
             List<PendingItem> pending,
             List<InAppNotifications.InAppNotification> notices,
+            List<InAppNotifications.InAppNotification> phoneVotes,
             List<PendingAction> awaited,
             List<InitiativeList.Row> mine,
             List<Round> decided,
@@ -158,10 +165,18 @@ public class StartPage {
         List<InitiativeList.Row> seen = initiatives.first(RATED_INITIATIVES + 1);
         boolean more = seen.size() > RATED_INITIATIVES;
         List<InitiativeList.Row> mine = more ? initiatives.mineOverdueFirst(RATED_INITIATIVES) : own(seen, person);
+        var notices = inAppNotifications.mine(NOTICES_READ);
+        var phoneVotes = notices.stream()
+                .filter(it -> it.event().equals(RecordedVoteNotices.PHONE_VOTE))
+                .toList();
         return new Content(
                 person,
                 work.mostUrgent(LINES, task -> votes != null && BALLOTS.contains(task.definition())),
-                inAppNotifications.mine(TASKS),
+                notices.stream()
+                        .filter(it -> !phoneVotes.contains(it))
+                        .limit(TASKS)
+                        .toList(),
+                phoneVotes,
                 pendingActionCollector.mine(),
                 mine,
                 mine.isEmpty()

@@ -91,6 +91,9 @@ class MailDispatcher {
                 if (mail.kind().equals(Mail.ACCOUNT) && !displaysOnly) {
                     mails.clearBody(mail.id());
                 }
+                if (mail.person() != null) {
+                    notificationKinds.delivered(notifications.ofMail(mail.id()), mail.person());
+                }
             } catch (SendFailed failure) {
                 if (failure.reason().effect() == Effect.ALL_WAIT) {
                     pauseQueue(mail, failure, failures + 1);

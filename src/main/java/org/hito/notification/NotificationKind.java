@@ -22,6 +22,9 @@ public interface NotificationKind {
         return true;
     }
 
+    /** Called outside any transaction, when the mail server has accepted the mail about the event. */
+    default void delivered(OutboxEvent outboxEvent, UUID recipient) {}
+
     /** Called when the mail about the event is given up. */
     default void undelivered(OutboxEvent outboxEvent, UUID recipient) {}
 

@@ -72,6 +72,19 @@ class NotificationKinds {
                         .thenComparingInt(it -> kind.apply(it).order()));
     }
 
+    /** A kind that fails does not keep back the other mails. */
+    void delivered(List<OutboxEvent> occasions, UUID recipient) {
+        for (OutboxEvent event : occasions) {
+            try {
+                kinds.stream()
+                        .filter(it -> it.name().equals(event.kind()))
+                        .forEach(it -> it.delivered(event, recipient));
+            } catch (RuntimeException e) {
+                LOG.error("Following up a sent mail of type {} failed: {}", event.kind(), MailErrorText.cause(e));
+            }
+        }
+    }
+
     void undelivered(List<OutboxEvent> occasions, UUID recipient) {
         occasions.forEach(event -> kinds.stream()
                 .filter(it -> it.name().equals(event.kind()))

@@ -14,9 +14,11 @@ import org.hito.council.body.Position;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.round.Dispute;
 import org.hito.council.round.Round;
+import org.hito.council.round.lifecycle.CloseRound;
 import org.hito.council.round.recordedvote.DecisionDisputed;
 import org.hito.council.round.recordedvote.Objections;
 import org.hito.council.round.recordedvote.PhonedVotes;
+import org.hito.council.rule.Vote;
 import org.hito.council.session.recordedvote.HandsRecorded;
 import org.hito.council.session.recordedvote.PhoneVoteRecorded;
 import org.hito.council.session.recordedvote.RecordedHands;
@@ -52,6 +54,8 @@ class RecordedVoteNotification implements NotificationKind {
     private final ItemTitles titles;
     private final DateFormatter dateFormatter;
     private final MessageSource texts;
+    private final PhonedVotes phoneVotes;
+    private final CloseRound closeRound;
 
     RecordedVoteNotification(
             Outbox outbox,
@@ -63,7 +67,9 @@ class RecordedVoteNotification implements NotificationKind {
             People people,
             ItemTitles titles,
             DateFormatter dateFormatter,
-            MessageSource texts) {
+            MessageSource texts,
+            PhonedVotes phoneVotes,
+            CloseRound closeRound) {
         this.outbox = outbox;
         this.rounds = rounds;
         this.hands = hands;
@@ -74,6 +80,8 @@ class RecordedVoteNotification implements NotificationKind {
         this.titles = titles;
         this.dateFormatter = dateFormatter;
         this.texts = texts;
+        this.phoneVotes = phoneVotes;
+        this.closeRound = closeRound;
     }
 
     @Override
@@ -138,6 +146,15 @@ class RecordedVoteNotification implements NotificationKind {
                 .flatMap(round -> event.facts().containsKey(VOTE)
                         ? Optional.of(phone(round, event))
                         : Dispute.of(round).map(it -> disputed(round, it)));
+    }
+
+    @Override
+    public void delivered(OutboxEvent event, UUID member) {
+        if (event.facts().containsKey(VOTE)) {
+            UUID round = UUID.fromString(event.subject());
+            phoneVotes.recordTold(round, member, Vote.valueOf(event.fact(VOTE)), event.at(), PhonedVotes.Told.BY_MAIL);
+            closeRound.ifSettled(round);
+        }
     }
 
     @Override

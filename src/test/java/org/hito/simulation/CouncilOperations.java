@@ -67,7 +67,7 @@ final class CouncilOperations {
                             .by("{voter/person}")
                             .grounds()),
             onOpenRound("/phoned-votes", Who.ANY_SECRETARY)
-                    .with(it -> Map.of("seat", it.id("voter"), "vote", "APPROVE"))
+                    .with(it -> Map.of("seat", it.id("voter"), "vote", "APPROVE", "told", true))
                     .then(post(ROUND + "/close").by(Who.CHAIR).grounds())
                     .weight(2),
             post(ROUND + "/phoned-votes/objection")

@@ -114,6 +114,17 @@ public class BodyTable {
                 .list();
     }
 
+    record ClosedAccount(UUID seat, UUID body, String name) {}
+
+    /** The seats whose holder's account is closed. */
+    List<ClosedAccount> closedAccounts(LocalDate day) {
+        return jdbc.sql("SELECT s.id AS seat, s.body, p.display_name AS name FROM (" + SEATS
+                        + ") s JOIN person_view p ON p.id = s.holder WHERE NOT p.enabled ORDER BY s.body, s.ordinal")
+                .param("day", day)
+                .query(ClosedAccount.class)
+                .list();
+    }
+
     private static final Rows<Held> HELD = Rows.of(Held.class);
 
     private record Held(UUID person, UUID seat, UUID body, String bodyName, String kind, String position) {

@@ -192,7 +192,9 @@ class CouncilRecords implements RecordDeclaration {
                                 CouncilAuditEvents.CHOICE_CAST,
                                 CouncilAuditEvents.CHOICE_CHANGED,
                                 CouncilAuditEvents.SECRET_BALLOT_CAST,
+                                CouncilAuditEvents.VOTE_PHONED_AGAIN,
                                 CouncilAuditEvents.VOTE_PHONED_OBJECTED,
+                                CouncilAuditEvents.VOTE_PHONED_TOLD,
                                 CouncilAuditEvents.VOTE_PHONED)
                         .retainedAs(DECISIONS),
                 RecordType.of("round", "council_round")

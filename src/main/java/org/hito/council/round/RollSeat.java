@@ -116,6 +116,11 @@ public record RollSeat(
         return mayVote() && !voted() && holderSits();
     }
 
+    /** Whether the vote is missing and this person can still cast it. */
+    public boolean awaits(UUID person) {
+        return awaited() && admits(person);
+    }
+
     /** The holder when the round opened, if another person has taken over the vote. */
     public @Nullable UUID predecessor() {
         return Objects.equals(firstHolder, holder) ? null : firstHolder;

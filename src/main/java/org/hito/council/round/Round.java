@@ -48,6 +48,7 @@ public final class Round {
     private final SortedSet<Integer> withdrawnOptions = new TreeSet<>();
 
     private final List<Objection> objections = new ArrayList<>();
+    private final List<PhoneVoter> phoneVoters = new ArrayList<>();
 
     /**
      * @param secretVotes the anonymous votes; null before the end, and if the vote is not secret
@@ -119,6 +120,9 @@ public final class Round {
      * @param changed false if the same ballot was cast again in the same way
      */
     public record Cast(RollSeat seat, boolean first, @Nullable Ballot before, boolean changed) {}
+
+    /** A member with a phone vote to which she has not objected. */
+    record PhoneVoter(UUID seat, UUID person, boolean told) {}
 
     public VotingRights rights() {
         return new VotingRights(this);
@@ -312,6 +316,23 @@ public final class Round {
 
     public void add(Objection objection) {
         objections.add(objection);
+    }
+
+    void addPhoneVoter(PhoneVoter voter) {
+        phoneVoters.add(voter);
+    }
+
+    /** The members for whom a phone vote was recorded in this seat. */
+    public List<UUID> phoneVotersOf(UUID seat) {
+        return phoneVoters.stream()
+                .filter(it -> it.seat().equals(seat))
+                .map(PhoneVoter::person)
+                .toList();
+    }
+
+    /** Whether closing would count the phone vote of a member who has not been told of it. Only the deadline may do that. */
+    public boolean hasUntoldPhoneVote() {
+        return phoneVoters.stream().anyMatch(it -> !it.told() && seat(it.seat()).awaits(it.person()));
     }
 
     /** Null unless the round has ended with a disputed vote. */

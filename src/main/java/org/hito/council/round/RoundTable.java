@@ -35,7 +35,7 @@ public class RoundTable {
     private static final Rows<Round.End> END = Rows.of(Round.End.class);
     private static final Rows<SecretVoteColumns> OPENED = Rows.of(SecretVoteColumns.class);
     private static final Rows<RollSeat> SEAT = Rows.of(RollSeat.class);
-    private static final Rows<SeatObjections> OBJECTIONS = Rows.of(SeatObjections.class);
+    private static final Rows<RecordedVotes> RECORDED = Rows.of(RecordedVotes.class);
 
     private static final String ROUNDS =
             """
@@ -65,6 +65,8 @@ public class RoundTable {
               (SELECT json_agg(json_build_object('seat', o.seat, 'person', o.person, 'grounds', o.grounds, 'at', to_json(o.at),
                   'late', o.late, 'standing', %s))
                 FROM council_objection o WHERE o.round = s.round AND o.seat = s.seat) AS objections,
+              (SELECT json_agg(json_build_object('seat', p.seat, 'person', p.person, 'told', p.told IS NOT NULL))
+                FROM council_phoned_vote p WHERE p.round = s.round AND p.seat = s.seat AND p.objection IS NULL) AS phone_voters,
                    t.position AS today_position, t.holder AS today_holder, t.substitute AS today_substitute
             FROM council_round_seat s
             LEFT JOIN LATERAL (SELECT * FROM council_ballot WHERE round = s.round AND seat = s.seat OFFSET 0) stored ON true
@@ -374,15 +376,21 @@ public class RoundTable {
 
         Round with(List<SeatRow> roll, boolean stillOpen) {
             Round round = new Round(start, roll.stream().map(SeatRow::seat).toList(), end, opened.read(), stillOpen);
-            roll.forEach(it -> it.objections().forEach(round::add));
+            roll.forEach(it -> it.recorded().addTo(round));
             round.withdrawOptions(Objects.requireNonNullElse(opened.withdrawnOptions(), List.of()));
             return round;
         }
     }
 
-    private record SeatObjections(@Nullable List<Objection> objections) {}
+    private record RecordedVotes(@Nullable List<Objection> objections, @Nullable List<Round.PhoneVoter> phoneVoters) {
 
-    private record SeatRow(RollSeat seat, List<Objection> objections) {}
+        void addTo(Round round) {
+            Objects.requireNonNullElse(objections, List.<Objection>of()).forEach(round::add);
+            Objects.requireNonNullElse(phoneVoters, List.<Round.PhoneVoter>of()).forEach(round::addPhoneVoter);
+        }
+    }
+
+    private record SeatRow(RollSeat seat, RecordedVotes recorded) {}
 
     private record Rolls(List<UUID> rounds) {}
 
@@ -399,10 +407,7 @@ public class RoundTable {
                 .param("day", calendar.today())
                 .query(row -> {
                     rolls.computeIfAbsent(row.getObject("round", UUID.class), it -> new ArrayList<>())
-                            .add(new SeatRow(
-                                    SEAT.mapRow(row, 0),
-                                    Objects.requireNonNullElse(
-                                            OBJECTIONS.mapRow(row, 0).objections(), List.of())));
+                            .add(new SeatRow(SEAT.mapRow(row, 0), RECORDED.mapRow(row, 0)));
                 });
         return rolls;
     }

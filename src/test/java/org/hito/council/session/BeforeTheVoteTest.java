@@ -112,6 +112,11 @@ class BeforeTheVoteTest {
         fixture.vote(council, 3, Vote.RETURN);
         fixture.vote(council, 4, Vote.APPROVE);
         assertThat(noticesOf(council.members().get(2))).contains("council.vote-phoned");
+        client.refused(409, council.chair(), post(round + "/close"), "{}");
+        client.ok(
+                secretary,
+                post(round + "/phoned-votes"),
+                "{\"seat\":\"%s\",\"told\":true}".formatted(council.seats().get(2)));
         client.ok(council.chair(), post(round + "/close"), "{\"grounds\":\"Ya votaron todos\"}");
         assertThat(noticesOf(council.members().get(2)))
                 .as("she can still object")

@@ -221,6 +221,7 @@ class RemarkStepsTest {
 
         String session = sessions.convened(secretary, council.body());
         api.call(200, secretary, "POST " + session + "/cancel", Map.of("grounds", "No hay sala disponible"));
+        api.call(200, secretary, "POST /api" + openRound() + "/phoned-votes", Map.of("seat", seat, "told", true));
         api.call(200, member(0), "POST /api" + openRound() + "/close", Map.of());
 
         assertThat(byStep())

@@ -44,6 +44,7 @@ public record BodyView(
      * @param chairFrom the first day of its term as chair, once elected
      * @param outsideCluster in an advisory council, whether the institution is not among the initiative's firms
      * @param firmSeatedTwice in an advisory council, whether its firm has another seat because two firms merged
+     * @param accountClosed the holder keeps the seat, but cannot sign in to vote
      */
     @Schema(name = "BodySeat")
     public record SeatView(
@@ -59,10 +60,12 @@ public record BodyView(
             @Nullable FirmPost post,
             @Nullable LocalDate chairFrom,
             boolean outsideCluster,
-            boolean firmSeatedTwice) {}
+            boolean firmSeatedTwice,
+            boolean accountClosed) {}
 
     /** Who may vote for the seat when its holder does not. */
-    public record SubstituteView(String person, String name, LocalDate since, @Nullable LocalDate until) {}
+    public record SubstituteView(
+            String person, String name, LocalDate since, @Nullable LocalDate until, boolean accountClosed) {}
 
     /**
      * A voting rule with its effective date.
@@ -82,6 +85,10 @@ public record BodyView(
 
     /** A built-in voting rule, with the source that it is modelled on. */
     public record PackView(String id, String rule, List<String> ruleSentences, CouncilRule settings) {}
+
+    public long closedAccounts() {
+        return seats.stream().filter(SeatView::accountClosed).count();
+    }
 
     public long filled() {
         return seats.stream().filter(seat -> seat.person() != null).count();

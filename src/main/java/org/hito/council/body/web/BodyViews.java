@@ -176,7 +176,8 @@ public class BodyViews implements ApiView<Body, BodyView> {
                 seat.post(),
                 chairFrom,
                 seatWarnings.strangers().contains(seat.id()),
-                seatWarnings.twice().contains(seat.id()));
+                seatWarnings.twice().contains(seat.id()),
+                holder != null && !holder.enabled());
     }
 
     private static BodyView.@Nullable SubstituteView substitute(Seat seat, Map<UUID, PersonView> known) {
@@ -185,6 +186,10 @@ public class BodyViews implements ApiView<Body, BodyView> {
         return substitute == null || person == null
                 ? null
                 : new BodyView.SubstituteView(
-                        person.username(), person.displayName(), substitute.since(), substitute.until());
+                        person.username(),
+                        person.displayName(),
+                        substitute.since(),
+                        substitute.until(),
+                        !person.enabled());
     }
 }

@@ -143,7 +143,8 @@ public class CastBallot {
 
     private void publishBallotCast(Round round, RollSeat seat) {
         Item item = round.item();
-        events.publishEvent(new BallotCast(round.id(), item.id(), item.initiative(), seat.seat()));
+        events.publishEvent(new BallotCast(
+                round.id(), item.id(), item.initiative(), seat.seat(), round.phoneVotersOf(seat.seat())));
     }
 
     /** Whether the vote is secret, in which case no form input may be stored apart from the sealed ballot. */

@@ -2,6 +2,7 @@ package org.hito.council.round.insession;
 
 import java.time.Clock;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -135,7 +136,7 @@ public class SessionRounds {
             auditLog.castByHand(round, cast, ballot);
             Item item = round.item();
             events.publishEvent(new BallotCast(
-                    round.id(), item.id(), item.initiative(), cast.seat().seat()));
+                    round.id(), item.id(), item.initiative(), cast.seat().seat(), List.of()));
         }
     }
 

@@ -17,6 +17,7 @@ import org.hito.council.round.RoundProcess;
 import org.hito.council.round.RoundTable;
 import org.hito.council.round.consent.Consent;
 import org.hito.council.rule.Outcome;
+import org.hito.initiative.Initiatives;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
@@ -26,7 +27,8 @@ import org.springframework.transaction.annotation.Transactional;
 
 /**
  * The command that closes a council vote with the ballots cast so far. The chair may close it early, unless it is
- * secret and a ballot is missing; the BPMN process closes it at the deadline. Without a quorum nothing is decided, and the matter
+ * secret and a ballot is missing, or a member has not been told of her phone vote.
+ * The BPMN process closes it at the deadline. Without a quorum nothing is decided, and the matter
  * is put to the vote again.
  */
 @CommandRoute(
@@ -56,13 +58,21 @@ public class CloseRound implements InputCommand<RoundContext, ReasonRequest, Non
     private final Consent consent;
     private final RoundProcess process;
     private final Clock clock;
+    private final Initiatives initiatives;
 
-    CloseRound(RoundTable rounds, EndRound endRound, Consent consent, RoundProcess process, Clock clock) {
+    CloseRound(
+            RoundTable rounds,
+            EndRound endRound,
+            Consent consent,
+            RoundProcess process,
+            Clock clock,
+            Initiatives initiatives) {
         this.rounds = rounds;
         this.endRound = endRound;
         this.consent = consent;
         this.process = process;
         this.clock = clock;
+        this.initiatives = initiatives;
     }
 
     @Override
@@ -79,7 +89,8 @@ public class CloseRound implements InputCommand<RoundContext, ReasonRequest, Non
                         () -> new StateConflict("problem.secret-vote-runs"))
                 .unless(
                         round.secret() && !round.allPresentVoted(),
-                        () -> new StateConflict("problem.secret-votes-missing"));
+                        () -> new StateConflict("problem.secret-votes-missing"))
+                .unless(round.hasUntoldPhoneVote(), () -> new StateConflict("problem.phone-vote-untold"));
     }
 
     @Override
@@ -95,6 +106,18 @@ public class CloseRound implements InputCommand<RoundContext, ReasonRequest, Non
     @Override
     public Redirect redirect(RoundContext context, None result, Redirect standard) {
         return ended(context.round()).outcome() == null ? standard.notice("council.round.lapsed-notice") : standard;
+    }
+
+    /** Closes a settled round that may have waited only for a phone vote. */
+    @Transactional
+    public void ifSettled(UUID id) {
+        Round round = rounds.lock(id);
+        UUID initiative = round.item().initiative();
+        boolean running = round.open()
+                && (initiative == null || initiatives.get(initiative).isActive());
+        if (running && endRound.closeIfSettled(round, clock.instant())) {
+            process.roundClosed(round.item().id());
+        }
     }
 
     /** Called by the process: closes the round if it is still open, and returns how it ended. */

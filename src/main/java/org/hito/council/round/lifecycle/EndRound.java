@@ -69,12 +69,13 @@ public class EndRound {
     /**
      * Closes the round if nobody is left who may vote, or if no missing ballot could change the outcome. A round that waits for
      * everyone present closes with their last ballot instead. The session counts hands, so that members can object first.
+     * For the same reason, a written vote waits until each member has been told of her phone vote.
      */
     public boolean closeIfSettled(Round round, Instant now) {
         Tally tally = round.tally();
         boolean waits = round.waitsForAllPresent();
         boolean complete = waits ? tally.quorum() && round.allPresentVoted() : tally.settled();
-        if (tally.seats() > 0 && (!complete || session.hasHands(round.id()))) {
+        if (tally.seats() > 0 && (!complete || session.hasHands(round.id()) || round.hasUntoldPhoneVote())) {
             return false;
         }
         return currentUser.asProcess(() -> {

@@ -142,6 +142,9 @@ public class SetDeadline implements InputCommand<RoundContext, VoteDeadlineReque
                         !deadline.isAfter(calendar.endOf(calendar.dayOf(now))),
                         () -> StateConflict.harmless("problem.deadline-today"))
                 .unless(
+                        deadline.isBefore(round.deadline()) && round.hasUntoldPhoneVote(),
+                        () -> new StateConflict("problem.phone-vote-untold"))
+                .unless(
                         deadline.isAfter(latest),
                         () -> new StateConflict("problem.deadline-late", dateFormatter.moment(latest)));
     }

@@ -25,9 +25,16 @@ import org.springframework.stereotype.Component;
 @Component
 public class PhonedVotes {
 
+    /** How a member was told of her phone vote: the mail server accepted her mail, or whoever recorded the vote says so. */
+    public enum Told {
+        BY_MAIL,
+        BY_RECORDER
+    }
+
     /**
      * @param person the seat's holder, who gave the vote
      * @param objection that person's objection, or null
+     * @param told null until that person has been told
      */
     public record PhonedVote(
             UUID seat,
@@ -37,7 +44,9 @@ public class PhonedVotes {
             List<String> steps,
             UUID writtenBy,
             Instant at,
-            @Nullable String objection) {
+            @Nullable String objection,
+            @Nullable Told told,
+            boolean replacesEarlier) {
 
         public PhonedVote {
             steps = Objects.requireNonNullElse(steps, List.of());
@@ -86,10 +95,11 @@ public class PhonedVotes {
     public void put(UUID round, PhonedVote vote) {
         jdbc.sql(
                         """
-                        INSERT INTO council_phoned_vote (round, seat, person, vote, grounds, steps, written_by, at)
-                        VALUES (?, ?, ?, ?, ?, ?, ?, ?)
+                        INSERT INTO council_phoned_vote (round, seat, person, vote, grounds, steps, written_by, at, replaces_earlier)
+                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
                         ON CONFLICT (round, seat) DO UPDATE SET person = EXCLUDED.person, vote = EXCLUDED.vote,
-                          grounds = EXCLUDED.grounds, steps = EXCLUDED.steps, written_by = EXCLUDED.written_by, at = EXCLUDED.at
+                          grounds = EXCLUDED.grounds, steps = EXCLUDED.steps, written_by = EXCLUDED.written_by, at = EXCLUDED.at,
+                          replaces_earlier = EXCLUDED.replaces_earlier, told = NULL
                         """)
                 .param(round)
                 .param(vote.seat())
@@ -99,6 +109,15 @@ public class PhonedVotes {
                 .param(Rows.jsonOrNull(vote.steps()))
                 .param(vote.writtenBy())
                 .param(Timestamp.from(vote.at()))
+                .param(vote.replacesEarlier())
+                .update();
+    }
+
+    /** Changes nothing if the member has been told already, or the vote was replaced after the time that she was told about. */
+    public void recordTold(UUID round, UUID person, Vote vote, Instant asOf, Told how) {
+        jdbc.sql(
+                        "UPDATE council_phoned_vote SET told = ? WHERE round = ? AND person = ? AND vote = ? AND at <= ? AND told IS NULL")
+                .params(how.name(), round, person, vote.name(), Timestamp.from(asOf))
                 .update();
     }
 
@@ -114,9 +133,7 @@ public class PhonedVotes {
             return;
         }
         for (PhonedVote vote : of(round.id())) {
-            boolean free = round.roll().stream()
-                    .anyMatch(it -> it.seat().equals(vote.seat()) && it.awaited() && it.admits(vote.person()));
-            if (free && vote.objection() == null) {
+            if (round.seat(vote.seat()).awaits(vote.person()) && vote.objection() == null) {
                 Round.Cast cast = round.cast(
                         vote.person(),
                         new BallotContent(vote.vote(), vote.grounds(), List.of()).withSteps(vote.steps()),

@@ -148,6 +148,7 @@ public record RoundView(
      * @param attending present for this matter in a session
      * @param predecessor the name of the holder at the opening, if the vote has passed to a successor
      * @param vacated the holder left without voting, and nobody can cast the vote
+     * @param accountClosed the vote is missing, and the holder cannot sign in to cast it
      */
     public record SeatView(
             UUID seat,
@@ -168,7 +169,8 @@ public record RoundView(
             boolean attending,
             List<ClaimView> claims,
             @Nullable String predecessor,
-            boolean vacated) {}
+            boolean vacated,
+            boolean accountClosed) {}
 
     /**
      * A recusal that another member claims.

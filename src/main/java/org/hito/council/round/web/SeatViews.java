@@ -68,7 +68,8 @@ final class SeatViews {
                 seat.attending(),
                 seat.claims().stream().map(this::claim).toList(),
                 seat.predecessor() == null ? null : name(seat.predecessor()),
-                seat.vacated());
+                seat.vacated(),
+                round.open() && seat.awaited() && holder != null && !holder.enabled());
     }
 
     /** Returns null for an upheld claim, whose reasons are shown with the claim. */

@@ -30,11 +30,13 @@ public class NamedAgendas {
     private final JdbcClient jdbc;
     private final JsonMapper json;
     private final AuditLog auditLog;
+    private final DisputeAgendas disputes;
 
-    NamedAgendas(JdbcClient jdbc, JsonMapper json, AuditLog auditLog) {
+    NamedAgendas(JdbcClient jdbc, JsonMapper json, AuditLog auditLog, DisputeAgendas disputes) {
         this.jdbc = jdbc;
         this.json = json;
         this.auditLog = auditLog;
+        this.disputes = disputes;
     }
 
     /** By name. */
@@ -45,11 +47,13 @@ public class NamedAgendas {
                 .list();
     }
 
+    /** The id is that of a saved agenda, or of a round whose decision depends on disputed votes. */
     public Optional<NamedAgenda> find(UUID id) {
         return jdbc.sql("SELECT * FROM council_named_agenda WHERE id = ?")
                 .param(id)
                 .query((row, n) -> agenda(row))
-                .optional();
+                .optional()
+                .or(() -> disputes.find(id));
     }
 
     /** Throws if the body has no agenda with this id. */
@@ -82,9 +86,12 @@ public class NamedAgendas {
 
     @Transactional
     public void remove(NamedAgenda agenda) {
-        jdbc.sql("DELETE FROM council_named_agenda WHERE id = ?")
+        int deleted = jdbc.sql("DELETE FROM council_named_agenda WHERE id = ?")
                 .param(agenda.id())
                 .update();
+        if (deleted == 0) {
+            throw new NotFound("problem.agenda-not-found");
+        }
         record(CouncilAuditEvents.NAMED_AGENDA_REMOVED, agenda.body(), agenda.name());
     }
 

@@ -14,6 +14,7 @@ import org.hito.council.CouncilAuditEvents;
 import org.hito.council.round.CouncilAuditWriter;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundContext;
+import org.hito.council.round.lifecycle.CloseRound;
 import org.hito.council.round.recordedvote.Objections;
 import org.hito.council.round.recordedvote.PhonedVotes;
 import org.hito.council.round.recordedvote.PhonedVotes.PhonedVote;
@@ -40,18 +41,21 @@ class ObjectToVote
     private final PhonedVotesOfRound phoned;
     private final Objections objections;
     private final RecordedVoteNotices notices;
+    private final CloseRound closeRound;
 
     ObjectToVote(
             PhonedVotes votes,
             CouncilAuditWriter auditLog,
             PhonedVotesOfRound phoned,
             Objections objections,
-            RecordedVoteNotices notices) {
+            RecordedVoteNotices notices,
+            CloseRound closeRound) {
         this.votes = votes;
         this.auditLog = auditLog;
         this.phoned = phoned;
         this.objections = objections;
         this.notices = notices;
+        this.closeRound = closeRound;
     }
 
     @Override
@@ -89,6 +93,7 @@ class ObjectToVote
             objections.addLate(round, person, grounds, now);
         }
         notices.objected(round, person);
+        closeRound.ifSettled(round.id());
         return None.NONE;
     }
 

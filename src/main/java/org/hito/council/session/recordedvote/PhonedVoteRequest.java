@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param vote APPROVE, RETURN, REJECT or ABSTAIN
  * @param grounds for all but APPROVE; of an objection, what is wrong
  * @param steps for RETURN on a milestone: the steps to rework, such as map-cluster
+ * @param told true confirms that you have told the member of the vote that you recorded; leave out `vote` if it is recorded already
  * @param others unknown keys
  */
 @Schema(name = "SentVote")
@@ -22,5 +23,6 @@ record PhonedVoteRequest(
         @Nullable String vote,
         @Nullable String grounds,
         @Nullable List<String> steps,
+        @Nullable Boolean told,
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
         implements ExtraKeys {}

@@ -2,6 +2,7 @@ package org.hito.council.session.recordedvote;
 
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.command.Commands;
+import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundContext;
@@ -34,7 +36,11 @@ public class PhonedVotesOfRound {
      * @param vote shown to the member and the person who recorded it; null for everyone else
      * @param steps the steps that a vote to return names, for the same readers
      * @param reachableByMail whether the member can be mailed, for the person who recorded it while the round is open
-     * @param may contains "object" if the user may object
+     * @param told how the member was told of it, or null
+     * @param blocksClosing it would count and its member has not been told, so only the deadline closes the round
+     * @param replacedByBallot the seat has cast a ballot since, so it does not count
+     * @param replacesEarlier it replaced an earlier phone vote of the member
+     * @param may "object" if the user may object, and "told" if the user may confirm having told the member
      */
     @Schema(name = "Phoned")
     public record PhonedVoteView(
@@ -47,6 +53,10 @@ public class PhonedVotesOfRound {
             Instant at,
             boolean objected,
             @Nullable Boolean reachableByMail,
+            PhonedVotes.@Nullable Told told,
+            boolean blocksClosing,
+            boolean replacedByBallot,
+            boolean replacesEarlier,
             List<String> may) {}
 
     private final PhonedVotes votes;
@@ -113,6 +123,16 @@ public class PhonedVotesOfRound {
             Supplier<Set<UUID>> unreachable) {
         boolean mine = vote.person().equals(reader.person());
         boolean disclosed = mine || vote.writtenBy().equals(reader.person());
+        RollSeat seat = round.seat(vote.seat());
+        boolean untold = round.open() && vote.told() == null && vote.objection() == null && seat.awaits(vote.person());
+        RoundContext context = new RoundContext(round, reader);
+        List<String> may = new ArrayList<>();
+        if (mine && round.open() && commands.permits(ObjectToVote.class, context)) {
+            may.add("object");
+        }
+        if (untold && vote.writtenBy().equals(reader.person()) && commands.permits(RecordPhonedVote.class, context)) {
+            may.add("told");
+        }
         return new PhonedVoteView(
                 vote.seat(),
                 name(vote.person(), names),
@@ -125,9 +145,11 @@ public class PhonedVotesOfRound {
                 round.open() && vote.writtenBy().equals(reader.person())
                         ? !unreachable.get().contains(vote.person())
                         : null,
-                mine && round.open() && commands.permits(ObjectToVote.class, new RoundContext(round, reader))
-                        ? List.of("object")
-                        : List.of());
+                vote.told(),
+                untold,
+                round.open() && seat.voted(),
+                vote.replacesEarlier(),
+                may);
     }
 
     private static String name(UUID person, Map<UUID, PersonView> names) {

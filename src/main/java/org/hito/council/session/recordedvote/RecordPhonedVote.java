@@ -19,6 +19,7 @@ import org.hito.council.round.RoundContext;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundPermissions;
 import org.hito.council.round.ballot.BallotSteps;
+import org.hito.council.round.lifecycle.CloseRound;
 import org.hito.council.round.recordedvote.PhonedVotes;
 import org.hito.council.round.recordedvote.PhonedVotes.PhonedVote;
 import org.hito.council.rule.Vote;
@@ -34,11 +35,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A secretary records a vote that a member gave by phone. The member is notified. The vote counts when the round closes, unless
- * the member objects or casts a ballot. After an objection, nobody can record that seat's vote again.
+ * the member objects or casts a ballot. After an objection, nobody can record that seat's vote again. The secretary can
+ * also confirm that she has told the member, so that the round need not wait for a mail.
  */
 @CommandRoute(
         name = "write-down-vote",
-        summary = "Record a vote that a member gave by phone",
+        summary = "Record a vote that a member gave by phone, or confirm that you told the member of it",
         page = "/rounds/{id}/phoned-votes",
         operation = "phone_write",
         optionalBody = true,
@@ -48,8 +50,7 @@ class RecordPhonedVote
         implements InputCommand<RoundContext, PhonedVoteRequest, RecordPhonedVote.Recorded>,
                 ApiView<RecordPhonedVote.Recorded, List<PhonedVotesOfRound.PhonedVoteView>> {
 
-    /** @param mailed whether a mail can reach the member */
-    record Recorded(UUID round, boolean mailed) {}
+    record Recorded(UUID round, boolean told, boolean reachableByMail) {}
 
     /** Conditions cannot be given by phone, because the member must word them. */
     private static final Vote[] BY_PHONE = {Vote.APPROVE, Vote.RETURN, Vote.REJECT, Vote.ABSTAIN};
@@ -62,6 +63,7 @@ class RecordPhonedVote
     private final PhonedVotesOfRound phoned;
     private final MatterHandlers matters;
     private final RoundList rounds;
+    private final CloseRound closeRound;
 
     RecordPhonedVote(
             RoundAccess access,
@@ -71,7 +73,8 @@ class RecordPhonedVote
             RecordedVoteNotices notices,
             PhonedVotesOfRound phoned,
             MatterHandlers matters,
-            RoundList rounds) {
+            RoundList rounds,
+            CloseRound closeRound) {
         this.access = access;
         this.sessions = sessions;
         this.votes = votes;
@@ -80,6 +83,7 @@ class RecordPhonedVote
         this.phoned = phoned;
         this.matters = matters;
         this.rounds = rounds;
+        this.closeRound = closeRound;
     }
 
     /** A person who votes in the round may not record the votes of others, and nobody records those on their own request. */
@@ -112,6 +116,11 @@ class RecordPhonedVote
     @Override
     public Recorded execute(RoundContext context, PhonedVoteRequest input, InputCheck check) {
         String seat = check.text("seat", input.seat(), 36);
+        boolean told = Boolean.TRUE.equals(input.told());
+        if (told && input.vote() == null) {
+            check.validate();
+            return confirmTold(context, Ids.of(seat, "problem.seat-not-found"));
+        }
         Vote vote = check.choice("vote", input.vote(), BY_PHONE);
         String grounds = check.optionalGrounds(input.grounds());
         check.between(
@@ -121,15 +130,41 @@ class RecordPhonedVote
                         : List.of());
         List<String> steps = vote == Vote.RETURN ? steps(context.round(), input.steps(), check) : List.of();
         check.validate();
-        UUID member =
-                write(context.round(), context.reader(), Ids.of(seat, "problem.seat-not-found"), vote, grounds, steps);
-        return new Recorded(
-                context.round().id(), notices.unreachable(Set.of(member)).isEmpty());
+        UUID seatId = Ids.of(seat, "problem.seat-not-found");
+        UUID member = write(context.round(), context.reader(), seatId, vote, grounds, steps);
+        return told
+                ? confirmTold(context, seatId)
+                : new Recorded(
+                        context.round().id(),
+                        false,
+                        notices.unreachable(Set.of(member)).isEmpty());
+    }
+
+    private Recorded confirmTold(RoundContext context, UUID seat) {
+        Round round = context.round();
+        PhonedVote vote = votes.of(round.id()).stream()
+                .filter(it -> it.seat().equals(seat)
+                        && it.objection() == null
+                        && round.seat(seat).awaits(it.person()))
+                .findFirst()
+                .orElseThrow(() -> new StateConflict("problem.seat-has-no-phone-vote"));
+        if (!vote.writtenBy().equals(context.reader().person())) {
+            throw new NotAllowed("problem.recorder-confirms");
+        }
+        if (vote.told() == null) {
+            votes.recordTold(round.id(), vote.person(), vote.vote(), vote.at(), PhonedVotes.Told.BY_RECORDER);
+            auditLog.phone(round, round.seat(seat), CouncilAuditEvents.VOTE_PHONED_TOLD, null);
+        }
+        closeRound.ifSettled(round.id());
+        return new Recorded(round.id(), true, false);
     }
 
     @Override
     public Redirect redirect(RoundContext context, Recorded result, Redirect standard) {
-        return result.mailed() ? standard : standard.notice("council.phone.written.not-mailed", "warm");
+        if (result.told()) {
+            return standard.notice("council.phone.confirmed");
+        }
+        return result.reachableByMail() ? standard : standard.notice("council.phone.written.not-mailed", "warm");
     }
 
     @Override
@@ -168,9 +203,12 @@ class RecordPhonedVote
             throw new StateConflict("problem.phone-vote-objected");
         }
         UUID holder = Objects.requireNonNull(seat.holder());
-        PhonedVote recorded = new PhonedVote(seatId, holder, vote, grounds, steps, reader.person(), reader.now(), null);
+        boolean again = round.phoneVotersOf(seatId).contains(holder);
+        PhonedVote recorded =
+                new PhonedVote(seatId, holder, vote, grounds, steps, reader.person(), reader.now(), null, null, again);
         votes.put(round.id(), recorded);
-        auditLog.phone(round, seat, CouncilAuditEvents.VOTE_PHONED, null);
+        auditLog.phone(
+                round, seat, again ? CouncilAuditEvents.VOTE_PHONED_AGAIN : CouncilAuditEvents.VOTE_PHONED, null);
         notices.phoned(round, recorded);
         return holder;
     }

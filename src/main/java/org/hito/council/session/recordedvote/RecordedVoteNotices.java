@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.CouncilAuditEvents;
 import org.hito.council.round.Ballot;
+import org.hito.council.round.BallotCast;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundClosed;
 import org.hito.council.round.RoundList;
@@ -36,6 +37,9 @@ import org.springframework.stereotype.Component;
 /** Tells members of the votes that were recorded for them, for as long as they can object. Its events cause the mails. */
 @Component
 public class RecordedVoteNotices {
+
+    /** The event of the notification that tells a member of her phone vote. */
+    public static final String PHONE_VOTE = CouncilAuditEvents.VOTE_PHONED;
 
     private static final String HANDS = "council.hands-recorded";
     private static final String NOT_MAILED = "council.vote-not-mailed";
@@ -129,6 +133,13 @@ public class RecordedVoteNotices {
     }
 
     @EventListener
+    void on(BallotCast event) {
+        event.replacedPhoneVoters()
+                .forEach(it ->
+                        inAppNotifications.withdraw(key(it), CouncilAuditEvents.VOTE_PHONED, path(event.round())));
+    }
+
+    @EventListener
     void on(RoundClosed event) {
         ended(event.round());
     }
@@ -178,7 +189,7 @@ public class RecordedVoteNotices {
                     List.of(InAppNotifications.key("chair", event.item().body())),
                     DISPUTED,
                     Map.of("title", event.item().title()),
-                    "/decisions/" + event.round(),
+                    "/bodies/" + event.item().body() + "/sessions/new/" + event.round(),
                     CommunityCalendar.NEVER);
             inAppNotifications.putLatest(
                     List.of(key(event.item().submitter())),

@@ -15,6 +15,8 @@ import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
 import org.hito.council.round.CouncilFixture;
 import org.hito.council.round.CouncilFixture.SubmittedMilestone;
+import org.hito.council.round.lifecycle.CloseRound;
+import org.hito.council.round.recordedvote.PhonedVotes;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.SessionClient;
 import org.hito.identity.token.Tokens;
@@ -33,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -102,7 +105,9 @@ class RecordedVoteTest {
     @Test
     @AtDepth(Depth.CI)
     void theMailCannotBeSwitchedOffAndTheSecretaryLearnsIfItFails() {
-        api.call(400, member(1), "PUT /api/me/notifications", Map.of("kinds", Map.of("RECORDED_VOTE", "NEVER")));
+        for (String frequency : List.of("NEVER", "DAILY")) {
+            api.call(400, member(1), "PUT /api/me/notifications", Map.of("kinds", Map.of("RECORDED_VOTE", frequency)));
+        }
         assertThat(phone(200, 2).at("/0/reachableByMail").asBoolean(true)).isFalse();
         assertThat(api.page(secretary, round())).contains("avísele por otro medio");
 
@@ -111,6 +116,143 @@ class RecordedVoteTest {
         mailbox.rejectWaiting();
 
         assertThat(notices(secretary)).contains("council.vote-not-mailed");
+        assertThat(phoned().findValuesAsString("blocksClosing")).containsExactly("true", "true");
+        close(409);
+    }
+
+    @Test
+    void fourPhoneVotesCloseNothingUntilTheirMailsHaveLeft() {
+        List<Integer> four = List.of(1, 2, 3, 4);
+        four.forEach(it -> mailbox.create(member(it)));
+        four.forEach(it -> phone(200, it));
+
+        assertThat(close(409).path("detail").asString()).contains("aún no se les avisó");
+        String lastDay = read().path("deadline").asString().substring(0, 10);
+        assertThat(api.call(
+                                409,
+                                council.chair(),
+                                "POST /api" + round() + "/deadline",
+                                Map.of("date", lastDay, "time", "06:00", "grounds", "Hay prisa"))
+                        .path("detail")
+                        .asString())
+                .contains("aún no se les avisó");
+        assertThat(phoned()).hasSize(4).allSatisfy(it -> {
+            assertThat(it.path("vote").isNull()).isTrue();
+            assertThat(it.path("told").isNull()).isTrue();
+        });
+        assertThat(api.page(council.chair(), round()))
+                .contains("Aún no se le ha avisado")
+                .doesNotContain("Cerrar ahora", "Ya le avisé");
+
+        assertThat(mails(1)).isNotEmpty();
+
+        assertThat(phoned().findValuesAsString("told")).containsExactly("BY_MAIL", "BY_MAIL", "BY_MAIL", "BY_MAIL");
+        close(200);
+        assertThat(read().at("/tally/cast").asInt()).isEqualTo(4);
+    }
+
+    @Test
+    void aSettledVoteClosesWhenTheLastMailLeaves() {
+        mailbox.create(member(1));
+        settleWithUntoldPhoneVote();
+
+        mails(1);
+
+        assertThat(read().path("endedBy").asString()).isEqualTo("SETTLED");
+        assertThat(read().at("/tally/cast").asInt()).isEqualTo(4);
+        assertThat(fixture.openTasks(council)).isZero();
+    }
+
+    @Test
+    void withoutAMailOnlyTheRecorderConfirmsAndThatIsAudited() {
+        settleWithUntoldPhoneVote();
+        assertThat(mails(1)).isEmpty();
+        told(403, fixture.secretary(council), 1);
+        told(403, council.chair(), 1);
+        told(409, secretary, 4);
+        assertThat(api.page(secretary, round())).contains("Ya le avisé a");
+
+        told(200, secretary, 1);
+
+        assertThat(read().path("outcome").asString()).isEqualTo("APPROVED");
+        assertThat(fixture.auditEvents(council)).containsOnlyOnce("council.vote-phoned-told");
+    }
+
+    @Test
+    void anObjectionEndsTheWait() {
+        settleWithUntoldPhoneVote();
+
+        object(200, 1);
+
+        assertThat(read().path("outcome").asString()).isEqualTo("APPROVED");
+        assertThat(read().at("/tally/cast").asInt()).isEqualTo(3);
+    }
+
+    @Test
+    void theDeadlineDoesNotWait(@Autowired CloseRound closeRound, @Autowired TransactionTemplate transaction) {
+        List.of(1, 2, 3).forEach(it -> phone(200, it));
+        clock.moveTo(fixture.last(council).deadline().plusSeconds(1));
+
+        transaction.executeWithoutResult(
+                status -> closeRound.byProcess(fixture.last(council).item().id()));
+
+        assertThat(read().path("outcome").asString()).isEqualTo("APPROVED");
+    }
+
+    @Test
+    void aReplacedPhoneVoteSaysSoAndNeedsANewNotice(@Autowired PhonedVotes votes) {
+        phone(200, 1);
+        told(200, secretary, 1);
+        UUID id = fixture.last(council).id();
+        Instant first = votes.of(id).get(0).at();
+        clock.advance(Duration.ofMinutes(1));
+
+        phone(200, 1);
+        // The mail about the first vote leaves only now.
+        votes.recordTold(id, member(1), Vote.APPROVE, first, PhonedVotes.Told.BY_MAIL);
+
+        close(409);
+        assertThat(fixture.auditEvents(council)).containsOnlyOnce("council.vote-phoned-again");
+        assertThat(api.page(member(1), round())).contains("Reemplaza un voto por teléfono anterior");
+        assertThat(api.page(member(1), "/"))
+                .containsSubsequence("Se registró un voto a su nombre", "objételo", "votes-title")
+                .containsOnlyOnce("objételo");
+
+        fixture.vote(council, 1, Vote.RETURN);
+
+        assertThat(phoned().at("/0/replacedByBallot").asBoolean()).isTrue();
+        assertThat(api.page(secretary, round()))
+                .contains("Reemplazado por un voto")
+                .doesNotContain("Ya le avisé");
+        assertThat(api.page(member(1), "/")).doesNotContain("objételo");
+        close(200);
+    }
+
+    @Test
+    void theChairsNoticeOpensAMatterAboutTheDisputedDecision() {
+        decideByPhone(1, 2, 3);
+        String form = "/bodies/" + council.body() + "/sessions/new/"
+                + fixture.last(council).id();
+        assertThat(api.page(council.chair(), round())).doesNotContain(form);
+
+        object(200, 1);
+
+        assertThat(api.page(council.chair(), "/")).contains(form);
+        assertThat(api.page(council.chair(), round())).contains(form);
+        assertThat(api.page(council.chair(), form))
+                .contains("Votos objetados en «", "no habría habido quórum", "que la ratifique");
+        api.call(
+                403,
+                member(2),
+                "GET /api/forms/convene-session?about=" + fixture.last(council).id(),
+                null);
+        api.call(
+                404,
+                council.chair(),
+                "DELETE /api/bodies/" + council.body() + "/agendas/"
+                        + fixture.last(council).id(),
+                null);
+        assertThat(read().path("outcome").asString()).isEqualTo("APPROVED");
     }
 
     @Test
@@ -190,6 +332,7 @@ class RecordedVoteTest {
     void aVoteThatDecidedNothingIsNoRedFlagAndCanBeDisputedForThirtyDays() {
         phone(200, 1);
         phone(200, 2);
+        List.of(1, 2).forEach(it -> told(200, secretary, it));
         List.of(0, 3, 4).forEach(it -> fixture.vote(council, it, Vote.APPROVE));
         Instant closed = clock.instant();
         assertThat(flags(fixture.person("auditor", "AUDITOR"), "PHONE_VOTES"))
@@ -270,7 +413,31 @@ class RecordedVoteTest {
 
     private void decideByPhone(int... seats) {
         IntStream.of(seats).forEach(it -> phone(200, it));
+        IntStream.of(seats).forEach(it -> told(200, secretary, it));
         api.call(200, council.chair(), "POST /api" + round() + "/close", Map.of("grounds", "Ya votaron"));
+    }
+
+    private void settleWithUntoldPhoneVote() {
+        phone(200, 1);
+        List.of(0, 2, 3).forEach(it -> fixture.vote(council, it, Vote.APPROVE));
+        assertThat(fixture.last(council).tally().settled()).isTrue();
+        assertThat(fixture.last(council).open()).isTrue();
+    }
+
+    private JsonNode close(int status) {
+        return api.call(status, council.chair(), "POST /api" + round() + "/close", Map.of());
+    }
+
+    private JsonNode phoned() {
+        return api.get(council.chair(), "/api" + round() + "/phoned-votes");
+    }
+
+    private void told(int status, UUID by, int seat) {
+        api.call(
+                status,
+                by,
+                "POST /api" + round() + "/phoned-votes",
+                Map.of("seat", council.seats().get(seat), "told", true));
     }
 
     private JsonNode phone(int status, int seat) {
