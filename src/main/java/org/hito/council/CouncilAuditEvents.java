@@ -47,6 +47,7 @@ public final class CouncilAuditEvents {
     public static final String CONDITION_WAIVER_ASKED = "council.condition-waiver-asked";
     public static final String CONSENT_ASKED = "council.consent-asked";
     public static final String CONSENT_REFUSED = "council.consent-refused";
+    public static final String CONFLICT_DECLARED = "council.conflict-declared";
     public static final String CONSULTATION_CLOSED = "council.consultation-closed";
     public static final String CONSULTATION_CLOSED_WITHOUT = "council.consultation-closed-without";
     public static final String CONSULTATION_DEADLINE_MOVED = "council.consultation-deadline-moved";

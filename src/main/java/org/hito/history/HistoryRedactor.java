@@ -276,7 +276,9 @@ class HistoryRedactor {
             if (isRecall(entry) && mayBeRecused(data)) {
                 return without(entry, data, GROUNDS);
             }
-            boolean draft = sight == Sight.BODY && (isUnsubmitted(entry) || isUnsubmittedFile(entry, data));
+            // An entry about an opinion does not name its subject.
+            boolean advice = entry.event().startsWith("council.opinion") && closed.coverAnySince(entry.at());
+            boolean draft = sight == Sight.BODY && (advice || isUnsubmitted(entry) || isUnsubmittedFile(entry, data));
             if (draft && entry.event().startsWith("initiative.check-")) {
                 // Releases up to 0.6.0 named the event after the verdict.
                 return withheld(entry, SharedAuditEvents.INITIATIVE_CHECK_COMPLETED, entry.reference());

@@ -8,6 +8,7 @@ import org.hito.council.body.Bodies;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.round.Round;
+import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.matter.EarlierSubmissions;
 import org.hito.council.round.matter.ItemSummaries;
@@ -31,6 +32,7 @@ class RoundNotificationContent {
     private final MessageSource texts;
     private final ItemSummaries summaries;
     private final EarlierSubmissions earlierSubmissions;
+    private final RoundAccess access;
 
     RoundNotificationContent(
             RoundList rounds,
@@ -40,7 +42,9 @@ class RoundNotificationContent {
             DateFormatter dateFormatter,
             MessageSource texts,
             ItemSummaries summaries,
-            EarlierSubmissions earlierSubmissions) {
+            EarlierSubmissions earlierSubmissions,
+            RoundAccess access) {
+        this.access = access;
         this.rounds = rounds;
         this.bodies = bodies;
         this.initiatives = initiatives;
@@ -78,7 +82,7 @@ class RoundNotificationContent {
                                         .map(Initiative::name)
                                         .orElse(null))
                 .with("asked", item.aboutRequest() ? asked(item) : null)
-                .withholding("asked", round.secrecy()::documentsHiddenFrom)
+                .withholding("asked", person -> access.isRecused(person, item.id()))
                 .with("body", bodies.get(item.body()).nameAt(round.end().at()))
                 .with(
                         "ballot",

@@ -9,6 +9,7 @@ import java.util.UUID;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.council.minutes.Minutes;
+import org.hito.council.minutes.MinutesAccess;
 import org.hito.council.minutes.MinutesList;
 import org.hito.council.minutes.MinutesText;
 import org.hito.council.minutes.comment.DraftReaders;
@@ -38,6 +39,7 @@ class SignedMinutesNotification implements NotificationKind {
     private final RecipientResolver recipientResolver;
     private final Bodies bodies;
     private final Initiatives initiatives;
+    private final MinutesAccess access;
 
     SignedMinutesNotification(
             Outbox outbox,
@@ -47,7 +49,9 @@ class SignedMinutesNotification implements NotificationKind {
             DraftReaders draftReaders,
             RecipientResolver recipientResolver,
             Bodies bodies,
-            Initiatives initiatives) {
+            Initiatives initiatives,
+            MinutesAccess access) {
+        this.access = access;
         this.outbox = outbox;
         this.list = list;
         this.minutesPdf = minutesPdf;
@@ -88,7 +92,7 @@ class SignedMinutesNotification implements NotificationKind {
                 .filter(it -> news(it, outboxEvent).readers().contains(recipient))
                 .map(minutes -> initiative(outboxEvent)
                         .map(it -> extracts.print(minutes, it, OFFICIAL_LANGUAGE))
-                        .orElseGet(() -> minutesPdf.file(minutes, OFFICIAL_LANGUAGE)))
+                        .orElseGet(() -> minutesPdf.file(minutes, OFFICIAL_LANGUAGE, recipient)))
                 .map(it -> List.of(new Attachment(it.name(), it.content())))
                 .orElse(List.of());
     }
@@ -120,6 +124,7 @@ class SignedMinutesNotification implements NotificationKind {
         if (body.advisory() && body.initiative() != null) {
             all.addAll(recipientResolver.team(body.initiative()));
         }
+        all.removeIf(it -> access.isWithheld(minutes, it));
         return all;
     }
 

@@ -9,6 +9,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.council.round.RoundAccess;
 import org.hito.council.rule.Outcome;
 import org.hito.form.FieldType;
 import org.hito.form.FormField;
@@ -42,6 +43,7 @@ public class RequestOutcomes {
     private final DeployedForms forms;
     private final StepAnswers answers;
     private final MessageSource messages;
+    private final RoundAccess access;
 
     RequestOutcomes(
             RequestVotes votes,
@@ -50,7 +52,9 @@ public class RequestOutcomes {
             FormRoles roles,
             DeployedForms forms,
             StepAnswers answers,
-            MessageSource messages) {
+            MessageSource messages,
+            RoundAccess access) {
+        this.access = access;
         this.votes = votes;
         this.entries = entries;
         this.reviews = reviews;
@@ -85,7 +89,7 @@ public class RequestOutcomes {
     RequestOutcome forRequester(Request request) {
         List<CouncilAnswer> decided = votes.of(request.id()).stream()
                 .map(RequestVotes.Vote::round)
-                .filter(it -> !it.secrecy().documentsHiddenFrom(request.requester()))
+                .filter(it -> !access.isRecused(request.requester(), it.item().id()))
                 .flatMap(it -> CouncilAnswer.of(it).stream())
                 .toList();
         return outcome(request, history(entries.about(request.id().toString()), decided));

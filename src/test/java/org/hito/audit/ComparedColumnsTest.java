@@ -76,12 +76,13 @@ public class ComparedColumnsTest {
             council_round | withdrawn_options
             council_round_seat | first_holder vacated
             council_condition | lapsed_at
-            council_item | secret
+            council_item | secret type subject
             council_minutes | body
             council_minutes_signature | provider
             council_opinion_request | project
             council_question | item asked_by asked_at text answered_by answered_at answer
             council_objection | round seat person grounds at late
+            council_conflict | substitute grounds recused_at
             council_recusal_claim | round seat claimed_by grounds claimed_at upheld ruled_by reasons ruled_at
             council_round | item secret_votes secret_steps
             council_seat | body retired_on

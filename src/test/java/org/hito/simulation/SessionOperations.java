@@ -95,6 +95,10 @@ final class SessionOperations {
                     .where("point", WAITING)
                     .with(it -> Map.of(
                             "grounds", it.grounds(), "then", it.chamber.oneOf("WRITTEN_VOTE", "ANOTHER_SESSION"))),
+            before("/items/{point}/recusals")
+                    .by(Who.MEMBER)
+                    .where("point", WAITING)
+                    .grounds(),
             showOfHands(Map.of("everybody", "APPROVE")).weight(2),
             showOfHands(Map.of("everybody", "RETURN", "grounds", "Falta el presupuesto"))
                     .then(post(POINT + "/objections")

@@ -22,7 +22,6 @@ import org.hito.council.round.roll.ChairCandidates;
 import org.hito.council.rule.Choice;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.Session;
-import org.hito.platform.CurrentUser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -50,7 +49,6 @@ class AgendaItemChapters {
     private final AgendaItemDocuments documents;
     private final PackPrinter printer;
     private final ItemTitles titles;
-    private final CurrentUser currentUser;
 
     AgendaItemChapters(
             RoundList rounds,
@@ -59,8 +57,7 @@ class AgendaItemChapters {
             Briefs briefs,
             AgendaItemDocuments documents,
             PackPrinter printer,
-            ItemTitles titles,
-            CurrentUser currentUser) {
+            ItemTitles titles) {
         this.rounds = rounds;
         this.access = access;
         this.candidates = candidates;
@@ -68,14 +65,10 @@ class AgendaItemChapters {
         this.documents = documents;
         this.printer = printer;
         this.titles = titles;
-        this.currentUser = currentUser;
     }
 
     boolean isRecused(AgendaPoint point) {
-        return !access.mayReadDocuments(point.item())
-                || round(point)
-                        .filter(it -> it.secrecy().documentsHiddenFrom(currentUser.person()))
-                        .isPresent();
+        return !access.mayReadDocuments(point.item());
     }
 
     /** A point for information without documents needs no page: its text is printed on the agenda. */

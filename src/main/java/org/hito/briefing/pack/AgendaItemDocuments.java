@@ -132,9 +132,10 @@ class AgendaItemDocuments {
             return List.of(request.files().attach(agendaDocumentTable.download(file), request.path()));
         }
         if (path.usePattern(MINUTES).matches()) {
-            return request.included(minutes.of(
-                    minutesAccess.visible(Ids.of(path.group(1))),
-                    LocaleContextHolder.getLocale().getLanguage()));
+            return request.included(minutes.file(
+                            minutesAccess.visible(Ids.of(path.group(1))),
+                            LocaleContextHolder.getLocale().getLanguage())
+                    .content());
         }
         if (path.usePattern(DOSSIER).matches()) {
             return dossier(

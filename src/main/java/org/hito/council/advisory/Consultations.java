@@ -163,6 +163,9 @@ public class Consultations {
 
     /** While a consultation is open, advisers see only their own opinion, so that each is independent. */
     private Optional<OpinionRequest> visiblePart(OpinionRequest request, Sight sight) {
+        if (sight != Sight.AUDIT && sight != Sight.TEAM && !request.open() && isRecusedFrom(request)) {
+            return Optional.empty();
+        }
         List<Adviser> own = own(request);
         return switch (sight) {
             case AUDIT, TEAM -> Optional.of(request);
@@ -178,6 +181,11 @@ public class Consultations {
     /** A body can read the opinions on a project only after that project has been submitted to it. */
     private boolean decidesOn(OpinionRequest request) {
         return request.project() == null || rounds.wasAskedAbout(request.project());
+    }
+
+    private boolean isRecusedFrom(OpinionRequest request) {
+        return rounds.restrictedDocuments(request.initiative())
+                .coverConsultation(request.phase(), request.project(), request.askedAt());
     }
 
     private boolean closedTo(OpinionRequest request) {

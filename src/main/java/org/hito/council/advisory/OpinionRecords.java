@@ -193,14 +193,20 @@ class OpinionRecords implements RecordDeclaration {
     /** The rule of {@link Consultations#visible} as SQL. */
     private static String visible(SearchScope scope) {
         return """
-                %s OR EXISTS (SELECT 1 FROM council_opinion a WHERE a.request = it.id AND a.person = :person)
+                %1$s OR (it.closed_at IS NULL OR (SELECT %3$s FROM council_item i WHERE i.initiative = it.initiative AND CASE
+                    WHEN it.phase IS NOT NULL THEN i.type = 'MILESTONE' AND i.phase = it.phase
+                    WHEN it.project IS NOT NULL THEN i.project = it.project
+                    ELSE i.type = 'ANNUAL_PLAN' AND i.submitted_at >= it.asked_at END ORDER BY i.submitted_at, i.id LIMIT 1) IS NOT TRUE)
+                AND (EXISTS (SELECT 1 FROM council_opinion a WHERE a.request = it.id AND a.person = :person)
                 OR cardinality(:bodies) > 0 AND (
-                  SELECT CASE WHEN n.body = ANY (:bodies) THEN it.closed_at IS NOT NULL AND NOT %s
-                    AND (SELECT %s FROM council_item i WHERE i.initiative = n.id AND i.submitted_at >= it.asked_at
+                  SELECT CASE WHEN n.body = ANY (:bodies) THEN it.closed_at IS NOT NULL AND NOT %2$s
+                    AND (SELECT %3$s FROM council_item i WHERE i.initiative = n.id AND i.submitted_at >= it.asked_at
+                         ORDER BY i.submitted_at, i.id LIMIT 1) IS NOT TRUE
+                    AND (SELECT %3$s FROM council_item i WHERE i.initiative = n.id AND i.submitted_at >= it.asked_at AND i.type = 'MILESTONE'
                          ORDER BY i.submitted_at, i.id LIMIT 1) IS NOT TRUE
                     AND (it.project IS NULL OR EXISTS (SELECT 1 FROM council_round r JOIN council_item i ON i.id = r.item
                                                        WHERE i.project = it.project AND i.body = ANY (:bodies)))
-                  ELSE n.advisory_body = ANY (:bodies) END FROM initiative n WHERE n.id = it.initiative)
+                  ELSE n.advisory_body = ANY (:bodies) END FROM initiative n WHERE n.id = it.initiative))
                 """
                 .formatted(
                         scope.worksIn("it.initiative"),

@@ -42,11 +42,11 @@ public class DecisionRegister {
     private static final String WORDS =
             """
             (SELECT concat_ws(' ', known.text, i.search_text) LIKE ALL (:words) AND (known.text LIKE ALL (:words)
-                 OR (SELECT bool_or(%2$s) FROM council_round_seat s WHERE s.round = r.id) IS NOT TRUE)
+                 OR NOT %2$s)
                FROM (SELECT concat_ws(' ', i.search_title, (SELECT its.search_text FROM initiative_view its WHERE its.id = i.initiative),
                  (SELECT string_agg(%1$s, ' ') FROM council_condition c WHERE c.round = r.id)) AS text OFFSET 0) known)
             """
-                    .formatted(SearchPatterns.plainSql("c.text"), ItemVisibilitySql.STANDS_ASIDE);
+                    .formatted(SearchPatterns.plainSql("c.text"), ItemVisibilitySql.RECUSED);
 
     private static final String ROUNDS =
             "SELECT r.id, r.closed_at AS decided_at, r.outcome, i.title, i.initiative AS initiative_id"

@@ -40,7 +40,7 @@ final class DecisionRows {
             CROSS JOIN LATERAL (SELECT
                 count(*) FILTER (WHERE s.holder IS NOT NULL AND s.recusal IS NULL) AS seats,
                 count(*) FILTER (WHERE s.recusal IS NOT NULL) AS recused,
-                coalesce(bool_or(%s), false) AS papers_closed
+                %s AS papers_closed
               FROM council_round_seat s WHERE s.round = r.id) roll
             CROSS JOIN LATERAL (SELECT json_build_object(
                 'APPROVE', count(*) FILTER (WHERE v.vote = 'APPROVE'),
@@ -59,7 +59,7 @@ final class DecisionRows {
               ORDER BY o.submitted_at DESC, x.number DESC LIMIT 1) newer ON true
             WHERE r.status = 'CLOSED'
             """
-                            .formatted(Objection.STANDING, ItemVisibilitySql.STANDS_ASIDE);
+                            .formatted(Objection.STANDING, ItemVisibilitySql.RECUSED);
 
     private DecisionRows() {}
 }

@@ -45,18 +45,12 @@ public class ItemVisibilitySql {
      */
     private static final String ROLL = "hito_past.roll_today";
 
-    /** The person {@code :person} has the seat {@code s} on the roll of a round, and is recused there. */
-    public static final String STANDS_ASIDE =
-            ":person IN (s.holder, s.substitute) AND s.recusal IN ('DECLARED', 'CLAIMED')";
-
-    /** True if {@code :person} is recused today in the latest round of {@code council_item i}, regardless of earlier rounds. */
+    /**
+     * True if {@code :person} has a conflict of interest today in the subject of {@code council_item i}. The view is the only
+     * definition of that rule, and is read once for a statement.
+     */
     public static final String RECUSED =
-            """
-            EXISTS (SELECT 1 FROM %s s
-              WHERE %s AND s.round = (
-                SELECT r.id FROM hito_past.rounds_today r WHERE r.item = i.id ORDER BY r.number DESC LIMIT 1))
-            """
-                    .formatted(ROLL, STANDS_ASIDE);
+            "(i.id = ANY (ARRAY(SELECT item FROM hito_past.conflict_today WHERE person = :person)))";
 
     /**
      * True if the user has any of the relations that {@link #visibleCondition} checks. For users with none, such as administrators, no

@@ -3,6 +3,7 @@ package org.hito.council.minutes;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -10,6 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Position;
+import org.hito.council.round.RoundAccess;
+import org.hito.council.round.RoundList;
 import org.hito.council.session.SessionAccess;
 import org.hito.council.session.SessionReader;
 import org.hito.identity.People;
@@ -18,12 +21,13 @@ import org.hito.identity.Role;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.NotFound;
 import org.hito.platform.past.AsOfReader;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
  * Decides who may read and sign minutes. Readers are the body's members, the session's attendees, the secretaries of the
- * initiatives that the body decides on, the signers and auditors; anyone else gets "not found". Every member reads the whole
- * text, including members recused from an agenda item; {@link VotingLogAccess} restricts the annex for those.
+ * initiatives that the body decides on, the signers and auditors; anyone else gets "not found". A member with a conflict of
+ * interest in a point gets an extract from {@link MinutesCopies}, and no additional minutes, unless they write or sign them.
  */
 @Component
 public class MinutesAccess {
@@ -35,6 +39,8 @@ public class MinutesAccess {
     private final People people;
     private final AsOfReader asOfReader;
     private final SessionReader sessionReader;
+    private final RoundAccess roundAccess;
+    private final RoundList rounds;
 
     MinutesAccess(
             MinutesTable table,
@@ -43,7 +49,11 @@ public class MinutesAccess {
             SessionAccess sessions,
             People people,
             AsOfReader asOfReader,
-            SessionReader sessionReader) {
+            SessionReader sessionReader,
+            RoundAccess roundAccess,
+            RoundList rounds) {
+        this.rounds = rounds;
+        this.roundAccess = roundAccess;
         this.asOfReader = asOfReader;
         this.table = table;
         this.bodies = bodies;
@@ -77,10 +87,65 @@ public class MinutesAccess {
     /** A person who was a member at the time of a session may read its minutes, even if the seat has a new holder. */
     public boolean sees(Minutes minutes) {
         PersonView person = people.current();
-        return person.has(Role.AUDITOR)
+        boolean reader = person.has(Role.AUDITOR)
                 || !signsAs(minutes, person).isEmpty()
                 || bodies(person).contains(minutes.body())
                 || (minutes.session() != null && table.isOfTenure(minutes.id(), person.id()));
+        return reader && !isWithheld(minutes, person.id());
+    }
+
+    /** @param round the vote on it, or null */
+    record Point(int number, UUID item, @Nullable UUID round) {}
+
+    /** The agenda items that the minutes record, in the order of the voting log. */
+    List<Point> points(Minutes minutes) {
+        UUID session = minutes.session();
+        return asOfReader.now(() -> session == null
+                ? Stream.ofNullable(minutes.round())
+                        .map(it -> new Point(1, rounds.get(it).item().id(), it))
+                        .toList()
+                : sessionReader.of(session).agenda().stream()
+                        .map(it -> new Point(it.number(), it.item(), it.round()))
+                        .toList());
+    }
+
+    /** The numbers of the points of which the current user reads only the title and the outcome. */
+    public Set<Integer> hiddenPoints(Minutes minutes) {
+        return hiddenPoints(minutes, people.current().id());
+    }
+
+    public Set<Integer> hiddenPoints(Minutes minutes, UUID person) {
+        Set<UUID> conflicts = roundAccess.conflictsOf(person);
+        return conflicts.isEmpty() || writesOrSigns(minutes, person)
+                ? Set.of()
+                : points(minutes).stream()
+                        .filter(it -> conflicts.contains(it.item()))
+                        .map(Point::number)
+                        .collect(Collectors.toSet());
+    }
+
+    /** Additional minutes are free text. They are withheld from whoever reads only an extract of what they correct. */
+    public boolean isWithheld(Minutes minutes, UUID person) {
+        Minutes.Link corrects = minutes.corrects();
+        if (corrects == null || roundAccess.conflictsOf(person).isEmpty() || writesOrSigns(minutes, person)) {
+            return false;
+        }
+        Minutes corrected = load(corrects.id());
+        return !hiddenPoints(corrected, person).isEmpty() || isWithheld(corrected, person);
+    }
+
+    /** The ids of all additional minutes that are withheld from the person. */
+    UUID[] withheld(UUID person) {
+        Set<UUID> conflicts = roundAccess.conflictsOf(person);
+        return (conflicts.isEmpty() ? List.<Minutes>of() : table.additionalInBodiesOf(conflicts))
+                .stream().filter(it -> isWithheld(it, person)).map(Minutes::id).toArray(UUID[]::new);
+    }
+
+    private boolean writesOrSigns(Minutes minutes, UUID person) {
+        return minutes.signedBy(person)
+                || people.find(person)
+                        .filter(it -> !signsAs(minutes, it).isEmpty())
+                        .isPresent();
     }
 
     /** Bodies whose minutes the person reads, as a member or because they work for the body. */

@@ -23,21 +23,20 @@ import org.springframework.stereotype.Component;
 public class MinutesList implements MinutesOfSession {
 
     /** The SQL condition that the current user reads {@code council_minutes m}; {@link #bind} sets its parameters. */
-    static final String READABLE = "(:everything OR m.body = ANY (:bodies) OR :person IN (m.chair, m.secretary) OR %s)"
-            .formatted(MinutesTable.OF_TENURE);
+    static final String READABLE =
+            "(:everything OR m.body = ANY (:bodies) OR :person IN (m.chair, m.secretary) OR %s) AND m.id <> ALL (:withheld)"
+                    .formatted(MinutesTable.OF_TENURE);
 
     private final JdbcClient jdbc;
     private final MinutesTable table;
     private final MinutesAccess minutesAccess;
     private final People people;
-    private final VotingLogAccess logs;
 
-    MinutesList(JdbcClient jdbc, MinutesTable table, MinutesAccess minutesAccess, People people, VotingLogAccess logs) {
+    MinutesList(JdbcClient jdbc, MinutesTable table, MinutesAccess minutesAccess, People people) {
         this.jdbc = jdbc;
         this.table = table;
         this.minutesAccess = minutesAccess;
         this.people = people;
-        this.logs = logs;
     }
 
     /** A null component does not filter. */
@@ -80,6 +79,7 @@ public class MinutesList implements MinutesOfSession {
         return statement
                 .param("everything", person.has(Role.AUDITOR))
                 .param("bodies", minutesAccess.bodies(person).toArray(UUID[]::new))
+                .param("withheld", minutesAccess.withheld(person.id()))
                 .param("person", person.id());
     }
 
@@ -88,6 +88,14 @@ public class MinutesList implements MinutesOfSession {
      * voting log, so minutes with a point from which the user is recused are left out.
      */
     public List<Minutes> ofRounds(Collection<UUID> rounds) {
+        return allOfRounds(rounds).stream()
+                .filter(minutesAccess::sees)
+                .filter(it -> minutesAccess.hiddenPoints(it).isEmpty())
+                .toList();
+    }
+
+    /** The same without an access check. */
+    public List<Minutes> allOfRounds(Collection<UUID> rounds) {
         UUID[] roundIds = rounds.toArray(UUID[]::new);
         List<UUID> ids = jdbc.sql(
                         """
@@ -98,10 +106,7 @@ public class MinutesList implements MinutesOfSession {
                 .params(roundIds, roundIds)
                 .query(UUID.class)
                 .list();
-        return table.all(ids).stream()
-                .filter(minutesAccess::sees)
-                .filter(logs::isWhole)
-                .toList();
+        return table.all(ids);
     }
 
     /** Loads minutes without an access check, for notifying their signers. */
@@ -117,8 +122,12 @@ public class MinutesList implements MinutesOfSession {
     /** The SQL condition that the user sees the minutes {@code it}. */
     String searchCondition(SearchScope scope) {
         UUID[] bodies = minutesAccess.bodies(people.current()).toArray(UUID[]::new);
-        scope.bind(it -> it.param("minutesBodies", bodies));
-        return "it.body = ANY (:minutesBodies) OR :person IN (it.chair, it.secretary) OR (SELECT %s FROM (SELECT it.session) m)"
+        UUID[] withheld = minutesAccess.withheld(people.current().id());
+        scope.bind(it -> it.param("minutesBodies", bodies).param("withheld", withheld));
+        return """
+                it.id <> ALL (:withheld) AND (it.body = ANY (:minutesBodies) OR :person IN (it.chair, it.secretary)
+                  OR (SELECT %s FROM (SELECT it.session) m))
+                """
                 .formatted(MinutesTable.OF_TENURE);
     }
 }

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.platform.NotFound;
@@ -46,6 +47,15 @@ public class MinutesTable {
     MinutesTable(JdbcClient jdbc, CanonicalMinutesText canonical) {
         this.jdbc = jdbc;
         this.canonical = canonical;
+    }
+
+    /** The additional minutes of the bodies that were asked about these matters. */
+    List<Minutes> additionalInBodiesOf(Set<UUID> items) {
+        return all(jdbc.sql(
+                        "SELECT id FROM council_minutes WHERE corrects IS NOT NULL AND body IN (SELECT body FROM council_item WHERE id = ANY (?))")
+                .param(items.toArray(UUID[]::new))
+                .query(UUID.class)
+                .list());
     }
 
     boolean isOfTenure(UUID minutes, UUID person) {

@@ -199,6 +199,25 @@ public class CouncilAuditWriter {
         auditLog.record(withdrawn(round, seat, entry).with("grounds", recusal.grounds()));
     }
 
+    public void conflictDeclared(
+            Item item,
+            int afterRound,
+            UUID holder,
+            @Nullable UUID substitute,
+            String institution,
+            String grounds,
+            Instant at) {
+        auditLog.record(of(item, CouncilAuditEvents.CONFLICT_DECLARED)
+                .with("item", item.id().toString())
+                .with("title", item.title())
+                .with("number", afterRound)
+                .with("holder", holder.toString())
+                .with("substitute", text(substitute))
+                .with("institution", institution)
+                .with("grounds", grounds)
+                .with("recusedAt", at.toString()));
+    }
+
     public void rollChanged(Round round, RollSeat seat) {
         auditLog.record(withHolder(round, seat, CouncilAuditEvents.ROLL_CHANGED)
                 .with("substitute", text(seat.substitute()))

@@ -7,10 +7,5 @@ public enum RecusalKind {
     /** Claimed by another member and upheld by the chair; it also hides the documents. */
     CLAIMED,
     /** The holder submitted the matter, worked on its project or directs the initiative, and never votes on it. */
-    OWN_ITEM;
-
-    /** Whether this is a conflict of interest, which lasts for the whole matter and hides its documents. */
-    boolean hidesDocuments() {
-        return this != OWN_ITEM;
-    }
+    OWN_ITEM
 }

@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -356,18 +355,6 @@ public final class Round {
         return dependence == Dependence.NONE && !Objects.equals(chosen(), without.chosen())
                 ? Dependence.OUTCOME
                 : dependence;
-    }
-
-    /** The conflicts of interest that carry over to the next round on the matter, by person. None does if nobody was left to vote. */
-    public Map<UUID, RollSeat.Recusal> lastingConflicts() {
-        Map<UUID, RollSeat.Recusal> conflicts = new HashMap<>();
-        for (RollSeat seat : roll) {
-            RollSeat.Recusal recusal = seat.recusal();
-            if (!nobodyLeft() && recusal != null && recusal.kind().hidesDocuments()) {
-                conflicts.put(seat.holder(), recusal);
-            }
-        }
-        return conflicts;
     }
 
     /** Whether the deadline has passed, even if the round has not been closed yet. */

@@ -2,12 +2,13 @@ package org.hito.council.round;
 
 import java.util.Collection;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.council.body.Bodies;
 import org.hito.council.item.Item;
+import org.hito.council.item.MatterType;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
@@ -89,7 +90,7 @@ public class RoundAccess implements DossierRestrictions {
         }
     }
 
-    /** Fails if the current user has a conflict of interest in the matter's latest round. */
+    /** Fails if the current user has a conflict of interest in the matter's subject. */
     public void requireDocumentAccess(UUID item) {
         if (!mayReadDocuments(item)) {
             throw new NotAllowed("problem.recused");
@@ -97,11 +98,13 @@ public class RoundAccess implements DossierRestrictions {
     }
 
     public boolean mayReadDocuments(UUID item) {
-        UUID person = currentUser.person();
-        return asOfReader
-                .now(() -> rounds.last(item))
-                .filter(round -> round.secrecy().documentsHiddenFrom(person))
-                .isEmpty();
+        return !isRecused(currentUser.person(), item);
+    }
+
+    /** The same for a copy that belongs to no matter, such as the one that the advisers got. */
+    public boolean mayReadDocuments(MatterType type, UUID subject) {
+        return rounds.conflictsOf(currentUser.person()).stream()
+                .noneMatch(it -> it.type() == type && it.subject().equals(subject));
     }
 
     /** The same check for all dossiers of an initiative, based on its newest matter. */
@@ -128,13 +131,24 @@ public class RoundAccess implements DossierRestrictions {
         return rounds.restrictedDocuments(initiatives, currentUser.person());
     }
 
-    /** Returns the matters in whose latest round the current user is recused, regardless of earlier rounds. */
+    /** Returns those of the matters in whose subject the current user has a conflict of interest. */
     public Set<UUID> recusedFrom(Collection<UUID> items) {
-        return rounds.recusedFrom(items, currentUser.person());
+        return items.isEmpty()
+                ? Set.of()
+                : conflictsOf(currentUser.person()).stream()
+                        .filter(items::contains)
+                        .collect(Collectors.toSet());
     }
 
     public boolean isRecused(UUID person, UUID item) {
-        return !rounds.recusedFrom(List.of(item), person).isEmpty();
+        return conflictsOf(person).contains(item);
+    }
+
+    /** All matters that a conflict of interest hides from this person, as a seat's holder or substitute. */
+    public Set<UUID> conflictsOf(UUID person) {
+        return rounds.conflictsOf(person).stream()
+                .map(RoundTable.Conflict::item)
+                .collect(Collectors.toSet());
     }
 
     /** Whether the project was ever submitted to a body of which the current user is a member. */

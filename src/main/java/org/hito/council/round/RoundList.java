@@ -197,7 +197,7 @@ public class RoundList {
 
     /** Returns all rounds on this round's matter, other submissions included, newest first; the caller checks access. */
     public List<Round> of(Round round) {
-        return rounds.onMatterOf(round);
+        return rounds.onSubjectOf(round.item());
     }
 
     /** Whether the council has decided the matter. It has not if the matter was recalled. The caller checks access. */

@@ -30,7 +30,7 @@ public final class RoundPermissions {
 
     /**
      * @param chaired bodies that the user chairs today
-     * @param recused matters in whose latest round the user has a conflict of interest
+     * @param recused matters in whose subject the user has a conflict of interest
      * @param initiatives the status of each round's initiative
      * @param successions the superseded and superseding matters
      * @param audited whether the user sees who voted what before others do
@@ -66,13 +66,9 @@ public final class RoundPermissions {
         return successions.obtain();
     }
 
-    /**
-     * Whether the user may not read the documents, because of a conflict of interest in this round or in the matter's latest
-     * one.
-     */
+    /** Whether the user may not read the documents, because of a conflict of interest in the matter's subject. */
     public boolean documentsHidden(Round round) {
-        return round.secrecy().documentsHiddenFrom(person)
-                || recused.obtain().contains(round.item().id());
+        return recused.obtain().contains(round.item().id());
     }
 
     /** Whether the user may see who voted what. */

@@ -1,9 +1,8 @@
 package org.hito.council.round;
 
-import java.util.UUID;
 import org.hito.council.rule.BallotsShown;
 
-/** What a round hides: its count, who voted what, and the matter's documents. {@link RoundPermissions} adds the auditors' exceptions. */
+/** What a round hides: its count, and who voted what. {@link RoundPermissions} adds the auditors' exceptions. */
 public final class RoundSecrecy {
 
     private final Round round;
@@ -31,17 +30,6 @@ public final class RoundSecrecy {
     /** Whether everyone who sees the round may see who voted what. */
     public boolean ballotsAreShown() {
         return !round.open() || round.rule().ballotsShown() == BallotsShown.AT_ONCE;
-    }
-
-    /**
-     * Whether the matter's documents are hidden from this person: the holder or substitute of a seat with a conflict of
-     * interest.
-     */
-    public boolean documentsHiddenFrom(UUID person) {
-        return round.seatFor(person)
-                .map(RollSeat::recusal)
-                .filter(recusal -> recusal.kind().hidesDocuments())
-                .isPresent();
     }
 
     /** The message key that explains why the count is hidden. */

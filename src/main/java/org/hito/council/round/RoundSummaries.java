@@ -4,7 +4,6 @@ import java.util.Locale;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Tally;
 import org.hito.council.rule.Vote;
-import org.hito.platform.CurrentUser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -23,11 +22,11 @@ public class RoundSummaries {
             String status, String outcome, @Nullable String tally, @Nullable String dispute, String page) {}
 
     private final MessageSource messages;
-    private final CurrentUser currentUser;
+    private final RoundAccess access;
 
-    RoundSummaries(MessageSource messages, CurrentUser currentUser) {
+    RoundSummaries(MessageSource messages, RoundAccess access) {
+        this.access = access;
         this.messages = messages;
-        this.currentUser = currentUser;
     }
 
     public Summary of(Round round) {
@@ -37,7 +36,7 @@ public class RoundSummaries {
         boolean counted = outcome != null
                 && round.item().choice() == null
                 && !round.secrecy().countIsSealed()
-                && !round.secrecy().documentsHiddenFrom(currentUser.person());
+                && access.mayReadDocuments(round.item().id());
         return new Summary(
                 outcome == null ? round.end().status().name() : outcome.name(),
                 messages.getMessage(outcome == null ? round.end().label() : "status." + outcome, null, locale),

@@ -36,6 +36,7 @@ public class RoundTable {
     private static final Rows<SecretVoteColumns> OPENED = Rows.of(SecretVoteColumns.class);
     private static final Rows<RollSeat> SEAT = Rows.of(RollSeat.class);
     private static final Rows<RecordedVotes> RECORDED = Rows.of(RecordedVotes.class);
+    private static final Rows<RollSeat.Recusal> RECUSAL = Rows.of(RollSeat.Recusal.class);
 
     private static final String ROUNDS =
             """
@@ -46,6 +47,12 @@ public class RoundTable {
               i.submitter AS item_submitter, i.submitted_at AS item_submitted_at, i.supersedes AS item_supersedes,
               i.choice AS item_choice, i.secret AS item_secret
             FROM council_round r JOIN council_item i ON i.id = r.item
+            """;
+
+    private static final String SAME_SUBJECT =
+            """
+            JOIN council_item asked ON asked.id = ? AND (i.subject, i.type) = (asked.subject, asked.type)
+              AND i.phase IS NOT DISTINCT FROM asked.phase
             """;
 
     /** Looks up the ballot per seat: for a page of rounds, PostgreSQL would otherwise scan all ballots. */
@@ -127,29 +134,22 @@ public class RoundTable {
                 new Last(item), () -> read(ROUNDS + " WHERE r.item = ? ORDER BY r.number DESC LIMIT 1", item));
     }
 
-    /** The last round on an earlier submission of the same milestone, request or revision, or on the approval that set a condition. */
-    public Optional<Round> lastOnMatter(Item item) {
-        return switch (item.type()) {
-            case MILESTONE, REQUEST, STRATEGY_REVISION ->
-                onEarlierSubmissions(item).stream().findFirst();
-            case CONDITION ->
-                read(
-                        ROUNDS
-                                + " WHERE i.id = (SELECT item FROM council_condition WHERE id = ?) ORDER BY r.number DESC LIMIT 1",
-                        item.subject());
-            default -> Optional.empty();
-        };
+    /** The conflicts of interest that the matter's next roll takes over, by seat holder. */
+    public Map<UUID, RollSeat.Recusal> lastingConflicts(UUID item) {
+        Map<UUID, RollSeat.Recusal> conflicts = new HashMap<>();
+        jdbc.sql("SELECT * FROM hito_past.conflict_today WHERE item = ? AND lasting")
+                .param(item)
+                .query(row -> {
+                    conflicts.put(row.getObject("person", UUID.class), RECUSAL.mapRow(row, 0));
+                });
+        return conflicts;
     }
 
     /** The rounds on the earlier submissions of a matter's subject, newest first. */
     public List<Round> onEarlierSubmissions(Item item) {
-        return rounds(jdbc.sql(
-                        ROUNDS
-                                + """
-                        JOIN council_item later ON later.id = ? AND (i.subject, i.type) = (later.subject, later.type)
-                          AND i.phase IS NOT DISTINCT FROM later.phase AND (i.submitted_at, i.submission) < (later.submitted_at, later.submission)
-                        ORDER BY i.submitted_at DESC, i.submission DESC, r.number DESC
-                        """)
+        return rounds(jdbc.sql(ROUNDS + SAME_SUBJECT
+                        + " AND (i.submitted_at, i.submission) < (asked.submitted_at, asked.submission)"
+                        + " ORDER BY i.submitted_at DESC, i.submission DESC, r.number DESC")
                 .param(item.id()));
     }
 
@@ -179,7 +179,7 @@ public class RoundTable {
     }
 
     /**
-     * Returns the initiative's matters, oldest first, and whether this person is recused in the latest round of each. It
+     * Returns the initiative's matters, oldest first, and whether this person has a conflict of interest in each. It
      * uses today's data even when a past date is read.
      */
     RestrictedDocuments restrictedDocuments(UUID initiative, UUID person) {
@@ -195,7 +195,7 @@ public class RoundTable {
     private Map<UUID, RestrictedDocuments> restrictedDocumentsToday(Collection<UUID> initiatives, UUID person) {
         Map<UUID, List<RestrictedDocuments.SubmittedMatter>> mattersByInitiative = new HashMap<>();
         jdbc.sql(
-                        "SELECT i.id, i.type, i.initiative, i.project, i.submitted_at AS at, ARRAY(SELECT r.id FROM council_round r WHERE r.item = i.id) AS rounds, "
+                        "SELECT i.id, i.type, i.initiative, i.phase, i.project, i.submitted_at AS at, ARRAY(SELECT r.id FROM council_round r WHERE r.item = i.id) AS rounds, "
                                 + RECUSED
                                 + " FROM council_item i WHERE i.initiative = ANY (:initiatives) ORDER BY i.submitted_at, i.id")
                 .param("person", person)
@@ -209,7 +209,7 @@ public class RoundTable {
                                     row.getBoolean("recused"),
                                     Set.of((UUID[]) row.getArray("rounds").getArray()),
                                     row.getObject("project", UUID.class),
-                                    row.getString("type").equals(MatterType.STRATEGY_REVISION.name())));
+                                    MatterType.valueOf(row.getString("type")), row.getString("phase")));
                 });
         Map<UUID, RestrictedDocuments> closed = new HashMap<>();
         mattersByInitiative.forEach(
@@ -219,40 +219,22 @@ public class RoundTable {
 
     private record RestrictedDocumentsKey(Set<UUID> initiatives, UUID person) {}
 
-    /** Returns those of the matters in whose latest round this person is recused today. */
-    Set<UUID> recusedFrom(Collection<UUID> items, UUID person) {
-        if (items.isEmpty()) {
-            return Set.of();
-        }
-        return RequestCache.read(
-                new RecusedFrom(Set.copyOf(items), person), () -> jdbc.sql("SELECT i.id FROM (SELECT i.id, " + RECUSED
-                                + " FROM council_item i WHERE i.id = ANY (:items)) i" + " WHERE i.recused")
-                        .param("person", person)
-                        .param("items", items.toArray(UUID[]::new))
-                        .query(UUID.class)
-                        .set());
+    record Conflict(UUID item, MatterType type, UUID subject) {}
+
+    private record ConflictsOf(UUID person) {}
+
+    /** The matters in whose subject this person has a conflict of interest today. */
+    List<Conflict> conflictsOf(UUID person) {
+        return RequestCache.read(new ConflictsOf(person), () -> jdbc.sql(
+                        "SELECT item, type, subject FROM hito_past.conflict_today WHERE person = ?")
+                .param(person)
+                .query(Rows.of(Conflict.class))
+                .list());
     }
 
-    private record RecusedFrom(Set<UUID> items, UUID person) {}
-
-    /** Rounds on the same matter, other submissions of it included, newest first. */
-    List<Round> onMatterOf(Round round) {
-        return rounds(jdbc.sql(
-                        ROUNDS
-                                + """
-                         WHERE i.id = :item OR (i.initiative = :initiative AND i.phase = :phase AND i.kind = :kind)
-                          OR i.project = :project
-                        ORDER BY r.opened_at DESC, r.id DESC
-                        """)
-                .param("item", round.item().id())
-                .param("initiative", round.item().initiative())
-                .param(
-                        "phase",
-                        round.item().phase() == null
-                                ? null
-                                : round.item().phase().name())
-                .param("kind", round.item().kind().name())
-                .param("project", round.item().project()));
+    /** The rounds on all submissions of a matter's subject, newest first. */
+    List<Round> onSubjectOf(Item item) {
+        return rounds(jdbc.sql(ROUNDS + SAME_SUBJECT + " ORDER BY r.opened_at DESC, r.id DESC").param(item.id()));
     }
 
     private record OrganiserKey(UUID item, UUID person) {}

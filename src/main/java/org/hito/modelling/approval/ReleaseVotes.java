@@ -16,7 +16,6 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.platform.Ids;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -79,10 +78,7 @@ public class ReleaseVotes {
         if (!round.map(roundAccess::sees).orElseGet(() -> release.activatedAt() != null && isCouncilMember())) {
             throw new NotFound("problem.not-found");
         }
-        if (round.filter(it -> it.secrecy().documentsHiddenFrom(people.current().id()))
-                .isPresent()) {
-            throw new NotAllowed("problem.recused");
-        }
+        round.ifPresent(it -> roundAccess.requireDocumentAccess(it.item().id()));
         return release;
     }
 

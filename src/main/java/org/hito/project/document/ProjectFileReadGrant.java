@@ -3,13 +3,13 @@ package org.hito.project.document;
 import java.util.Collection;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.council.item.MatterType;
 import org.hito.council.round.RoundAccess;
 import org.hito.document.DocumentView;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.document.ReadGrant;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.RequestCache;
-import org.hito.project.register.ProjectSheet;
 import org.hito.project.register.ProjectSheets;
 import org.hito.project.register.Projects;
 import org.hito.project.register.WorkingGroups;
@@ -65,8 +65,8 @@ class ProjectFileReadGrant implements ReadGrant {
     private record SheetsBefore(UUID initiative, Set<UUID> bodies) {}
 
     /**
-     * Whether the file was submitted to one of these bodies. Recused members pass here and are stopped by the rule that
-     * hides the initiative's files from them.
+     * Whether the file was submitted to one of these bodies. A conflict of interest in the project
+     * also hides the advisers' copy.
      */
     private boolean submittedTo(Set<UUID> bodies, DocumentView document) {
         return RequestCache.read(
@@ -74,7 +74,6 @@ class ProjectFileReadGrant implements ReadGrant {
                         () -> sheets.submittedTo(document.initiative(), bodies))
                 .stream()
                 .filter(it -> content.listsFile(it, document.id()))
-                .map(ProjectSheet::item)
-                .anyMatch(item -> item == null || rounds.mayReadDocuments(item));
+                .anyMatch(it -> rounds.mayReadDocuments(MatterType.PROJECT, it.project()));
     }
 }

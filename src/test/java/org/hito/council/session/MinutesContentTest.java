@@ -267,7 +267,7 @@ class MinutesContentTest extends SessionFixture {
     }
 
     @Test
-    void aRecusedMemberReadsTheMinutesWholeAndTheAnnexWithoutTheReasonsOfThatPoint() throws Exception {
+    void aRecusedMemberReadsTheOtherPointsOfTheMinutesAndOfTheAnnex() throws Exception {
         UUID other = fixture.strategic(council, "Sede de la feria");
         session = client.convened(secretary, council.body());
         start("IN_PERSON");
@@ -281,19 +281,19 @@ class MinutesContentTest extends SessionFixture {
         approve(council.item(), "Razón reservada", member(0), member(1), member(2), substitute);
         String minutes = close(member(0));
 
-        assertThat(page(secretary, minutes + "/points/" + closed)).contains("Con impedimento en este punto: member3");
-        assertThat(page(secretary, minutes + "/points/" + (3 - closed))).doesNotContain("Con impedimento en este");
         edit(minutes, closed, "Hubo debate.", "Enviar la carta");
         approveAndSign(minutes, member(0), secretary);
 
-        assertThat(file(member(3), minutes + "/pdf")).isEqualTo(file(member(1), minutes + "/pdf"));
+        assertThat(MinutesPdfText.text(file(member(3), minutes + "/pdf")))
+                .contains("Sede de la feria", "Extracto")
+                .doesNotContain("Hubo debate.", "Enviar la carta");
         assertThat(List.of(
                         client.text(member(3), get(minutes)),
                         page(member(3), minutes),
                         MinutesPdfText.text(file(member(3), minutes + "/annex.pdf"))))
                 .allSatisfy(it ->
-                        assertThat(it).contains("abierta", "Esta copia omite").doesNotContain("reservada"));
-        assertThat(client.text(member(3), get(minutes))).contains("Hubo debate.");
+                        assertThat(it).contains("abierta", "Este extracto").doesNotContain("reservada"));
+        assertThat(client.text(member(1), get(minutes))).contains("Hubo debate.");
         assertThat(MinutesPdfText.text(file(member(1), minutes + "/annex.pdf"))).contains("reservada");
         List<UUID> round = List.of(fixture.last(other).id());
         assertThat(fixture.as(member(3), () -> minutesList.ofRounds(round))).isEmpty();

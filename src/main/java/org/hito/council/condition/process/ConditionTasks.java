@@ -9,7 +9,7 @@ import org.hito.council.body.Bodies;
 import org.hito.council.body.Position;
 import org.hito.council.condition.ConditionList;
 import org.hito.council.condition.TrackedCondition;
-import org.hito.council.round.RoundList;
+import org.hito.council.round.RoundAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.task.TaskScope;
 import org.hito.workflow.task.TaskScopes;
@@ -24,13 +24,13 @@ class ConditionTasks implements TaskScopes {
 
     private final ConditionList conditions;
     private final Bodies bodies;
-    private final RoundList rounds;
     private final CommunityCalendar calendar;
+    private final RoundAccess access;
 
-    ConditionTasks(ConditionList conditions, Bodies bodies, RoundList rounds, CommunityCalendar calendar) {
+    ConditionTasks(ConditionList conditions, Bodies bodies, CommunityCalendar calendar, RoundAccess access) {
+        this.access = access;
         this.conditions = conditions;
         this.bodies = bodies;
-        this.rounds = rounds;
         this.calendar = calendar;
     }
 
@@ -56,8 +56,6 @@ class ConditionTasks implements TaskScopes {
         return bodies.seats(condition.body()).stream()
                 .filter(seat -> seat.position() == Position.CHAIR)
                 .flatMap(seat -> Optional.ofNullable(seat.holder()).stream())
-                .anyMatch(chair -> rounds.last(condition.item())
-                        .filter(round -> round.secrecy().documentsHiddenFrom(chair))
-                        .isPresent());
+                .anyMatch(chair -> access.isRecused(chair, condition.item()));
     }
 }

@@ -21,7 +21,6 @@ import org.hito.council.body.Bodies;
 import org.hito.council.minutes.DraftPoint;
 import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesContext;
-import org.hito.council.minutes.RecusedMembers;
 import org.hito.council.minutes.RewordMinutes;
 import org.hito.council.minutes.actionitem.ActionItem;
 import org.hito.council.minutes.actionitem.ActionItemDetails;
@@ -84,7 +83,6 @@ public class EditMinutesPoint
     private final CurrentUser currentUser;
     private final Clock clock;
     private final Bodies bodies;
-    private final RecusedMembers recused;
 
     EditMinutesPoint(
             StartDrafts drafts,
@@ -98,8 +96,7 @@ public class EditMinutesPoint
             PointComments comments,
             CurrentUser currentUser,
             Clock clock,
-            Bodies bodies,
-            RecusedMembers recused) {
+            Bodies bodies) {
         this.drafts = drafts;
         this.draftService = draftService;
         this.table = table;
@@ -112,7 +109,6 @@ public class EditMinutesPoint
         this.currentUser = currentUser;
         this.clock = clock;
         this.bodies = bodies;
-        this.recused = recused;
     }
 
     @Override
@@ -216,13 +212,12 @@ public class EditMinutesPoint
                 .orElse(form);
     }
 
-    /** Shows the comments on the point and who is recused from it. After a conflict, the page also shows the current wording. */
+    /** Shows the comments on the point. After a conflict, the page also shows the current wording. */
     @Override
     public CommandFormLayout layout(CommandFormLayout standard, MinutesContext context, Model model) {
         DraftPoint point = draftService.point(context);
         model.addAttribute("before", "council/draft :: said");
         model.addAttribute("said", comments.on(point));
-        model.addAttribute("recused", String.join(", ", recused.names(context.minutes(), point.number())));
         if (point.wording() != null) {
             model.addAttribute("beside", "council/draft :: theirs");
             model.addAttribute("theirs", point.wording());

@@ -14,7 +14,7 @@ import org.hito.council.minutes.MinutesTable;
 import org.hito.council.minutes.MinutesText;
 import org.hito.council.minutes.MinutesText.Part;
 import org.hito.council.minutes.text.FollowUpSection;
-import org.hito.council.round.Round;
+import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
 import org.hito.council.session.SessionReader;
 import org.hito.initiative.Initiatives;
@@ -46,6 +46,7 @@ public class MinutesExtracts {
     private final Initiatives initiatives;
     private final Team team;
     private final CurrentUser currentUser;
+    private final RoundAccess roundAccess;
 
     MinutesExtracts(
             MinutesTable table,
@@ -55,7 +56,9 @@ public class MinutesExtracts {
             RoundList rounds,
             Initiatives initiatives,
             Team team,
-            CurrentUser currentUser) {
+            CurrentUser currentUser,
+            RoundAccess roundAccess) {
+        this.roundAccess = roundAccess;
         this.table = table;
         this.access = access;
         this.minutesPdf = minutesPdf;
@@ -132,9 +135,7 @@ public class MinutesExtracts {
     }
 
     private Predicate<UUID> recused(List<Point> points) {
-        List<Round> latest =
-                points.stream().flatMap(it -> rounds.last(it.item()).stream()).toList();
-        return person -> latest.stream().anyMatch(it -> it.secrecy().documentsHiddenFrom(person));
+        return person -> points.stream().anyMatch(it -> roundAccess.isRecused(person, it.item()));
     }
 
     private List<Point> points(Minutes minutes, UUID initiative) {

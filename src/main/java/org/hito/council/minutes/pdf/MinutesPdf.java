@@ -14,12 +14,13 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.audit.record.KnownDifferences;
 import org.hito.council.minutes.Minutes;
+import org.hito.council.minutes.MinutesAccess;
+import org.hito.council.minutes.MinutesCopies;
 import org.hito.council.minutes.MinutesOnAgenda;
 import org.hito.council.minutes.MinutesTable;
 import org.hito.council.minutes.MinutesText;
 import org.hito.council.minutes.MinutesText.Part;
 import org.hito.council.minutes.SignedMinutesVerifier;
-import org.hito.council.minutes.VotingLogAccess;
 import org.hito.council.minutes.text.MinutesFormatter;
 import org.hito.council.minutes.text.SessionMinutes;
 import org.hito.identity.People;
@@ -48,7 +49,8 @@ public class MinutesPdf {
     private final MessageSource texts;
     private final CommunityCalendar calendar;
     private final KnownDifferences differences;
-    private final VotingLogAccess logs;
+    private final MinutesCopies copies;
+    private final MinutesAccess access;
 
     MinutesPdf(
             MinutesTable table,
@@ -60,7 +62,9 @@ public class MinutesPdf {
             MessageSource texts,
             CommunityCalendar calendar,
             KnownDifferences differences,
-            VotingLogAccess logs) {
+            MinutesCopies copies,
+            MinutesAccess access) {
+        this.access = access;
         this.differences = differences;
         this.table = table;
         this.signed = signed;
@@ -70,7 +74,7 @@ public class MinutesPdf {
         this.people = people;
         this.texts = texts;
         this.calendar = calendar;
-        this.logs = logs;
+        this.copies = copies;
     }
 
     /** Returns the PDF; the caller checks access. Throws {@link MinutesChanged} if the stored PDF differs from the signed one. */
@@ -82,9 +86,24 @@ public class MinutesPdf {
         return pdfBytes.orElseGet(() -> print(minutes, null, language, differs(minutes)));
     }
 
-    /** The file of {@link #of}, with its name. */
+    /** The file as the current user may read it. */
     public MinutesFile file(Minutes minutes, String language) {
-        return MinutesFile.of(minutes.in(language), of(minutes, language));
+        return file(minutes, language, people.current().id());
+    }
+
+    /** The file of {@link #of} or, for a reader with a conflict of interest in a point, an extract. */
+    public MinutesFile file(Minutes minutes, String language, UUID reader) {
+        Set<Integer> hidden = access.hiddenPoints(minutes, reader);
+        if (hidden.isEmpty()) {
+            return MinutesFile.of(minutes.in(language), of(minutes, language));
+        }
+        MinutesFormatter formatter = wording(language);
+        return excerpt(
+                minutes,
+                copies.text(minutes, language, hidden),
+                signatureBlock(minutes, formatter.locale()),
+                List.of(formatter.message("extract.of-recused")),
+                language);
     }
 
     /** The voting log. It is printed from the text of the minutes, so their digest covers it. */
@@ -94,7 +113,7 @@ public class MinutesPdf {
 
     /** The voting log as the current user may read it. */
     public MinutesFile readableAnnex(Minutes minutes, String language) {
-        return annex(minutes, logs.text(minutes, language), language);
+        return annex(minutes, copies.text(minutes, language), language);
     }
 
     private MinutesFile annex(Minutes minutes, MinutesText text, String language) {

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.hito.council.minutes.DraftPoint;
+import org.hito.council.minutes.MinutesCopies;
 import org.hito.council.minutes.MinutesText;
 import org.hito.council.minutes.MinutesText.Part;
 import org.hito.council.minutes.MinutesText.Table;
@@ -20,8 +21,6 @@ import org.jspecify.annotations.Nullable;
  * action items that were agreed.
  */
 public final class FollowUpSection {
-
-    private static final int POINT_COLUMN = 2;
 
     private FollowUpSection() {}
 
@@ -61,7 +60,7 @@ public final class FollowUpSection {
                 .map(table -> new Table(
                         table.columns(),
                         table.rows().stream()
-                                .filter(it -> numbers.contains(it.get(POINT_COLUMN)))
+                                .filter(it -> numbers.contains(it.get(MinutesCopies.POINT_COLUMN)))
                                 .toList()))
                 .filter(table -> !table.rows().isEmpty())
                 .map(table -> section(part.heading(), List.of(), table)));

@@ -3,6 +3,7 @@ package org.hito.council.minutes.web;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -10,7 +11,9 @@ import org.hito.command.ApiView;
 import org.hito.command.Commands;
 import org.hito.council.minutes.DraftPoint;
 import org.hito.council.minutes.Minutes;
+import org.hito.council.minutes.MinutesAccess;
 import org.hito.council.minutes.MinutesContext;
+import org.hito.council.minutes.MinutesCopies;
 import org.hito.council.minutes.MinutesList;
 import org.hito.council.minutes.actionitem.ActionItem;
 import org.hito.council.minutes.actionitem.ActionItemDetails;
@@ -38,6 +41,8 @@ class DraftViews implements ApiView<DraftId, DraftView>, PointComments {
     private final CommunityCalendar calendar;
     private final MinutesContext.Loader contexts;
     private final Commands commands;
+    private final MinutesAccess access;
+    private final MinutesCopies copies;
 
     DraftViews(
             MinutesList list,
@@ -46,7 +51,11 @@ class DraftViews implements ApiView<DraftId, DraftView>, PointComments {
             People people,
             CommunityCalendar calendar,
             MinutesContext.Loader contexts,
-            Commands commands) {
+            Commands commands,
+            MinutesAccess access,
+            MinutesCopies copies) {
+        this.copies = copies;
+        this.access = access;
         this.list = list;
         this.draftService = draftService;
         this.syncActionItems = syncActionItems;
@@ -75,13 +84,18 @@ class DraftViews implements ApiView<DraftId, DraftView>, PointComments {
                                 comments.stream().map(DraftComment::by),
                                 tasks.stream().map(it -> it.what().person()).filter(Objects::nonNull)))
                 .collect(Collectors.toSet()));
+        Set<Integer> hidden = access.hiddenPoints(minutes);
         return new DraftView(
                 id,
                 minutes.number(),
                 minutes.digest(),
                 draftService.sharing(minutes).map(CommentPeriod::until).orElse(null),
                 draftService.acceptsComments(minutes),
-                points.stream().map(it -> point(it, comments, tasks, names)).toList(),
+                points.stream()
+                        .map(it -> hidden.contains(it.number())
+                                ? reduced(minutes, it, comments, names)
+                                : point(it, comments, tasks, names))
+                        .toList(),
                 commands.may(contexts.of(minutes)));
     }
 
@@ -117,6 +131,28 @@ class DraftViews implements ApiView<DraftId, DraftView>, PointComments {
                         .map(comment -> comment(comment, it, names.get(comment.by())))
                         .toList(),
                 draftService.generatedParts(it, LocaleContextHolder.getLocale().getLanguage()));
+    }
+
+    /** A member with a conflict of interest in a point reads its title, its outcome and their own comments. */
+    private DraftView.WordedPointView reduced(
+            Minutes minutes, DraftPoint point, List<DraftComment> comments, Map<UUID, PersonView> names) {
+        UUID reader = people.current().id();
+        return new DraftView.WordedPointView(
+                point.id(),
+                point.number(),
+                point.place(),
+                draftService.localisedTitle(point, LocaleContextHolder.getLocale()),
+                null,
+                List.of(),
+                null,
+                List.of(),
+                comments.stream()
+                        .filter(it -> it.point().equals(point.id()) && it.by().equals(reader))
+                        .map(it -> comment(it, point, names.get(reader)))
+                        .toList(),
+                copies.text(minutes, MinutesViews.language()).parts().stream()
+                        .filter(it -> Objects.equals(it.point(), point.number()))
+                        .toList());
     }
 
     private static DraftView.AgreedView task(ActionItemDetails it, Map<UUID, PersonView> names) {

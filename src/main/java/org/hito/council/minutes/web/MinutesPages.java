@@ -111,6 +111,7 @@ class MinutesPages {
         }
         model.addAttribute("closing", minutesPdf.signatureBlock(minutes, LocaleContextHolder.getLocale()));
         model.addAttribute("commentsUntil", draft.commentsUntil(minutes).orElse(null));
+        model.addAttribute("extract", views.isExtract(minutes));
         model.addAttribute("demo", demo.on());
         model.addAttribute("disputes", views.disputes(minutes));
         return "council/minutes";

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param session the session that they record, or null
  * @param round the written vote that they record, or null
  * @param about when the session began, or when the correction was written
- * @param text in the requested language; the Spanish text is the official one. For a recused member, its annex omits the
- *     reasons of that agenda item and so differs from the digest
+ * @param text in the requested language; the Spanish text is the official one. A recused member gets an extract, with
+ *     only the title and outcome of that agenda item, which differs from the digest
  * @param corrects the minutes that these correct
  * @param digest SHA-256 of the Spanish text as canonical JSON (RFC 8785)
  * @param entryHash hash of the audit entry that contains the digest

@@ -10,10 +10,11 @@ import java.util.UUID;
 import org.hito.command.ApiView;
 import org.hito.command.Commands;
 import org.hito.council.minutes.Minutes;
+import org.hito.council.minutes.MinutesAccess;
 import org.hito.council.minutes.MinutesContext;
+import org.hito.council.minutes.MinutesCopies;
 import org.hito.council.minutes.MinutesId;
 import org.hito.council.minutes.MinutesList;
-import org.hito.council.minutes.VotingLogAccess;
 import org.hito.council.minutes.pdf.MinutesPdf;
 import org.hito.council.minutes.writtenvote.DisputesInMinutes;
 import org.hito.council.minutes.writtenvote.WrittenVotes;
@@ -35,8 +36,9 @@ public class MinutesViews {
     private final CommunityCalendar calendar;
     private final MinutesContext.Loader contexts;
     private final Commands commands;
-    private final VotingLogAccess logs;
+    private final MinutesCopies copies;
     private final DisputesInMinutes disputes;
+    private final MinutesAccess access;
 
     MinutesViews(
             MinutesPdf minutesPdf,
@@ -45,15 +47,17 @@ public class MinutesViews {
             CommunityCalendar calendar,
             MinutesContext.Loader contexts,
             Commands commands,
-            VotingLogAccess logs,
-            DisputesInMinutes disputes) {
+            MinutesCopies copies,
+            DisputesInMinutes disputes,
+            MinutesAccess access) {
+        this.access = access;
         this.minutesPdf = minutesPdf;
         this.votes = votes;
         this.people = people;
         this.calendar = calendar;
         this.contexts = contexts;
         this.commands = commands;
-        this.logs = logs;
+        this.copies = copies;
         this.disputes = disputes;
     }
 
@@ -82,7 +86,7 @@ public class MinutesViews {
                         it.status(),
                         calendar.at(it.about()),
                         it.corrects(),
-                        it.correctedBy(),
+                        readableCorrections(it),
                         commands.may(contexts.of(it))))
                 .toList();
     }
@@ -113,9 +117,9 @@ public class MinutesViews {
                 it.round(),
                 it.status(),
                 calendar.at(it.about()),
-                logs.text(it, language()),
+                copies.text(it, language()),
                 it.corrects(),
-                it.correctedBy(),
+                readableCorrections(it),
                 it.digest(),
                 minutesPdf.entryHash(it),
                 it.checkpoint(),
@@ -137,6 +141,16 @@ public class MinutesViews {
                                 signature.identity()))
                         .toList(),
                 commands.may(context));
+    }
+
+    private List<Minutes.Link> readableCorrections(Minutes minutes) {
+        return minutes.correctedBy().isEmpty() || access.hiddenPoints(minutes).isEmpty()
+                ? minutes.correctedBy()
+                : List.of();
+    }
+
+    boolean isExtract(Minutes minutes) {
+        return !access.hiddenPoints(minutes).isEmpty();
     }
 
     private static String username(Map<UUID, PersonView> names, UUID person) {

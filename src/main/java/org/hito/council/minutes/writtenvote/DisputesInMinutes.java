@@ -84,7 +84,7 @@ public class DisputesInMinutes {
 
     @EventListener
     void on(DecisionDisputed event) {
-        for (Minutes found : list.ofRounds(List.of(event.round()))) {
+        for (Minutes found : list.allOfRounds(List.of(event.round()))) {
             Minutes minutes = table.lock(found.id());
             if (minutes.status() == MinutesStatus.DRAFT
                     && draftTable.has(minutes.id())

@@ -3,6 +3,7 @@ package org.hito.council.round.lifecycle;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -115,8 +116,7 @@ public class OpenRound {
                 goesOn.map(Round::deadline).orElseGet(() -> days.endOfWorkingDay(rule.workingDaysOpen(), now)),
                 null,
                 item.secret());
-        List<RollSeat> roll =
-                roll(item, rule, before.or(() -> rounds.lastOnMatter(item)).orElse(null), now);
+        List<RollSeat> roll = roll(item, rule, now);
         Round round = new Round(start, roll, Round.End.OPEN, null, false);
         writer.add(round);
         auditLog.opened(round);
@@ -149,7 +149,8 @@ public class OpenRound {
         events.publishEvent(new RoundResumed(adjourned.id(), item.id(), item.initiative(), item.phase()));
     }
 
-    private List<RollSeat> roll(Item item, CouncilRule rule, @Nullable Round before, Instant now) {
+    private List<RollSeat> roll(Item item, CouncilRule rule, Instant now) {
+        Map<UUID, RollSeat.Recusal> conflicts = rounds.lastingConflicts(item.id());
         Set<UUID> never = authors.of(item);
         KnownFirms known = item.initiative() == null || item.parties().isEmpty()
                 ? KnownFirms.NONE
@@ -162,10 +163,10 @@ public class OpenRound {
                         seat.institution(),
                         seat.sector(),
                         seat.holder(),
-                        rule.substitutes() ? substitute(seat, never, before) : null,
+                        rule.substitutes() ? substitute(seat, never, conflicts) : null,
                         false,
                         item.hasParty(seat.institution(), known),
-                        recusal(seat, never, before, now),
+                        recusal(seat, never, conflicts, now),
                         null,
                         null,
                         List.of(),
@@ -176,31 +177,22 @@ public class OpenRound {
     }
 
     /** A person who could not vote for their own seat cannot vote as a substitute either. */
-    private static @Nullable UUID substitute(Seat seat, Set<UUID> never, @Nullable Round before) {
+    private static @Nullable UUID substitute(Seat seat, Set<UUID> never, Map<UUID, RollSeat.Recusal> conflicts) {
         Seat.Substitute substitute = seat.substitute();
         return substitute == null
                         || seat.holder() == null
                         || never.contains(substitute.person())
-                        || conflict(substitute.person(), before) != null
+                        || conflicts.containsKey(substitute.person())
                 ? null
                 : substitute.person();
     }
 
-    private static RollSeat.@Nullable Recusal recusal(Seat seat, Set<UUID> never, @Nullable Round before, Instant now) {
+    private static RollSeat.@Nullable Recusal recusal(
+            Seat seat, Set<UUID> never, Map<UUID, RollSeat.Recusal> conflicts, Instant now) {
         UUID holder = seat.holder();
         if (holder == null) {
             return null;
         }
-        return never.contains(holder)
-                ? new RollSeat.Recusal(RecusalKind.OWN_ITEM, null, now)
-                : conflict(holder, before);
-    }
-
-    /**
-     * A conflict of interest lasts for the whole matter, resubmissions included, until a round has no voters left and the
-     * situation has been reviewed.
-     */
-    private static RollSeat.@Nullable Recusal conflict(UUID person, @Nullable Round before) {
-        return before == null ? null : before.lastingConflicts().get(person);
+        return never.contains(holder) ? new RollSeat.Recusal(RecusalKind.OWN_ITEM, null, now) : conflicts.get(holder);
     }
 }

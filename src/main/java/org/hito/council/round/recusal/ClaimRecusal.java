@@ -34,7 +34,8 @@ public class ClaimRecusal {
     public Set<UUID> claimableSeats(RoundContext context) {
         Round round = context.round();
         return round.roll().stream()
-                .filter(seat -> about(seat, round, context.reader()).isGranted())
+                .filter(seat ->
+                        round.open() && about(seat, round, context.reader()).isGranted())
                 .map(RollSeat::seat)
                 .collect(Collectors.toSet());
     }

@@ -19,7 +19,7 @@ import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 
 /**
- * The command with which a council member declares a conflict of interest in a vote. The member's seat then no longer
+ * The command with which a council member declares a conflict of interest in an open or adjourned vote. The member's seat then no longer
  * counts, and the member can no longer read the vote's documents. If the request names another seat, it instead claims
  * that this seat has a conflict, and the chair rules on the claim.
  */
@@ -38,8 +38,15 @@ public class Recuse implements InputCommand<RoundContext, RecusalRequest, None> 
     private final RecusalFollowUp recusalFollowUp;
     private final CouncilAuditWriter auditLog;
     private final ClaimRecusal claims;
+    private final EarlyRecusals early;
 
-    Recuse(RoundWriter writer, RecusalFollowUp recusalFollowUp, CouncilAuditWriter auditLog, ClaimRecusal claims) {
+    Recuse(
+            RoundWriter writer,
+            RecusalFollowUp recusalFollowUp,
+            CouncilAuditWriter auditLog,
+            ClaimRecusal claims,
+            EarlyRecusals early) {
+        this.early = early;
         this.writer = writer;
         this.recusalFollowUp = recusalFollowUp;
         this.auditLog = auditLog;
@@ -53,8 +60,11 @@ public class Recuse implements InputCommand<RoundContext, RecusalRequest, None> 
 
     @Override
     public Permission precondition(RoundContext context) {
-        return context.whileVoting()
-                .unless(ownSeat(context).isEmpty(), () -> new NotAllowed("problem.only-the-holder-recuses"));
+        return context.whileVotingOrAdjourned()
+                .unless(ownSeat(context).isEmpty(), () -> new NotAllowed("problem.only-the-holder-recuses"))
+                .unless(
+                        context.round().held() && context.reader().documentsHidden(context.round()),
+                        () -> new NotAllowed("problem.recused"));
     }
 
     @Override
@@ -64,7 +74,8 @@ public class Recuse implements InputCommand<RoundContext, RecusalRequest, None> 
             check.validate();
             declare(context, grounds);
         } else {
-            if (context.whileVoting().isGranted() && ownSeat(context).isEmpty()) {
+            context.whileVoting().require();
+            if (ownSeat(context).isEmpty()) {
                 throw new NotAllowed("problem.not-your-seat");
             }
             String grounds = check.grounds(input.grounds());
@@ -76,11 +87,18 @@ public class Recuse implements InputCommand<RoundContext, RecusalRequest, None> 
 
     @Override
     public Redirect redirect(RoundContext context, None result, Redirect standard) {
-        return ownSeat(context).orElseThrow().recused() ? standard : standard.notice("council.claim.made");
+        return context.round().held() || ownSeat(context).orElseThrow().recused()
+                ? standard
+                : standard.notice("council.claim.made");
     }
 
     private void declare(RoundContext context, String grounds) {
         Round round = context.round();
+        if (round.held()) {
+            RollSeat own = ownSeat(context).orElseThrow();
+            early.declare(round.item().id(), context.reader().person(), own.substitute(), own.institution(), grounds);
+            return;
+        }
         Instant now = context.reader().now();
         RollSeat.Recusal recusal = new RollSeat.Recusal(RecusalKind.DECLARED, grounds, now);
         RollSeat seat = round.replaceSeat(ownSeat(context).orElseThrow().recused(recusal));

@@ -71,10 +71,11 @@ class RollRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("roll", "council_round_seat")
-                .parts("council_recusal_claim")
+                .parts("council_recusal_claim", "council_conflict")
                 .readableBy(BALLOT)
                 .events(
                         CouncilAuditEvents.ATTENDANCE_NOTED,
+                        CouncilAuditEvents.CONFLICT_DECLARED,
                         CouncilAuditEvents.RECUSAL_CLAIMED,
                         CouncilAuditEvents.RECUSAL_DECLARED,
                         CouncilAuditEvents.RECUSAL_DISMISSED,
@@ -169,6 +170,20 @@ class RollRecords implements RecordDeclaration {
                                                 .formatted(OF_ROUND, FROM_THE_START)),
                                 new Recusals())
                         .since("recusedAt"),
+                new Comparison(
+                        RECUSAL,
+                        Set.of(CouncilAuditEvents.CONFLICT_DECLARED),
+                        List.of("item", "holder", "number"),
+                        List.of(GROUNDS, "recusedAt", "substitute"),
+                        Match.LAST,
+                        rows.of(
+                                "/bodies/{id}",
+                                "body",
+                                """
+                                SELECT c.item, c.holder, c.after_round AS number, c.substitute, c.grounds, c.recused_at AS "recusedAt",
+                                  i.initiative, i.body
+                                FROM council_conflict c JOIN council_item i ON i.id = c.item
+                                """)),
                 // a seat that may vote must have no recusal reason or time
                 new Comparison(
                         RECUSAL,

@@ -100,11 +100,7 @@ class UpdateRolls {
         round.roll().stream()
                 .filter(it -> it.hasCast() || it.recused())
                 .forEach(it -> excluded.addAll(it.representatives()));
-        rounds.of(round.item().id()).stream()
-                .filter(it -> it.number() == round.number() - 1)
-                .findFirst()
-                .or(() -> rounds.lastOnMatter(round.item()))
-                .ifPresent(earlier -> excluded.addAll(earlier.lastingConflicts().keySet()));
+        excluded.addAll(rounds.lastingConflicts(round.item().id()).keySet());
         return excluded;
     }
 

@@ -16,6 +16,7 @@ import org.hito.council.item.ItemKind;
 import org.hito.council.round.PresenceQuorum;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
+import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundContext;
 import org.hito.council.round.RoundContextLoader;
 import org.hito.council.round.RoundList;
@@ -54,6 +55,7 @@ class PointViews {
     private final MessageSource texts;
     private final Commands commands;
     private final ChairCandidates candidates;
+    private final RoundAccess access;
 
     PointViews(
             RoundList rounds,
@@ -63,7 +65,9 @@ class PointViews {
             CommunityCalendar calendar,
             MessageSource texts,
             Commands commands,
-            ChairCandidates candidates) {
+            ChairCandidates candidates,
+            RoundAccess access) {
+        this.access = access;
         this.rounds = rounds;
         this.guestsAndApologies = guestsAndApologies;
         this.agendaPointActions = agendaPointActions;
@@ -106,7 +110,7 @@ class PointViews {
             List<Guest> guests) {
         UUID reader = sessionRoles.person();
         Round own = point.round() == null ? null : round;
-        boolean closed = round != null && round.secrecy().documentsHiddenFrom(reader);
+        boolean closed = access.isRecused(reader, point.item());
         Tally tally = own == null ? null : own.tally();
         boolean sealed = own != null && contextLoader.of(own).countIsSealed(own);
         UUID initiative = point.initiative();
@@ -130,7 +134,7 @@ class PointViews {
                 tally == null || sealed ? Map.of() : tally.votes(),
                 own == null ? null : own.end().outcome(),
                 own == null ? null : own.chosen(),
-                point.grounds(),
+                closed ? null : point.grounds(),
                 own == null
                         ? List.of()
                         : own.roll().stream()
@@ -191,7 +195,8 @@ class PointViews {
 
     private List<SessionView.HandView> hands(
             Session session, AgendaPoint point, Round round, Map<UUID, PersonView> names, SessionRoles sessionRoles) {
-        boolean readsBallots = contextLoader.of(round).readsBallots(round) || sessionRoles.keeps();
+        boolean readsBallots = contextLoader.of(round).readsBallots(round) && access.mayReadDocuments(point.item())
+                || sessionRoles.keeps();
         return point.hands().stream()
                 .map(hand -> hand(session, hand, round, names, sessionRoles.person(), readsBallots))
                 .toList();

@@ -1,6 +1,7 @@
 package org.hito.operation.year.document;
 
 import java.util.List;
+import org.hito.council.item.MatterType;
 import org.hito.council.round.RoundAccess;
 import org.hito.document.DocumentView;
 import org.hito.initiative.InitiativeAccess;
@@ -34,7 +35,8 @@ class AnnualPlanFileAccess implements ReadGrant {
         return !naming.isEmpty()
                 && access.sight(initiatives.get(document.initiative())).submittedOnly()
                 && naming.stream()
-                        .map(YearDocument::item)
-                        .anyMatch(item -> item == null || rounds.mayReadDocuments(item));
+                        .anyMatch(it -> it.item() == null
+                                ? rounds.mayReadDocuments(MatterType.ANNUAL_PLAN, it.year())
+                                : rounds.mayReadDocuments(it.item()));
     }
 }

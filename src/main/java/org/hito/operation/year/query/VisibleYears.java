@@ -8,6 +8,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
+import org.hito.council.item.MatterType;
 import org.hito.council.round.RestrictedDocuments;
 import org.hito.council.round.RoundAccess;
 import org.hito.initiative.Initiative;
@@ -23,6 +24,7 @@ import org.hito.operation.year.document.YearDocuments;
 import org.hito.operation.year.document.YearSubmissionTexts;
 import org.hito.operation.year.document.YearView;
 import org.hito.platform.Ids;
+import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.ProblemException;
 import org.hito.platform.past.AsOfReader;
@@ -135,6 +137,8 @@ public class VisibleYears {
                 .orElseThrow(() -> missing(of, number));
         if (document.item() != null) {
             rounds.requireDocumentAccess(document.item());
+        } else if (!rounds.mayReadDocuments(MatterType.ANNUAL_PLAN, of.id())) {
+            throw new NotAllowed("problem.recused");
         }
         try {
             return new FrozenDocument(document, json.readValue(document.content(), YearView.class), document.intact());

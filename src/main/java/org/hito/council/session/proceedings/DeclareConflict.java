@@ -1,0 +1,71 @@
+package org.hito.council.session.proceedings;
+
+import java.util.Optional;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.Irreversible;
+import org.hito.command.None;
+import org.hito.command.ReasonRequest;
+import org.hito.council.round.recusal.EarlyRecusals;
+import org.hito.council.session.PointContext;
+import org.hito.council.session.SessionSeat;
+import org.hito.council.session.SessionStatus;
+import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
+import org.hito.platform.StateConflict;
+import org.springframework.core.annotation.Order;
+
+/** A member declares a conflict of interest in an agenda item before the session takes it up. */
+@Order(20)
+@CommandRoute(
+        name = "declare-conflict",
+        summary = "Declare your own conflict of interest in an agenda item that has not been taken up",
+        page = "/sessions/{id}/items/{number:int}/recusals",
+        api = "POST /api/sessions/{id}/items/{number}/recusals",
+        operation = "session_recuse",
+        optionalBody = true,
+        may = "recusal",
+        notice = "council.round.recused")
+@Irreversible("confirm.recuse")
+class DeclareConflict implements InputCommand<PointContext, ReasonRequest, None> {
+
+    private final EarlyRecusals recusals;
+
+    DeclareConflict(EarlyRecusals recusals) {
+        this.recusals = recusals;
+    }
+
+    @Override
+    public Permission permission(PointContext context) {
+        return Permission.granted()
+                .unless(seat(context).isEmpty(), () -> new NotAllowed("problem.only-the-holder-recuses"));
+    }
+
+    @Override
+    public Permission precondition(PointContext context) {
+        Permission waiting = context.parent()
+                .statusIn(SessionStatus.CONVENED, SessionStatus.OPEN)
+                .and(context.waiting())
+                .unless(context.point().heard(), () -> new StateConflict("problem.recuse-without-vote"));
+        return waiting.isGranted()
+                ? recusals.precondition(context.point().item(), context.roles().person())
+                : waiting;
+    }
+
+    @Override
+    public None execute(PointContext context, ReasonRequest input, InputCheck check) {
+        String grounds = check.grounds(input.grounds());
+        check.validate();
+        SessionSeat seat = seat(context).orElseThrow();
+        recusals.declare(
+                context.point().item(), context.roles().person(), seat.substitute(), seat.institution(), grounds);
+        return None.NONE;
+    }
+
+    private static Optional<SessionSeat> seat(PointContext context) {
+        return context.session().seats().stream()
+                .filter(it -> context.roles().person().equals(it.holder()))
+                .findFirst();
+    }
+}
