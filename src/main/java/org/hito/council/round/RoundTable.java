@@ -209,7 +209,8 @@ public class RoundTable {
                                     row.getBoolean("recused"),
                                     Set.of((UUID[]) row.getArray("rounds").getArray()),
                                     row.getObject("project", UUID.class),
-                                    MatterType.valueOf(row.getString("type")), row.getString("phase")));
+                                    MatterType.valueOf(row.getString("type")),
+                                    row.getString("phase")));
                 });
         Map<UUID, RestrictedDocuments> closed = new HashMap<>();
         mattersByInitiative.forEach(
@@ -234,7 +235,8 @@ public class RoundTable {
 
     /** The rounds on all submissions of a matter's subject, newest first. */
     List<Round> onSubjectOf(Item item) {
-        return rounds(jdbc.sql(ROUNDS + SAME_SUBJECT + " ORDER BY r.opened_at DESC, r.id DESC").param(item.id()));
+        return rounds(jdbc.sql(ROUNDS + SAME_SUBJECT + " ORDER BY r.opened_at DESC, r.id DESC")
+                .param(item.id()));
     }
 
     private record OrganiserKey(UUID item, UUID person) {}
