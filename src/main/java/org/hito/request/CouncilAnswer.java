@@ -3,7 +3,7 @@ package org.hito.request;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.hito.council.round.Condition;
+import org.hito.council.round.DecidedCondition;
 import org.hito.council.round.Dispute;
 import org.hito.council.round.Remark;
 import org.hito.council.round.Round;
@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * @param reasons in alphabetical order
  */
 public record CouncilAnswer(
-        Outcome outcome, Instant at, List<Condition> conditions, List<String> reasons, @Nullable Dispute dispute) {
+        Outcome outcome, Instant at, List<DecidedCondition> conditions, List<String> reasons, @Nullable Dispute dispute) {
 
     /** Empty until the council has decided. */
-    static Optional<CouncilAnswer> of(Round round) {
+    static Optional<CouncilAnswer> of(Round round, List<DecidedCondition> conditions) {
         Outcome outcome = round.end().outcome();
         Instant at = round.end().at();
         List<String> reasons = round.remarks("", "").stream()
@@ -30,7 +30,7 @@ public record CouncilAnswer(
                 .toList();
         return outcome == null || at == null
                 ? Optional.empty()
-                : Optional.of(new CouncilAnswer(outcome, at, round.conditions(), reasons, round.dispute()));
+                : Optional.of(new CouncilAnswer(outcome, at, conditions, reasons, round.dispute()));
     }
 
     boolean refuses() {

@@ -1,7 +1,7 @@
 package org.hito.request;
 
 import java.util.List;
-import org.hito.council.round.Condition;
+import org.hito.council.round.DecidedCondition;
 import org.hito.council.round.Dispute;
 import org.hito.council.rule.Outcome;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +17,7 @@ import org.springframework.context.i18n.LocaleContextHolder;
  */
 public record RequestOutcome(
         @Nullable Outcome councilDecision,
-        List<Condition> conditions,
+        List<DecidedCondition> conditions,
         List<String> reasons,
         List<String> correctionUnseenBy,
         boolean approved,

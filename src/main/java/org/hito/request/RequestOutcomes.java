@@ -90,7 +90,7 @@ public class RequestOutcomes {
         List<CouncilAnswer> decided = votes.of(request.id()).stream()
                 .map(RequestVotes.Vote::round)
                 .filter(it -> !access.isRecused(request.requester(), it.item().id()))
-                .flatMap(it -> CouncilAnswer.of(it).stream())
+                .flatMap(it -> votes.answer(it).stream())
                 .toList();
         return outcome(request, history(entries.about(request.id().toString()), decided));
     }

@@ -17,10 +17,12 @@ import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.assignment.TaskGroups;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.StartableProcess;
 import org.hito.workflow.engine.StartableProcesses;
+import org.hito.workflow.region.BlockedRequestTypes;
 import org.hito.workflow.task.command.StartForms;
 import org.hito.workflow.task.form.TaskForms;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -58,6 +60,7 @@ public class RequestTypes {
     private final Initiatives initiatives;
     private final CurrentUser currentUser;
     private final StartForms forms;
+    private final BlockedRequestTypes blocked;
 
     RequestTypes(
             StartableProcesses processes,
@@ -67,7 +70,7 @@ public class RequestTypes {
             InitiativeAccess access,
             Initiatives initiatives,
             CurrentUser currentUser,
-            StartForms forms) {
+            StartForms forms, BlockedRequestTypes blocked) {
         this.processes = processes;
         this.models = models;
         this.team = team;
@@ -76,6 +79,7 @@ public class RequestTypes {
         this.initiatives = initiatives;
         this.currentUser = currentUser;
         this.forms = forms;
+        this.blocked = blocked;
     }
 
     /** Sorted by name. */
@@ -85,6 +89,20 @@ public class RequestTypes {
 
     public List<RequestType> mineIn(UUID initiative) {
         return AsOfTime.read() == null ? startable(memberships(initiative)) : List.of();
+    }
+
+    /** The names of the types that the user could start here, if they did not need a correction. */
+    public List<String> blockedIn(UUID initiative) {
+        return processes.active().stream()
+                .filter(it -> AsOfTime.read() == null && isBlocked(it))
+                .filter(it -> memberships(initiative).stream().anyMatch(member -> starts(member, it)))
+                .map(this::name)
+                .sorted()
+                .toList();
+    }
+
+    private boolean isBlocked(StartableProcess process) {
+        return blocked.blockedTypes().contains(process.key());
     }
 
     /** Throws unless the current user may start this process in this initiative now. */
@@ -99,6 +117,7 @@ public class RequestTypes {
                         memberships(initiative).stream().noneMatch(it -> starts(it, process)),
                         () -> new NotAllowed("problem.request-starters"))
                 .and(visible.status().workPermission())
+.unless(isBlocked(process), () -> new StateConflict("problem.request-type-blocked", name(process)))
                 .require();
         return process;
     }
@@ -120,7 +139,8 @@ public class RequestTypes {
                 .map(Initiative::id)
                 .collect(Collectors.toSet());
         return processes.active().stream()
-                .flatMap(process -> type(
+.filter(it -> !isBlocked(it))
+.flatMap(process -> type(
                         process,
                         memberships.stream()
                                 .filter(it -> atWork.contains(it.initiative()) && starts(it, process))

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.hito.command.ApiView;
 import org.hito.command.Commands;
-import org.hito.council.round.Condition;
+import org.hito.council.round.DecidedCondition;
 import org.hito.council.round.RoundStatus;
 import org.hito.council.round.recordedvote.DisputeView;
 import org.hito.council.rule.Outcome;
@@ -76,7 +76,7 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
             String amountLabel,
             @Nullable String outcomeText,
             @Nullable Outcome councilDecision,
-            List<Condition> conditions,
+            List<DecidedCondition> conditions,
             List<String> reasons,
             List<String> correctionUnseenBy,
             @Nullable DisputeView dispute) {}
@@ -126,7 +126,7 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
             List<RequestVote> votes,
             @Nullable String outcomeText,
             @Nullable Outcome councilDecision,
-            List<Condition> conditions,
+            List<DecidedCondition> conditions,
             List<String> reasons,
             List<String> correctionUnseenBy,
             @Nullable DisputeView dispute,

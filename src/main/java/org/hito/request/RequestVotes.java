@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.hito.council.round.DecidedCondition;
+import org.hito.council.round.DecidedConditions;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
@@ -27,13 +30,15 @@ class RequestVotes implements ReadGrant {
     private final RoundList rounds;
     private final RoundAccess access;
     private final WithdrawUndecidedMatters withdrawal;
+    private final DecidedConditions decidedConditions;
 
     RequestVotes(
-            RequestDocuments documents, RoundList rounds, RoundAccess access, WithdrawUndecidedMatters withdrawal) {
+            RequestDocuments documents, RoundList rounds, RoundAccess access, WithdrawUndecidedMatters withdrawal, DecidedConditions decidedConditions) {
         this.documents = documents;
         this.rounds = rounds;
         this.access = access;
         this.withdrawal = withdrawal;
+        this.decidedConditions = decidedConditions;
     }
 
     /** Oldest first. Callers check who may read them. */
@@ -70,12 +75,17 @@ class RequestVotes implements ReadGrant {
                         .toList())
                 .stream()
                 .collect(Collectors.toMap(Round::id, it -> it));
+        Function<Round, List<DecidedCondition>> conditions = decidedConditions.load(byId.values());
         return decided.stream()
-                .collect(Collectors.groupingBy(
+.collect(Collectors.groupingBy(
                         RequestDocuments.DecidedVote::request,
                         Collectors.flatMapping(
-                                it -> Optional.ofNullable(byId.get(it.round())).flatMap(CouncilAnswer::of).stream(),
+                                it -> Optional.ofNullable(byId.get(it.round())).flatMap(round -> CouncilAnswer.of(round, conditions.apply(round))).stream(),
                                 Collectors.toList())));
+    }
+
+    Optional<CouncilAnswer> answer(Round round) {
+        return CouncilAnswer.of(round, decidedConditions.of(round));
     }
 
     boolean isReadable(Vote vote) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.hito.council.round.CouncilFixture;
@@ -17,10 +18,12 @@ import org.hito.testing.Api;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
+import org.hito.workflow.region.BlockedRequestTypes;
 import org.hito.workflow.region.RequestModel;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.util.ReflectionTestUtils;
 import tools.jackson.databind.JsonNode;
 
 /** Checks that a request returns to whoever sent it back, and that its outcome says what was decided. */
@@ -103,6 +106,7 @@ class SentBackRequestTest extends ReleaseTestBase {
         JsonNode ended = read(request);
         assertThat(ended.path("outcome").asString()).isEqualTo("Aprobada");
         assertThat(ended.at("/conditions/0/text").asString()).isEqualTo("Firmar el convenio");
+        assertThat(ended.at("/conditions/0/status").asString()).isEqualTo("OPEN");
         assertThat(ended.at("/sendBacks/0/reasons/0").asString()).isEqualTo("Por estas razones");
         for (String page : List.of(request, "/initiatives/" + stage.initiative() + "/requests")) {
             assertThat(api.page(requester, page)).contains("Aprobada con condiciones", "Firmar el convenio");
@@ -125,8 +129,20 @@ class SentBackRequestTest extends ReleaseTestBase {
     }
 
     @Test
-    void anEarlierTypeRunsAsDrawnAndSaysWhoNeverSawTheCorrection() {
-        String request = start(EARLIER, 9_000_000);
+    void anEarlierTypeStartsNoRequestAndSaysWhy() {
+        String why = "«Viaje» no admite solicitudes nuevas";
+        Map<String, Object> request = Map.of("type", EARLIER, "initiative", stage.initiative(), "data", asking(9_000_000));
+
+        assertThat(api.call(409, requester, "POST /api/requests", request).path("detail").asString()).startsWith(why);
+        assertThat(api.page(requester, "/initiatives/" + stage.initiative() + "/requests"))
+                .contains(why, "/new/" + GUIDED)
+                .doesNotContain("/new/" + EARLIER);
+        assertThat(api.page(creation.person("admin", "ADMINISTRATOR"), "/model-releases")).contains("Viaje (no admite solicitudes nuevas");
+    }
+
+    @Test
+    void anOpenRequestOfAnEarlierTypeFinishesAndSaysWhoNeverSawTheCorrection(@Autowired RequestTypes types) {
+        String request = startAsEarlierReleasesDid(types);
         review(EARLIER, "SEND_BACK");
 
         correct(EARLIER, 4_900_000);
@@ -149,6 +165,16 @@ class SentBackRequestTest extends ReleaseTestBase {
 
         assertThat(draft.path("problems")).isEmpty();
         assertThat(draft.path("warnings")).isEmpty();
+    }
+
+    private String startAsEarlierReleasesDid(RequestTypes types) {
+        Object blocked = ReflectionTestUtils.getField(types, "blocked");
+        ReflectionTestUtils.setField(types, "blocked", (BlockedRequestTypes) Set::of);
+        try {
+            return start(EARLIER, 9_000_000);
+        } finally {
+            ReflectionTestUtils.setField(types, "blocked", blocked);
+        }
     }
 
     private String start(String type, int amount) {

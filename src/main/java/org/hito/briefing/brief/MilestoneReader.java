@@ -1,11 +1,12 @@
 package org.hito.briefing.brief;
 
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.briefing.brief.Brief.Line;
 import org.hito.council.comparison.NamedStep;
@@ -156,22 +157,23 @@ class MilestoneReader implements SubmissionReader {
         return LEVELS.indexOf(risk.path(field).asString("")) + 1;
     }
 
-    /** The changes in a named step stand with its remark. Changed figures are flagged wherever they are. */
+    /** The changes in a named step stand with its first remark. Changed figures are flagged wherever they are. */
     private Previous compare(FrozenDossier earlier, JsonNode current) {
         DossierComparison comparison = remarks.compare(earlier, current);
-        List<DossierView.Remark> answered = remarks.of(current, comparison);
-        Set<String> named = answered.stream()
-                .flatMap(it -> it.steps().stream())
-                .map(NamedStep::step)
-                .collect(Collectors.toSet());
+        Set<String> named = new HashSet<>();
+        List<Line> lines = new ArrayList<>();
+        for (DossierView.Remark remark : remarks.of(current, comparison)) {
+            lines.add(line(remark, named));
+            remark.steps().forEach(it -> named.add(it.step()));
+        }
         return new Previous(
                 earlier.item(),
                 comparison.after(named).changesSince(comparison.before(named)),
                 comparison.after(Set.of()).figuresChangedSince(comparison.before(Set.of())),
-                answered.stream().map(this::line).toList());
+                lines);
     }
 
-    private Line line(DossierView.Remark remark) {
+    private Line line(DossierView.Remark remark, Set<String> namedBefore) {
         String answer = remark.answer();
         return new Line(
                 remark.institution(),
@@ -179,7 +181,7 @@ class MilestoneReader implements SubmissionReader {
                 answer == null
                         ? texts.get("creation.dossier.unanswered")
                         : texts.labelled("creation.dossier.answer", answer),
-                remark.steps());
+                remark.steps().stream().map(it -> namedBefore.contains(it.step()) ? NamedStep.notCompared(it.step(), it.title()) : it).toList());
     }
 
     private static JsonNode data(JsonNode dossier, String form) {

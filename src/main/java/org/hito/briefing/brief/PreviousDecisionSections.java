@@ -10,6 +10,7 @@ import org.hito.briefing.brief.SubmissionReader.Previous;
 import org.hito.council.condition.ConditionList;
 import org.hito.council.condition.TrackedCondition;
 import org.hito.council.item.Item;
+import org.hito.council.round.ConditionStatus;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
@@ -76,7 +77,7 @@ class PreviousDecisionSections {
                 Stream.of(
                                 texts.get("council.round.due", texts.day(condition.due())),
                                 evidence == null ? "" : evidence.text(),
-                                texts.labelled("council.grounds", condition.grounds()))
+                                condition.status() == ConditionStatus.MET ? "" : texts.labelled("council.grounds", condition.grounds()))
                         .filter(it -> !it.isEmpty())
                         .collect(Collectors.joining(" · ")));
     }

@@ -1,5 +1,6 @@
 package org.hito.council.condition;
 
+import java.time.LocalDate;
 import java.util.UUID;
 import org.hito.council.round.Condition;
 import org.hito.council.round.RoundClosed;
@@ -14,10 +15,14 @@ class BeginFollowUp {
 
     private final ConditionTable table;
     private final ConditionProcess process;
+    private final ConditionDates dates;
+    private final ConditionAuditWriter auditLog;
 
-    BeginFollowUp(ConditionTable table, ConditionProcess process) {
+    BeginFollowUp(ConditionTable table, ConditionProcess process, ConditionDates dates, ConditionAuditWriter auditLog) {
         this.table = table;
         this.process = process;
+        this.dates = dates;
+        this.auditLog = auditLog;
     }
 
     @EventListener
@@ -26,6 +31,11 @@ class BeginFollowUp {
         for (Condition condition : event.conditions()) {
             UUID id = UUID.randomUUID();
             table.add(id, event.round(), event.item().id(), condition, event.at());
+            LocalDate due = dates.withTimeToMeet(condition.due());
+            if (!due.equals(condition.due())) {
+                auditLog.movedAfterVote(table.lock(id), due);
+                table.due(id, due);
+            }
             process.begin(id, event.item().initiative());
         }
     }

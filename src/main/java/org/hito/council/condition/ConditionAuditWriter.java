@@ -115,6 +115,13 @@ class ConditionAuditWriter {
                 dated(condition, CouncilAuditEvents.CONDITION_MOVED, due).with("until", due.toString()));
     }
 
+    /** Records that the due date moved because it had passed when the vote closed. */
+    void movedAfterVote(TrackedCondition condition, LocalDate due) {
+        auditLog.record(dated(condition, CouncilAuditEvents.CONDITION_MOVED, due)
+                .with("until", due.toString())
+                .with("beforeClosing", true));
+    }
+
     /** Records that the condition has a new owner. */
     void reassigned(TrackedCondition condition, UUID owner) {
         auditLog.record(of(condition, CouncilAuditEvents.CONDITION_HANDED_ON).with("owner", owner.toString()));

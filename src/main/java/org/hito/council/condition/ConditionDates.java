@@ -15,7 +15,7 @@ import org.springframework.stereotype.Component;
 public class ConditionDates {
 
     private static final int REMINDED_BEFORE = 5;
-    private static final int TIME_AFTER_SENT_BACK = 5;
+    private static final int TIME_TO_MEET = 5;
 
     private final WorkingDays days;
     private final CommunityCalendar calendar;
@@ -53,11 +53,14 @@ public class ConditionDates {
         return moment.isAfter(clock.instant()) ? moment : CommunityCalendar.NEVER;
     }
 
-    /** If evidence was submitted on time but sent back after the due date, the owner gets five more working days. */
+    /** Evidence may have been submitted on time, and be sent back after the due date. */
     LocalDate afterSentBack(TrackedCondition condition) {
-        LocalDate due = condition.due();
-        LocalDate earliest = calendar.dayOf(days.endOfWorkingDay(TIME_AFTER_SENT_BACK, clock.instant()));
-        return condition.lapsed() == null && due.isBefore(calendar.today()) ? earliest : due;
+        return condition.lapsed() == null ? withTimeToMeet(condition.due()) : condition.due();
+    }
+
+    /** The date stands unless it has passed. The owner then gets five working days from now. */
+    LocalDate withTimeToMeet(LocalDate due) {
+        return due.isBefore(calendar.today()) ? calendar.dayOf(days.endOfWorkingDay(TIME_TO_MEET, clock.instant())) : due;
     }
 
     /** Whether the date extends the condition. For a lapsed condition it must also be in the future. */

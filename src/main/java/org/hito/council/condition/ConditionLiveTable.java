@@ -1,6 +1,7 @@
 package org.hito.council.condition;
 
 import org.hito.audit.record.LiveTable;
+import org.hito.council.round.ConditionStatus;
 
 /** Defines the live table (a flat table for Excel and Power BI) of the conditions attached to approvals. */
 final class ConditionLiveTable {

@@ -2,6 +2,7 @@ package org.hito.council.condition;
 
 import java.time.LocalDate;
 import org.hito.council.item.MatterType;
+import org.hito.council.round.ConditionStatus;
 import org.hito.council.round.MatterHandler;
 import org.hito.council.round.RoundClosed;
 import org.springframework.stereotype.Component;

@@ -24,6 +24,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.council.CouncilAuditEvents;
+import org.hito.council.round.ConditionStatus;
 import org.springframework.stereotype.Component;
 
 /**

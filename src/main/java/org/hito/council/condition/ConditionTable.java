@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.council.body.BodyNameSql;
+import org.hito.council.round.ConditionStatus;
 import org.hito.platform.NotFound;
 import org.hito.platform.Rows;
 import org.hito.platform.lock.InitiativeLocks;

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.UUID;
 import org.hito.council.item.ItemKind;
+import org.hito.council.round.ConditionStatus;
 import org.hito.council.round.RoundClosed;
 import org.hito.council.rule.Outcome;
 import org.hito.initiative.InitiativeStatus;

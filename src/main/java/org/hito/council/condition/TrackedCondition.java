@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.LapseConsequence;
+import org.hito.council.round.ConditionStatus;
 import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 

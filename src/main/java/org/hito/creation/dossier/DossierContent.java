@@ -73,6 +73,15 @@ public class DossierContent {
 
     /** @param round number of the submission that it is for */
     public ObjectNode of(Initiative initiative, Phase phase, int round) {
+        return of(initiative, phase, round, checks.of(initiative, phase, round));
+    }
+
+    /** For a milestone that comes back without rework. No check runs again, so it has the last ones. */
+    public ObjectNode unchanged(Initiative initiative, Phase phase, int round) {
+        return of(initiative, phase, round, checks.last(initiative.id(), phase, round));
+    }
+
+    private ObjectNode of(Initiative initiative, Phase phase, int round, List<PhaseCheck> found) {
         ObjectNode content = json.createObjectNode();
         content.putObject("initiative")
                 .put("id", initiative.id().toString())
@@ -100,7 +109,6 @@ public class DossierContent {
         }
         ArrayNode entries = content.putArray("entries");
         List<FormEntry> all = dossiers.entries(initiative.id(), phase);
-        List<PhaseCheck> found = checks.of(initiative, phase, round);
         Justifications.Justification justification = justifications.of(initiative.id(), phase, round, found, all);
         for (Dossiers.Step step : Dossiers.steps(all)) {
             ObjectNode data = step.entry().form().equals(Justifications.FORM)

@@ -1,6 +1,7 @@
 package org.hito.creation.gap;
 
 import java.util.List;
+import java.util.UUID;
 import org.hito.creation.check.CheckPhase;
 import org.hito.creation.check.PhaseCheck;
 import org.hito.creation.check.PhaseChecks;
@@ -25,6 +26,13 @@ public class CurrentChecks {
         this.checks = checks;
         this.checkPhase = checkPhase;
         this.runs = runs;
+    }
+
+    /** Those of the last submission that was checked, up to this one. */
+    public List<PhaseCheck> last(UUID initiative, Phase phase, int upToRound) {
+        return checks.lastGaps(initiative, phase, upToRound)
+                .map(it -> checks.of(initiative, phase, it.round()))
+                .orElse(List.of());
     }
 
     /** Empty until the process has run the checks for this submission. */

@@ -135,6 +135,9 @@ class MilestoneItemTexts implements TitleTemplates {
     }
 
     private String checks(JsonNode checks) {
+        if (checks.isEmpty()) {
+ return "";
+}
         int unjustified = checks.valueStream()
                 .mapToInt(it -> it.path("unjustified").size())
                 .sum();

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.council.body.Bodies;
-import org.hito.council.round.Condition;
+import org.hito.council.round.DecidedCondition;
+import org.hito.council.round.DecidedConditions;
 import org.hito.council.round.Remark;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
@@ -36,7 +37,7 @@ public class ReleaseVotes {
             int number,
             @Nullable Instant deadline,
             List<String> remarks,
-            List<Condition> conditions) {}
+            List<DecidedCondition> conditions) {}
 
     private final ModelReleases releases;
     private final RoundList rounds;
@@ -44,6 +45,7 @@ public class ReleaseVotes {
     private final InitiativeAccess access;
     private final Bodies bodies;
     private final People people;
+    private final DecidedConditions conditions;
 
     ReleaseVotes(
             ModelReleases releases,
@@ -51,13 +53,14 @@ public class ReleaseVotes {
             RoundAccess roundAccess,
             InitiativeAccess access,
             Bodies bodies,
-            People people) {
+            People people, DecidedConditions conditions) {
         this.releases = releases;
         this.rounds = rounds;
         this.roundAccess = roundAccess;
         this.access = access;
         this.bodies = bodies;
         this.people = people;
+        this.conditions = conditions;
     }
 
     /** Null if the release was never submitted. */
@@ -109,6 +112,6 @@ public class ReleaseVotes {
                                 .sorted()
                                 .toList()
                         : List.of(),
-                disclosed ? round.conditions() : List.of());
+                conditions.of(round));
     }
 }

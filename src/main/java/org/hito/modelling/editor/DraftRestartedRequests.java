@@ -1,7 +1,13 @@
 package org.hito.modelling.editor;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Redirect;
@@ -12,6 +18,7 @@ import org.hito.modelling.release.ModelReleases;
 import org.hito.modelling.release.ReleaseStatus;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
+import org.hito.workflow.region.BlockedRequestTypes;
 import org.hito.workflow.region.ModelFault;
 import org.hito.workflow.region.SendBackCheck;
 import org.springframework.http.HttpStatus;
@@ -27,7 +34,10 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.CREATED,
         errors = CommandRoute.Errors.ALL,
         notice = "model-release.restart.drafted")
-public class DraftRestartedRequests implements ButtonCommand<ModelRelease, ModelRelease> {
+public class DraftRestartedRequests implements ButtonCommand<ModelRelease, ModelRelease>, BlockedRequestTypes {
+
+    /** The files of a release never change once it is active. */
+    private final Map<UUID, Set<String>> blockedByRelease = new ConcurrentHashMap<>();
 
     private final ModelReleases releases;
     private final DraftTexts texts;
@@ -41,13 +51,34 @@ public class DraftRestartedRequests implements ButtonCommand<ModelRelease, Model
 
     /** The names of the active request types that the draft would correct. */
     public List<String> flawedTypes() {
-        return flawed(releases.active()).stream().map(texts::title).toList();
+        return flawed(releases.active()).stream()
+                .map(it -> blockedTypes().contains(processId(it))
+                        ? texts.message("restart.blocked", texts.title(it))
+                        : texts.title(it))
+                .toList();
+    }
+
+    @Override
+    public Set<String> blockedTypes() {
+        ModelRelease active = releases.active();
+        return blockedByRelease.computeIfAbsent(
+                active.id(),
+                id -> flawed(active, it -> false).stream().map(this::processId).collect(Collectors.toSet()));
+    }
+
+    private String processId(DraftFile file) {
+        return ModelXml.id(file.xml().first("process"));
     }
 
     private List<DraftFile> flawed(ModelRelease release) {
+        return flawed(release, SendBackCheck::endsOnReturn);
+    }
+
+    /** The types that can skip a reviewer or a limit, and those with one of the other problems. */
+    private List<DraftFile> flawed(ModelRelease release, Predicate<ModelFault> other) {
         SortedMap<String, byte[]> own = releases.ownFiles(release.id());
         return releases.problems(release).stream()
-                .filter(it -> SendBackCheck.reports(it)
+                .filter(it -> other.test(it) || SendBackCheck.skipsReviewer(it)
                         || (it.isBypass()
                                 && !RequestRestart.shortcuts(texts.graph(new DraftFile(it.file(), own)))
                                         .isEmpty()))

@@ -2,7 +2,7 @@ package org.hito.request.web;
 
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.council.round.Condition;
+import org.hito.council.round.DecidedCondition;
 import org.hito.council.round.recordedvote.DisputeView;
 import org.hito.history.LiveDiagram;
 import org.hito.initiative.Initiatives;
@@ -22,6 +22,8 @@ import org.hito.request.RequestTypes;
 import org.hito.request.RequestViews;
 import org.hito.request.RequestViews.RequestSummary;
 import org.hito.request.Requests;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.context.support.DefaultMessageSourceResolvable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -47,6 +49,7 @@ class RequestPages {
     private final TeamAccess team;
     private final Lists lists;
     private final LiveDiagram diagrams;
+    private final MessageSource messages;
 
     RequestPages(
             Requests requests,
@@ -57,7 +60,7 @@ class RequestPages {
             Initiatives initiatives,
             TeamAccess team,
             Lists lists,
-            LiveDiagram diagrams) {
+            LiveDiagram diagrams, MessageSource messages) {
         this.requests = requests;
         this.types = types;
         this.views = views;
@@ -67,6 +70,7 @@ class RequestPages {
         this.team = team;
         this.lists = lists;
         this.diagrams = diagrams;
+        this.messages = messages;
     }
 
     @GetMapping("/initiatives/{id}/requests")
@@ -75,6 +79,7 @@ class RequestPages {
         list(requests.of(initiative)).addTo(model);
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("types", types.mineIn(initiative));
+        model.addAttribute("blockedTypes", types.blockedIn(initiative));
         return "request/list";
     }
 
@@ -87,6 +92,11 @@ class RequestPages {
         list.addTo(model);
         model.addAttribute("lead", "requests.amount.about");
         return "fragments/list-page";
+    }
+
+    private String withStatus(DecidedCondition condition) {
+        String status = messages.getMessage("status." + condition.status(), null, LocaleContextHolder.getLocale());
+        return condition.text() + " (" + status + ")";
     }
 
     private RecordList<RequestSummary> list(SqlSource<Request> source) {
@@ -111,7 +121,7 @@ class RequestPages {
                 .lateIf(it -> it.dispute() != null);
         list.text(
                         "request-conditions",
-                        it -> it.conditions().stream().map(Condition::text).collect(Collectors.joining("; ")))
+                        it -> it.conditions().stream().map(this::withStatus).collect(Collectors.joining("; ")))
                 .below(subject);
         list.text("request-reasons", it -> Excerpts.within(String.join("; ", it.reasons()), LISTED_REASONS))
                 .below(subject);

@@ -15,9 +15,14 @@ public final class SendBackCheck {
 
     private SendBackCheck() {}
 
-    /** Whether the editor's corrected draft removes this notice. */
-    public static boolean reports(ModelFault fault) {
-        return fault.key().equals(SKIPPED) || fault.key().equals(RETURN_ENDS);
+    /** Whether a request ends when the council returns it. */
+    public static boolean endsOnReturn(ModelFault fault) {
+        return fault.key().equals(RETURN_ENDS);
+    }
+
+    /** Whether a request can be approved without the reviewer who sent it back. */
+    public static boolean skipsReviewer(ModelFault fault) {
+        return fault.key().equals(SKIPPED);
     }
 
     static Stream<ModelFault> of(String file, ProcessReviews reviews, ProcessPaths paths) {

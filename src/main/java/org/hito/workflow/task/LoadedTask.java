@@ -14,6 +14,11 @@ import org.jspecify.annotations.Nullable;
 public record LoadedTask(
         TaskRow row, List<String> audience, @Nullable String entered, ListIds enteredIds, @Nullable StoredDraft draft) {
 
+    /** Whether it cannot be handed over, like a vote or an opinion. */
+    public boolean personal() {
+        return row.seat() != null || Audience.inPerson(audience);
+    }
+
     public @Nullable Instant draftSavedAt() {
         return draft == null ? null : draft.savedAt();
     }

@@ -15,8 +15,13 @@ import java.util.List;
 import java.util.UUID;
 import org.camunda.bpm.engine.ManagementService;
 import org.camunda.bpm.engine.RuntimeService;
+import org.hito.audit.RecordCheck;
+import org.hito.council.round.BallotContent;
+import org.hito.council.round.Condition;
+import org.hito.council.round.ConditionStatus;
 import org.hito.council.round.CouncilFixture;
 import org.hito.council.round.CouncilFixture.SubmittedMilestone;
+import org.hito.council.round.ballot.CastBallot;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Rules;
@@ -29,6 +34,8 @@ import org.hito.initiative.event.InitiativeResumed;
 import org.hito.initiative.event.InitiativeWithdrawn;
 import org.hito.platform.MovableClock;
 import org.hito.platform.NotAllowed;
+import org.hito.testing.Api;
+import org.hito.testing.As;
 import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.hito.testing.SendsTwice;
@@ -130,6 +137,52 @@ class ConditionLifeTest {
                         "council.condition-shown",
                         "council.condition-sent-back",
                         "council.condition-met");
+    }
+
+    @Test
+    void aDateThatHasPassedWhenTheVoteClosesMovesByFiveWorkingDays(@Autowired CastBallot castBallot, @Autowired RecordCheck records, @Autowired As as) {
+        clock.moveTo(Instant.parse("2031-02-03T15:00:00Z"));
+        SubmittedMilestone council = fixture.council(3);
+        Condition passed = new Condition("Firmar el convenio", LocalDate.of(2031, 2, 4));
+        Condition today = new Condition("Nombrar al gerente", LocalDate.of(2031, 2, 5));
+        BallotContent ballot = new BallotContent(Vote.APPROVE_WITH_CONDITIONS, "Por estas razones", List.of(passed, today));
+        UUID round = fixture.last(council).id();
+        fixture.run(council.chair(), () -> castBallot.execute(round, ballot));
+        clock.moveTo(Instant.parse("2031-02-05T15:00:00Z"));
+
+        fixture.run(council.members().get(1), () -> castBallot.execute(round, ballot));
+
+        List<TrackedCondition> set = conditions.ofRounds(List.of(round));
+        assertThat(set).extracting(TrackedCondition::due).containsExactly(today.due(), LocalDate.of(2031, 2, 12));
+        assertThat(timer(set.get(1), "BoundaryEvent_DueDatePassed")).isEqualTo(Instant.parse("2031-02-13T05:00:00Z"));
+        assertThat(fixture.last(council).conditions()).containsExactly(passed, today);
+        assertThat(fixture.auditEvents(council)).containsOnlyOnce("council.condition-moved");
+        Api api = new Api(mvc, as);
+        assertThat(api.get(council.chair(), "/api/rounds/" + round).at("/conditions/0/due").asString()).isEqualTo("2031-02-12");
+        assertThat(api.page(council.director(), "/initiatives/" + council.initiative() + "/history")).contains("ya había pasado al cerrar la votación");
+        assertThat(records.compare()).filteredOn(it -> it.stream().equals("initiative:" + council.initiative())).isEmpty();
+    }
+
+    @Test
+    void aSecondVerificationStartsEmptyAndAMetConditionThreatensNoLapse(@Autowired As as) {
+        Api api = new Api(mvc, as);
+        SubmittedMilestone council = approved();
+        UUID round = fixture.last(council).id();
+        assertThat(api.page(council.chair(), "/decisions/" + round)).contains("Si vence sin cumplirse");
+        meet(council);
+        verify(council, "NOT_ENOUGH", "Falta la firma de una de las partes");
+        meet(council);
+
+        String task = open(council.chair(), "verify-condition").get(0).id();
+        assertThat(api.get(council.chair(), "/api/tasks/" + task + "/form").path("data").toString())
+                .contains("El convenio se firmó ayer")
+                .doesNotContain("NOT_ENOUGH", "Falta la firma");
+
+        verify(council, "MET", null);
+        for (String page : List.of("/decisions/" + round, "/rounds/" + round)) {
+            assertThat(api.page(council.chair(), page)).contains("Cumplida").doesNotContain("Si vence sin cumplirse");
+        }
+        assertThat(api.get(council.chair(), "/api/rounds/" + round).at("/conditions/0/status").asString()).isEqualTo("MET");
     }
 
     @Test

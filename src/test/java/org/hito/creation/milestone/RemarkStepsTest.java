@@ -140,6 +140,19 @@ class RemarkStepsTest {
     }
 
     @Test
+    void theBriefShowsTheChangesOfAStepOnceIfTwoRemarksNameIt() {
+        vote(0, returning(VAGUE, HYPOTHESIS));
+        vote(1, returning(NO_UNIVERSITY, HYPOTHESIS));
+        fixture.work(stage);
+        reworkHypothesis();
+        submit();
+
+        assertThat(api.page(member(2), round))
+                .containsSubsequence(VAGUE, CHANGED, NO_UNIVERSITY, "Paso señalado: Formular")
+                .containsOnlyOnce("<ins>doce</ins>");
+    }
+
+    @Test
     void aBallotTakesOnlyStepsThatCanBeReworkedAndCanBeChanged() {
         for (String step : List.of("submit-milestone", "justify-gaps", "map-cluster")) {
             assertThat(api.call(422, member(0), "PUT /api" + round + "/ballot", returning(VAGUE, step))

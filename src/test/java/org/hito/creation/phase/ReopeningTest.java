@@ -3,6 +3,8 @@ package org.hito.creation.phase;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
+import java.util.UUID;
 import org.camunda.bpm.engine.ManagementService;
 import org.camunda.bpm.engine.RuntimeService;
 import org.hito.briefing.brief.Brief;
@@ -109,6 +111,36 @@ class ReopeningTest {
                 .filteredOn(it -> it.text().equals("Firmar el convenio"))
                 .singleElement()
                 .satisfies(it -> assertThat(it.label()).isEqualTo(texts.get("status.LAPSED")));
+    }
+
+    @Test
+    void anUnchangedMilestoneComesBackWithTheSameChecksAndGaps() {
+        Stage stage = lapsed();
+        List<Brief.Section> first = checks(stage, frozen.find(stage.initiative(), Phase.MOBILISATION, 1).orElseThrow().item());
+
+        assertThat(first).hasSize(2);
+        assertThat(checks(stage, fixture.openRound(stage).item().id())).isEqualTo(first);
+        assertThat(fixture.openRound(stage).text()).contains("su justificación está en el expediente").doesNotContain("no encontraron faltantes");
+
+        fixture.council(stage, Vote.RETURN);
+        fixture.workOn(stage, "answer-lapse");
+        assertThat(checks(stage, fixture.openRound(stage).item().id())).isEqualTo(first);
+    }
+
+    @Test
+    void aPhaseWithoutChecksDoesNotClaimThatTheyFoundNoGaps() {
+        Stage stage = fixture.registered();
+        fixture.completeAllSteps(stage);
+        fixture.council(stage, Vote.APPROVE);
+        fixture.completeAllSteps(stage);
+
+        assertThat(frozen.find(stage.initiative(), Phase.STRATEGY, 1).orElseThrow().content()).contains("\"checks\":[]");
+        assertThat(fixture.openRound(stage).text()).doesNotContain("faltantes");
+    }
+
+    private List<Brief.Section> checks(Stage stage, UUID item) {
+        List<String> titles = List.of(texts.get("brief.gaps"), texts.get("brief.counted"));
+        return fixture.as(fixture.chair(stage), () -> briefs.of(item)).summary().stream().filter(it -> titles.contains(it.title())).toList();
     }
 
     @Test

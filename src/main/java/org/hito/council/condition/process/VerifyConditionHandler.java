@@ -34,6 +34,11 @@ class VerifyConditionHandler implements FormHandler<VerifyConditionForm> {
     }
 
     @Override
+    public boolean beginsWithLastEntry() {
+        return false;
+    }
+
+    @Override
     public Map<String, Object> submitted(TaskFacts task, VerifyConditionForm form) {
         UUID condition = UUID.fromString(task.businessKey());
         if (form.decision() == VerifyConditionForm.Decision.MET) {

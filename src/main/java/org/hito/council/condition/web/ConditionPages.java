@@ -2,7 +2,7 @@ package org.hito.council.condition.web;
 
 import java.util.UUID;
 import org.hito.council.condition.ConditionList;
-import org.hito.council.condition.ConditionStatus;
+import org.hito.council.round.ConditionStatus;
 import org.hito.platform.Ids;
 import org.hito.platform.list.Column;
 import org.hito.platform.list.Lists;

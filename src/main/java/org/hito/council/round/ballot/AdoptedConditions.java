@@ -1,13 +1,19 @@
 package org.hito.council.round.ballot;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.council.round.Condition;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
+import org.hito.council.round.RoundStatus;
 import org.hito.council.round.RoundTable;
+import org.hito.council.rule.BallotsShown;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
 import org.hito.platform.CurrentUser;
@@ -40,6 +46,31 @@ public class AdoptedConditions {
         this.messages = messages;
     }
 
+    /** Only those who may vote read them, and not while the count is hidden. */
+    public List<ProposedCondition> proposedTo(UUID person, Round round) {
+        if (!round.open() || !round.rights().seatPermission(person).isGranted()) {
+            return List.of();
+        }
+        Map<String, ProposedCondition> byText = new LinkedHashMap<>();
+        Stream.concat(Stream.of(round).filter(it -> !it.secrecy().countIsSealed()), interrupted(round).stream())
+                .flatMap(ProposedCondition::in)
+                .forEach(it -> byText.putIfAbsent(it.condition().plainText(), it));
+        return List.copyOf(byText.values());
+    }
+
+    /** The undecided written vote that precedes a vote in a session, if it showed its conditions. */
+    private Optional<Round> interrupted(Round round) {
+        if (!round.call().inSession() || round.number() == 1) {
+            return Optional.empty();
+        }
+        return rounds.of(round.item().id()).stream()
+                .filter(it -> !it.call().inSession())
+                .reduce((earlier, later) -> later)
+                .filter(it -> it.end().status() == RoundStatus.HELD
+                        && !it.secret()
+                        && it.rule().ballotsShown() != BallotsShown.AT_CLOSING);
+    }
+
     /** The member's own conditions become optional. */
     public FormSchema addToBallot(FormSchema ballot, Round round) {
         UUID person = currentUser.get().person();
@@ -48,16 +79,17 @@ public class AdoptedConditions {
         }
         Set<String> own = round.seatFor(person).map(RollSeat::counted).stream()
                 .flatMap(it -> it.conditions().stream())
-                .map(ProposedCondition::id)
+                .map(Condition::plainText)
                 .collect(Collectors.toSet());
-        List<FormOption> options = ProposedCondition.readBy(person, round).stream()
-                .filter(it -> !own.contains(it.id()))
+        List<FormOption> options = proposedTo(person, round).stream()
+                .filter(it -> !own.contains(it.condition().plainText()))
                 .map(it -> new FormOption(
                         it.id(), text("council.proposed.option", it.text(), dateFormatter.day(it.due()))))
                 .toList();
         return options.isEmpty()
                 ? ballot
                 : ballot.withChecklist(KEY, text("council.proposed.adopt"), options)
+.withHelp(KEY, text("council.proposed.adopt.hint"))
                         .withHelp(
                                 ballot.field("grounds").isPresent() ? "grounds" : KEY,
                                 text("council.proposed.grounds.hint"))
@@ -77,9 +109,9 @@ public class AdoptedConditions {
         return ids.isEmpty()
                 ? List.of()
                 : rounds.last(item).stream()
-                        .flatMap(it -> ProposedCondition.readBy(currentUser.person(), it).stream())
+                        .flatMap(it -> proposedTo(currentUser.person(), it).stream())
                         .filter(it -> ids.contains(it.id()))
-                        .map(it -> new Condition(it.text(), it.due()))
+                        .map(ProposedCondition::condition)
                         .toList();
     }
 

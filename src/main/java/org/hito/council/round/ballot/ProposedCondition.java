@@ -3,42 +3,38 @@ package org.hito.council.round.ballot;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
-import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.council.round.Condition;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
+import org.hito.council.rule.BallotsShown;
 import org.hito.platform.Sha256;
 
 /**
- * A condition that a member has attached to a ballot in an open round.
+ * A condition that a member has attached to a ballot, and that others can adopt.
  *
- * @param id for {@code adopt} in a ballot
+ * @param id for {@code adopt} in a ballot. It changes with the text and the date
  * @param by the institutions that ask for it; empty if the rule shows only the count
+ * @param earlier it comes from the written vote that a session interrupted, and applies only if somebody adopts it
  */
-public record ProposedCondition(String id, String text, LocalDate due, List<String> by) {
+public record ProposedCondition(String id, String text, LocalDate due, List<String> by, boolean earlier) {
 
     private static final int ID_LENGTH = 12;
 
-    /** Only those who may vote read them, and not while the count is hidden. They are sorted by text, because seat order would name their authors. */
-    public static List<ProposedCondition> readBy(UUID person, Round round) {
-        if (!round.open()
-                || round.secrecy().countIsSealed()
-                || !round.rights().seatPermission(person).isGranted()) {
-            return List.of();
-        }
+    /** They are sorted by text, because seat order would name their authors. */
+    static Stream<ProposedCondition> in(Round round) {
         return round.proposedConditions().stream()
                 .sorted(Comparator.comparing(Condition::text))
                 .map(it -> new ProposedCondition(
-                        id(it),
+                        Sha256.hex(it.plainText() + "\n" + it.due()).substring(0, ID_LENGTH),
                         it.text(),
                         it.due(),
-                        round.secrecy().ballotsAreShown() ? authors(round, it) : List.of()))
-                .toList();
+                        round.rule().ballotsShown() == BallotsShown.AT_ONCE ? authors(round, it) : List.of(),
+                        !round.open()));
     }
 
-    static String id(Condition condition) {
-        return Sha256.hex(condition.plainText()).substring(0, ID_LENGTH);
+    Condition condition() {
+        return new Condition(text, due);
     }
 
     private static List<String> authors(Round round, Condition condition) {

@@ -16,6 +16,7 @@ import org.hito.council.round.RoundTable;
 import org.hito.council.round.ballot.AdoptedConditions;
 import org.hito.council.round.ballot.BallotSteps;
 import org.hito.council.round.ballot.CastBallot;
+import org.hito.council.round.ballot.EarlyConditionWarning;
 import org.hito.council.rule.Vote;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
@@ -40,6 +41,7 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
     private final AdoptedConditions adopted;
     private final RoundTable rounds;
     private final MatterHandlers matters;
+    private final EarlyConditionWarning earlyConditions;
 
     VoteOnMilestoneHandler(
             CastBallot castBallot,
@@ -48,7 +50,7 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
             BallotSteps steps,
             AdoptedConditions adopted,
             RoundTable rounds,
-            MatterHandlers matters) {
+            MatterHandlers matters, EarlyConditionWarning earlyConditions) {
         this.castBallot = castBallot;
         this.calendar = calendar;
         this.texts = texts;
@@ -56,6 +58,7 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
         this.adopted = adopted;
         this.rounds = rounds;
         this.matters = matters;
+        this.earlyConditions = earlyConditions;
     }
 
     @Override
@@ -144,6 +147,8 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
     }
 
     public BallotContent content(UUID item, VoteOnMilestoneForm form) {
-        return form.said(adopted.ticked(item, form.adopt()));
+        BallotContent content = form.said(adopted.ticked(item, form.adopt()));
+earlyConditions.check(item, content.conditions());
+return content;
     }
 }

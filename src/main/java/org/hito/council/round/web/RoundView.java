@@ -16,6 +16,7 @@ import org.hito.council.item.LapseConsequence;
 import org.hito.council.item.SupersededDecisions;
 import org.hito.council.round.Ballot.Way;
 import org.hito.council.round.Condition;
+import org.hito.council.round.DecidedCondition;
 import org.hito.council.round.EndedBy;
 import org.hito.council.round.RecusalKind;
 import org.hito.council.round.RoundStatus;
@@ -83,7 +84,7 @@ public record RoundView(
         @Nullable Outcome outcome,
         @Nullable String grounds,
         @Nullable LocalDate until,
-        List<Condition> conditions,
+        List<DecidedCondition> conditions,
         @Nullable ChoiceView choice,
         @Nullable List<String> chosen,
         boolean secret,
@@ -291,6 +292,10 @@ public record RoundView(
                                 .distinct()
                                 .count()
                         == 1;
+    }
+
+    public boolean hasPendingCondition() {
+        return conditions.stream().anyMatch(it -> it.status().pending());
     }
 
     public boolean open() {

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.command.ApiView;
@@ -18,6 +19,8 @@ import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.council.item.Item;
 import org.hito.council.round.BallotContent;
+import org.hito.council.round.DecidedCondition;
+import org.hito.council.round.DecidedConditions;
 import org.hito.council.round.MatterHandlers;
 import org.hito.council.round.Objection;
 import org.hito.council.round.RecusalClaim;
@@ -29,7 +32,7 @@ import org.hito.council.round.RoundContextLoader;
 import org.hito.council.round.RoundPermissions;
 import org.hito.council.round.RoundStatus;
 import org.hito.council.round.SessionLookup;
-import org.hito.council.round.ballot.ProposedCondition;
+import org.hito.council.round.ballot.AdoptedConditions;
 import org.hito.council.round.recordedvote.DisputeView;
 import org.hito.council.round.recordedvote.Objections;
 import org.hito.council.round.recusal.ClaimRecusal;
@@ -66,6 +69,8 @@ public class RoundViews implements ApiView<Round, RoundView> {
     private final Commands commands;
     private final MatterHandlers matters;
     private final Objections objections;
+    private final DecidedConditions decidedConditions;
+    private final AdoptedConditions adopted;
 
     RoundViews(
             RoundContextLoader contextLoader,
@@ -79,7 +84,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
             ClaimRecusal claims,
             Commands commands,
             MatterHandlers matters,
-            Objections objections) {
+            Objections objections, DecidedConditions decidedConditions, AdoptedConditions adopted) {
         this.contextLoader = contextLoader;
         this.bodies = bodies;
         this.initiatives = initiatives;
@@ -92,6 +97,8 @@ public class RoundViews implements ApiView<Round, RoundView> {
         this.commands = commands;
         this.matters = matters;
         this.objections = objections;
+        this.decidedConditions = decidedConditions;
+        this.adopted = adopted;
     }
 
     public RoundView of(Round round) {
@@ -110,8 +117,9 @@ public class RoundViews implements ApiView<Round, RoundView> {
                         round.objections().stream().map(Objection::person)))
                 .collect(Collectors.toSet()));
         RoundPermissions reader = contextLoader.of(rounds);
+        Function<Round, List<DecidedCondition>> conditions = decidedConditions.load(rounds);
         return rounds.stream()
-                .map(round -> view(round, about, known, holders, reader))
+.map(round -> view(round, about, known, holders, conditions.apply(round), reader))
                 .toList();
     }
 
@@ -131,7 +139,8 @@ public class RoundViews implements ApiView<Round, RoundView> {
             Map<UUID, String> about,
             Map<UUID, Body> known,
             Map<UUID, PersonView> holders,
-            RoundPermissions reader) {
+List<DecidedCondition> conditions,
+RoundPermissions reader) {
         Item item = round.item();
         Round.End end = round.end();
         List<String> rule = sentences(round.explanation().ruleDescription());
@@ -188,7 +197,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
                 end.outcome(),
                 documentsRestricted && end.status() == RoundStatus.WITHDRAWN ? null : end.grounds(),
                 end.until(),
-                round.conditions(),
+                conditions,
                 ChoiceViews.of(round, documentsRestricted, sealed),
                 round.chosen(),
                 round.secret(),
@@ -196,7 +205,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
                 documentsRestricted ? List.of() : round.secretGrounds(),
                 documentsRestricted ? List.of() : round.secretRemarks(),
                 session(round),
-                ProposedCondition.readBy(reader.person(), round),
+                adopted.proposedTo(reader.person(), round),
                 objected.all(),
                 objected.toCountedVotes(),
                 DisputeView.of(round, texts),

@@ -44,7 +44,8 @@ public class TaskPage {
     public record TaskDetails(
             TaskView task,
             State state,
-            List<String> holders,
+boolean personal,
+List<String> holders,
             String purpose,
             List<Models.Next> next,
             @Nullable Instant draftSavedAt,
@@ -144,7 +145,8 @@ public class TaskPage {
         State state = state(row);
         return new TaskDetails(
                 myTasks.view(id),
-                state,
+state,
+task.personal(),
                 owner.filter(it -> row.assignee() == null)
                         .map(it -> List.of(it.name()))
                         .orElseGet(() -> holders(row)),

@@ -113,8 +113,7 @@ public class HandOverTask {
                         row.assignee() != null && !self.equals(row.assignee()),
                         () -> new StateConflict("problem.task-taken"))
                 .require();
-        // A vote or an opinion is personal.
-        if (row.seat() != null || Audience.inPerson(task.audience())) {
+        if (task.personal()) {
             return List.of();
         }
         return people.all(router.holders(task.audience())).values().stream()

@@ -1,7 +1,10 @@
 package org.hito.council.round.ballot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.security.test.web.servlet.request.SecurityMockMvcRequestPostProcessors.csrf;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -12,6 +15,9 @@ import org.hito.council.rule.BallotsShown;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Rules;
 import org.hito.council.rule.Vote;
+import org.hito.council.session.SessionClient;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.MovableClock;
 import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
@@ -20,6 +26,7 @@ import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import tools.jackson.databind.JsonNode;
 
 /** Checks who reads a condition while the vote is open, and how a member adopts it. */
@@ -36,6 +43,15 @@ class ProposedConditionTest {
 
     @Autowired
     As as;
+
+    @Autowired
+    AdoptedConditions adopted;
+
+    @Autowired
+    SessionClient sessions;
+
+    @Autowired
+    MovableClock clock;
 
     @Test
     void aMemberReadsItWithoutItsAuthorAndAdoptsItWithOneTick() {
@@ -75,7 +91,7 @@ class ProposedConditionTest {
     void itHasANameOnlyWhereBallotsAreShownAtOnce() {
         SubmittedMilestone council = proposed(Rules.shown(BallotsShown.AT_ONCE));
 
-        assertThat(ProposedCondition.readBy(council.chair(), fixture.last(council)))
+        assertThat(adopted.proposedTo(council.chair(), fixture.last(council)))
                 .singleElement()
                 .extracting(ProposedCondition::by)
                 .isEqualTo(List.of(fixture.last(council).roll().get(1).institution()));
@@ -96,6 +112,82 @@ class ProposedConditionTest {
 
         SubmittedMilestone sealed = proposed(Rules.shown(BallotsShown.AT_CLOSING));
         assertHidden(sealed, sealed.chair());
+    }
+
+    @Test
+    void aMemberIsAskedAgainIfTheDateHasChangedSinceSheReadIt() {
+        Api api = new Api(mvc, as);
+        SubmittedMilestone council = proposed(CouncilRule.SIMPLE);
+        String round = "/api/rounds/" + fixture.last(council).id();
+        UUID member = council.members().get(2);
+        Object seen = adopting(api.get(member, round));
+
+        api.call(200, council.members().get(1), "PUT " + round + "/ballot", Map.of("data", proposing("2031-04-01")));
+
+        assertThat(api.call(422, member, "PUT " + round + "/ballot", seen).at("/errors/0/field").asString()).isEqualTo("adopt");
+        assertThat(api.call(200, member, "PUT " + round + "/ballot", adopting(api.get(member, round)))
+                .at("/roll/2/ballot/conditions/0/due").asString()).isEqualTo("2031-04-01");
+    }
+
+    @Test
+    void aBallotWarnsOfADateBeforeTheDeadline(@Autowired CommunityCalendar calendar) {
+        Api api = new Api(mvc, as);
+        SubmittedMilestone council = fixture.council(5);
+        String ballot = "/rounds/" + fixture.last(council).id() + "/ballot";
+        LocalDate deadline = calendar.dayOf(fixture.last(council).deadline());
+        String early = deadline.minusDays(1).toString();
+
+        assertThat(api.call(200, council.chair(), "PUT /api" + ballot, Map.of("data", proposing(deadline.toString()))).path("warnings")).isEmpty();
+        assertThat(api.call(200, council.chair(), "PUT /api" + ballot, Map.of("data", proposing(early))).at("/warnings/0/code").asString())
+                .isEqualTo("CONDITION_BEFORE_DEADLINE");
+        assertThat(MockMvcTester.create(mvc).perform(post(ballot)
+                        .with(as.visitor(council.members().get(1)))
+                        .with(csrf())
+                        .param("vote", "APPROVE_WITH_CONDITIONS")
+                        .param("grounds", "Falta el convenio")
+                        .param("conditions[0].text", CONDITION)
+                        .param("conditions[0].due", early)))
+                .flash().containsEntry("notice", "council.round.voted.early-condition");
+    }
+
+    @Test
+    void aSessionOffersTheConditionsOfTheWrittenVoteThatItInterrupted() {
+        Api api = new Api(mvc, as);
+        SubmittedMilestone council = proposed(CouncilRule.SIMPLE);
+        String round = takenUpInSession(council);
+
+        assertThat(api.page(council.chair(), round)).contains(CONDITION, "Propuesta en la votación escrita");
+        api.call(200, council.chair(), "PUT /api" + round + "/ballot", adopting(api.get(council.chair(), "/api" + round)));
+
+        assertThat(fixture.last(council).proposedConditions()).containsExactly(new Condition(CONDITION, LocalDate.of(2031, 5, 1)));
+        assertThat(adopted.proposedTo(council.chair(), fixture.last(council))).extracting(ProposedCondition::earlier).containsExactly(false);
+    }
+
+    @Test
+    void aSessionDoesNotOfferConditionsThatTheWrittenVoteHid() {
+        SubmittedMilestone council = proposed(Rules.shown(BallotsShown.AT_CLOSING));
+        takenUpInSession(council);
+
+        assertThat(adopted.proposedTo(council.chair(), fixture.last(council))).isEmpty();
+    }
+
+    /** Returns the path of the session's round. */
+    private String takenUpInSession(SubmittedMilestone council) {
+        UUID secretary = fixture.secretary(council);
+        String session = sessions.convened(secretary, council.body());
+        clock.moveTo(sessions.planned(session, secretary));
+        sessions.ok(secretary, post(session + "/attendance"), sessions.attendance(5, "0", "1", "2", "3", "4"));
+        new Api(mvc, as).call(200, secretary, "POST " + session + "/items/1/open", null);
+        assertThat(fixture.last(council).call().inSession()).isTrue();
+        return "/rounds/" + fixture.last(council).id();
+    }
+
+    private static Object adopting(JsonNode round) {
+        return Map.of("data", Map.of("vote", "APPROVE_WITH_CONDITIONS", "adopt", List.of(round.at("/proposedConditions/0/id"))));
+    }
+
+    private static Object proposing(String due) {
+        return Map.of("vote", "APPROVE_WITH_CONDITIONS", "grounds", "Falta el convenio", "conditions", List.of(Map.of("text", CONDITION, "due", due)));
     }
 
     private void assertHidden(SubmittedMilestone council, UUID reader) {

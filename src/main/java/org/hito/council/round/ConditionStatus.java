@@ -1,4 +1,4 @@
-package org.hito.council.condition;
+package org.hito.council.round;
 
 /** The status of a condition attached to an approval. */
 public enum ConditionStatus {

@@ -1,0 +1,47 @@
+package org.hito.council.round.ballot;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.UUID;
+import org.hito.council.round.Condition;
+import org.hito.council.round.RoundTable;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.PlausibilityWarnings;
+import org.hito.platform.web.DateFormatter;
+import org.springframework.stereotype.Component;
+
+/** Warns a member whose condition is due before the deadline of the written vote. */
+@Component
+public class EarlyConditionWarning {
+
+    private static final String CODE = "CONDITION_BEFORE_DEADLINE";
+
+    private final RoundTable rounds;
+    private final CommunityCalendar calendar;
+    private final DateFormatter dates;
+    private final PlausibilityWarnings warnings;
+
+    EarlyConditionWarning(RoundTable rounds, CommunityCalendar calendar, DateFormatter dates, PlausibilityWarnings warnings) {
+        this.rounds = rounds;
+        this.calendar = calendar;
+        this.dates = dates;
+        this.warnings = warnings;
+    }
+
+    public void check(UUID item, List<Condition> conditions) {
+        if (conditions.isEmpty()) {
+            return;
+        }
+        rounds.last(item).filter(it -> !it.call().inSession() && !it.secret()).ifPresent(round -> {
+            LocalDate deadline = calendar.dayOf(round.deadline());
+            conditions.stream()
+                    .filter(it -> it.due().isBefore(deadline))
+                    .forEach(it -> warnings.raise(CODE, dates.day(it.due()), dates.day(deadline)));
+        });
+    }
+
+    /** Whether the current request has raised it. */
+    public static boolean raised() {
+        return PlausibilityWarnings.raised().stream().anyMatch(it -> it.code().equals(CODE));
+    }
+}
