@@ -103,9 +103,9 @@ class AuditSentences {
     private static final Map<String, String> VARIANTS = Map.of(
             CouncilAuditEvents.ROUND_CLOSED,
             "phoneVotes",
-CouncilAuditEvents.CONDITION_MOVED,
-"beforeClosing",
-ProjectAuditEvents.GATE_DECIDED,
+            CouncilAuditEvents.CONDITION_MOVED,
+            "beforeClosing",
+            ProjectAuditEvents.GATE_DECIDED,
             "warnings",
             SharedAuditEvents.INITIATIVE_EARLIER_MILESTONE_CORRECTED,
             "undocumented",

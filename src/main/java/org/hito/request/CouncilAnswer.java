@@ -16,7 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param reasons in alphabetical order
  */
 public record CouncilAnswer(
-        Outcome outcome, Instant at, List<DecidedCondition> conditions, List<String> reasons, @Nullable Dispute dispute) {
+        Outcome outcome,
+        Instant at,
+        List<DecidedCondition> conditions,
+        List<String> reasons,
+        @Nullable Dispute dispute) {
 
     /** Empty until the council has decided. */
     static Optional<CouncilAnswer> of(Round round, List<DecidedCondition> conditions) {

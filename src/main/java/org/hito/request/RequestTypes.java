@@ -70,7 +70,8 @@ public class RequestTypes {
             InitiativeAccess access,
             Initiatives initiatives,
             CurrentUser currentUser,
-            StartForms forms, BlockedRequestTypes blocked) {
+            StartForms forms,
+            BlockedRequestTypes blocked) {
         this.processes = processes;
         this.models = models;
         this.team = team;
@@ -117,7 +118,7 @@ public class RequestTypes {
                         memberships(initiative).stream().noneMatch(it -> starts(it, process)),
                         () -> new NotAllowed("problem.request-starters"))
                 .and(visible.status().workPermission())
-.unless(isBlocked(process), () -> new StateConflict("problem.request-type-blocked", name(process)))
+                .unless(isBlocked(process), () -> new StateConflict("problem.request-type-blocked", name(process)))
                 .require();
         return process;
     }
@@ -139,8 +140,8 @@ public class RequestTypes {
                 .map(Initiative::id)
                 .collect(Collectors.toSet());
         return processes.active().stream()
-.filter(it -> !isBlocked(it))
-.flatMap(process -> type(
+                .filter(it -> !isBlocked(it))
+                .flatMap(process -> type(
                         process,
                         memberships.stream()
                                 .filter(it -> atWork.contains(it.initiative()) && starts(it, process))

@@ -33,7 +33,11 @@ class RequestVotes implements ReadGrant {
     private final DecidedConditions decidedConditions;
 
     RequestVotes(
-            RequestDocuments documents, RoundList rounds, RoundAccess access, WithdrawUndecidedMatters withdrawal, DecidedConditions decidedConditions) {
+            RequestDocuments documents,
+            RoundList rounds,
+            RoundAccess access,
+            WithdrawUndecidedMatters withdrawal,
+            DecidedConditions decidedConditions) {
         this.documents = documents;
         this.rounds = rounds;
         this.access = access;
@@ -77,10 +81,12 @@ class RequestVotes implements ReadGrant {
                 .collect(Collectors.toMap(Round::id, it -> it));
         Function<Round, List<DecidedCondition>> conditions = decidedConditions.load(byId.values());
         return decided.stream()
-.collect(Collectors.groupingBy(
+                .collect(Collectors.groupingBy(
                         RequestDocuments.DecidedVote::request,
                         Collectors.flatMapping(
-                                it -> Optional.ofNullable(byId.get(it.round())).flatMap(round -> CouncilAnswer.of(round, conditions.apply(round))).stream(),
+                                it -> Optional.ofNullable(byId.get(it.round()))
+                                        .flatMap(round -> CouncilAnswer.of(round, conditions.apply(round)))
+                                        .stream(),
                                 Collectors.toList())));
     }
 

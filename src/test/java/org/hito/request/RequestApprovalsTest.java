@@ -572,8 +572,11 @@ class RequestApprovalsTest extends ReleaseTestBase {
     void theAdministratorIsToldOfTheOldFlawAndGetsTheCorrectedDraft() {
         UUID admin = creation.person("admin", "ADMINISTRATOR");
         String active = "/model-releases/" + releases.active().id();
-        assertThat(page(admin, "/model-releases")).contains("topes y revisiones: Convenio (no admite solicitudes nuevas");
-        assertThat(read(requester, "/api/request-types").path("items").findValuesAsString("type")).contains("shortcut").doesNotContain("request-convenio");
+        assertThat(page(admin, "/model-releases"))
+                .contains("topes y revisiones: Convenio (no admite solicitudes nuevas");
+        assertThat(read(requester, "/api/request-types").path("items").findValuesAsString("type"))
+                .contains("shortcut")
+                .doesNotContain("request-convenio");
         assertThat(page(admin, active + "/changes")).contains("Caminos que evitan una aprobación", "data-flows=");
 
         JsonNode draft = send(201, admin, "/api" + active + "/restart-requests", Map.of());

@@ -131,13 +131,18 @@ class SentBackRequestTest extends ReleaseTestBase {
     @Test
     void anEarlierTypeStartsNoRequestAndSaysWhy() {
         String why = "«Viaje» no admite solicitudes nuevas";
-        Map<String, Object> request = Map.of("type", EARLIER, "initiative", stage.initiative(), "data", asking(9_000_000));
+        Map<String, Object> request =
+                Map.of("type", EARLIER, "initiative", stage.initiative(), "data", asking(9_000_000));
 
-        assertThat(api.call(409, requester, "POST /api/requests", request).path("detail").asString()).startsWith(why);
+        assertThat(api.call(409, requester, "POST /api/requests", request)
+                        .path("detail")
+                        .asString())
+                .startsWith(why);
         assertThat(api.page(requester, "/initiatives/" + stage.initiative() + "/requests"))
                 .contains(why, "/new/" + GUIDED)
                 .doesNotContain("/new/" + EARLIER);
-        assertThat(api.page(creation.person("admin", "ADMINISTRATOR"), "/model-releases")).contains("Viaje (no admite solicitudes nuevas");
+        assertThat(api.page(creation.person("admin", "ADMINISTRATOR"), "/model-releases"))
+                .contains("Viaje (no admite solicitudes nuevas");
     }
 
     @Test

@@ -181,7 +181,9 @@ class MilestoneReader implements SubmissionReader {
                 answer == null
                         ? texts.get("creation.dossier.unanswered")
                         : texts.labelled("creation.dossier.answer", answer),
-                remark.steps().stream().map(it -> namedBefore.contains(it.step()) ? NamedStep.notCompared(it.step(), it.title()) : it).toList());
+                remark.steps().stream()
+                        .map(it -> namedBefore.contains(it.step()) ? NamedStep.notCompared(it.step(), it.title()) : it)
+                        .toList());
     }
 
     private static JsonNode data(JsonNode dossier, String form) {

@@ -77,7 +77,9 @@ class PreviousDecisionSections {
                 Stream.of(
                                 texts.get("council.round.due", texts.day(condition.due())),
                                 evidence == null ? "" : evidence.text(),
-                                condition.status() == ConditionStatus.MET ? "" : texts.labelled("council.grounds", condition.grounds()))
+                                condition.status() == ConditionStatus.MET
+                                        ? ""
+                                        : texts.labelled("council.grounds", condition.grounds()))
                         .filter(it -> !it.isEmpty())
                         .collect(Collectors.joining(" · ")));
     }

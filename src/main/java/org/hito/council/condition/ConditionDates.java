@@ -60,7 +60,9 @@ public class ConditionDates {
 
     /** The date stands unless it has passed. The owner then gets five working days from now. */
     LocalDate withTimeToMeet(LocalDate due) {
-        return due.isBefore(calendar.today()) ? calendar.dayOf(days.endOfWorkingDay(TIME_TO_MEET, clock.instant())) : due;
+        return due.isBefore(calendar.today())
+                ? calendar.dayOf(days.endOfWorkingDay(TIME_TO_MEET, clock.instant()))
+                : due;
     }
 
     /** Whether the date extends the condition. For a lapsed condition it must also be in the future. */

@@ -1,5 +1,6 @@
 package org.hito.council.round;
 
+import java.time.LocalDate;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class DecidedConditions {
 
-    private record Row(UUID round, DecidedCondition condition) {}
+    private record Row(UUID round, UUID id, String text, LocalDate due, ConditionStatus status) {}
 
     private final JdbcClient jdbc;
 
@@ -35,12 +36,18 @@ public class DecidedConditions {
                 .toArray(UUID[]::new);
         Map<UUID, List<Row>> rows = ids.length == 0
                 ? Map.of()
-                : jdbc.sql("SELECT * FROM council_condition WHERE round = ANY (?)").param(ids).query(Rows.of(Row.class)).list().stream()
+                : jdbc
+                        .sql("SELECT * FROM council_condition WHERE round = ANY (?)")
+                        .param(ids)
+                        .query(Rows.of(Row.class))
+                        .list()
+                        .stream()
                         .collect(Collectors.groupingBy(Row::round));
         return round -> {
-            List<String> voted = round.conditions().stream().map(Condition::text).toList();
+            List<String> voted =
+                    round.conditions().stream().map(Condition::text).toList();
             return rows.getOrDefault(round.id(), List.of()).stream()
-                    .map(Row::condition)
+                    .map(it -> new DecidedCondition(it.id(), it.text(), it.due(), it.status()))
                     .sorted(Comparator.comparingInt(it -> voted.indexOf(it.text())))
                     .toList();
         };

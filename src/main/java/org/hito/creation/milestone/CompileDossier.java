@@ -102,7 +102,8 @@ public class CompileDossier {
             Initiative initiative, Phase phase, @Nullable Reopening reopening, @Nullable UUID supersedes) {
         UUID id = initiative.id();
         int round = initiative.milestone(phase).round();
-        ObjectNode compiled = reopening == null ? content.of(initiative, phase, round) : content.unchanged(initiative, phase, round);
+        ObjectNode compiled =
+                reopening == null ? content.of(initiative, phase, round) : content.unchanged(initiative, phase, round);
         String canonical = CanonicalJson.of(compiled);
         String sha256 = Sha256.hex(canonical);
         String text = milestoneItemTexts.of(compiled);

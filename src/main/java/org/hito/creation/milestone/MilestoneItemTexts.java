@@ -136,8 +136,8 @@ class MilestoneItemTexts implements TitleTemplates {
 
     private String checks(JsonNode checks) {
         if (checks.isEmpty()) {
- return "";
-}
+            return "";
+        }
         int unjustified = checks.valueStream()
                 .mapToInt(it -> it.path("unjustified").size())
                 .sum();

@@ -53,7 +53,8 @@ public class ReleaseVotes {
             RoundAccess roundAccess,
             InitiativeAccess access,
             Bodies bodies,
-            People people, DecidedConditions conditions) {
+            People people,
+            DecidedConditions conditions) {
         this.releases = releases;
         this.rounds = rounds;
         this.roundAccess = roundAccess;

@@ -78,7 +78,8 @@ public class DraftRestartedRequests implements ButtonCommand<ModelRelease, Model
     private List<DraftFile> flawed(ModelRelease release, Predicate<ModelFault> other) {
         SortedMap<String, byte[]> own = releases.ownFiles(release.id());
         return releases.problems(release).stream()
-                .filter(it -> other.test(it) || SendBackCheck.skipsReviewer(it)
+                .filter(it -> other.test(it)
+                        || SendBackCheck.skipsReviewer(it)
                         || (it.isBypass()
                                 && !RequestRestart.shortcuts(texts.graph(new DraftFile(it.file(), own)))
                                         .isEmpty()))

@@ -60,7 +60,8 @@ class RequestPages {
             Initiatives initiatives,
             TeamAccess team,
             Lists lists,
-            LiveDiagram diagrams, MessageSource messages) {
+            LiveDiagram diagrams,
+            MessageSource messages) {
         this.requests = requests;
         this.types = types;
         this.views = views;

@@ -140,12 +140,14 @@ class ConditionLifeTest {
     }
 
     @Test
-    void aDateThatHasPassedWhenTheVoteClosesMovesByFiveWorkingDays(@Autowired CastBallot castBallot, @Autowired RecordCheck records, @Autowired As as) {
+    void aDateThatHasPassedWhenTheVoteClosesMovesByFiveWorkingDays(
+            @Autowired CastBallot castBallot, @Autowired RecordCheck records, @Autowired As as) {
         clock.moveTo(Instant.parse("2031-02-03T15:00:00Z"));
         SubmittedMilestone council = fixture.council(3);
         Condition passed = new Condition("Firmar el convenio", LocalDate.of(2031, 2, 4));
         Condition today = new Condition("Nombrar al gerente", LocalDate.of(2031, 2, 5));
-        BallotContent ballot = new BallotContent(Vote.APPROVE_WITH_CONDITIONS, "Por estas razones", List.of(passed, today));
+        BallotContent ballot =
+                new BallotContent(Vote.APPROVE_WITH_CONDITIONS, "Por estas razones", List.of(passed, today));
         UUID round = fixture.last(council).id();
         fixture.run(council.chair(), () -> castBallot.execute(round, ballot));
         clock.moveTo(Instant.parse("2031-02-05T15:00:00Z"));
@@ -158,9 +160,15 @@ class ConditionLifeTest {
         assertThat(fixture.last(council).conditions()).containsExactly(passed, today);
         assertThat(fixture.auditEvents(council)).containsOnlyOnce("council.condition-moved");
         Api api = new Api(mvc, as);
-        assertThat(api.get(council.chair(), "/api/rounds/" + round).at("/conditions/0/due").asString()).isEqualTo("2031-02-12");
-        assertThat(api.page(council.director(), "/initiatives/" + council.initiative() + "/history")).contains("ya había pasado al cerrar la votación");
-        assertThat(records.compare()).filteredOn(it -> it.stream().equals("initiative:" + council.initiative())).isEmpty();
+        assertThat(api.get(council.chair(), "/api/rounds/" + round)
+                        .at("/conditions/0/due")
+                        .asString())
+                .isEqualTo("2031-02-12");
+        assertThat(api.page(council.director(), "/initiatives/" + council.initiative() + "/history"))
+                .contains("ya había pasado al cerrar la votación");
+        assertThat(records.compare())
+                .filteredOn(it -> it.stream().equals("initiative:" + council.initiative()))
+                .isEmpty();
     }
 
     @Test
@@ -174,7 +182,9 @@ class ConditionLifeTest {
         meet(council);
 
         String task = open(council.chair(), "verify-condition").get(0).id();
-        assertThat(api.get(council.chair(), "/api/tasks/" + task + "/form").path("data").toString())
+        assertThat(api.get(council.chair(), "/api/tasks/" + task + "/form")
+                        .path("data")
+                        .toString())
                 .contains("El convenio se firmó ayer")
                 .doesNotContain("NOT_ENOUGH", "Falta la firma");
 
@@ -182,7 +192,10 @@ class ConditionLifeTest {
         for (String page : List.of("/decisions/" + round, "/rounds/" + round)) {
             assertThat(api.page(council.chair(), page)).contains("Cumplida").doesNotContain("Si vence sin cumplirse");
         }
-        assertThat(api.get(council.chair(), "/api/rounds/" + round).at("/conditions/0/status").asString()).isEqualTo("MET");
+        assertThat(api.get(council.chair(), "/api/rounds/" + round)
+                        .at("/conditions/0/status")
+                        .asString())
+                .isEqualTo("MET");
     }
 
     @Test

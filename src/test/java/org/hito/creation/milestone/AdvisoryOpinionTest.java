@@ -95,7 +95,8 @@ class AdvisoryOpinionTest {
         String task = taskOf(stage, advisers.get(0));
 
         assertThat(page(advisers.get(0), "/tasks/" + task)).doesNotContain("Pasar a un colega");
-        assertThat(send(200, advisers.get(0), get("/api/tasks/" + task + "/colleagues"), "{}")).contains("\"items\":[]");
+        assertThat(send(200, advisers.get(0), get("/api/tasks/" + task + "/colleagues"), "{}"))
+                .contains("\"items\":[]");
         nobodyElseGetsIn(stage, advisers.get(1), task);
         nobodyElseGetsIn(stage, stage.director(), task);
         nobodyElseGetsIn(stage, fixture.person("admin", "ADMINISTRATOR"), task);

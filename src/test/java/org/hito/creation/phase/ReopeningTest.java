@@ -116,11 +116,17 @@ class ReopeningTest {
     @Test
     void anUnchangedMilestoneComesBackWithTheSameChecksAndGaps() {
         Stage stage = lapsed();
-        List<Brief.Section> first = checks(stage, frozen.find(stage.initiative(), Phase.MOBILISATION, 1).orElseThrow().item());
+        List<Brief.Section> first = checks(
+                stage,
+                frozen.find(stage.initiative(), Phase.MOBILISATION, 1)
+                        .orElseThrow()
+                        .item());
 
         assertThat(first).hasSize(2);
         assertThat(checks(stage, fixture.openRound(stage).item().id())).isEqualTo(first);
-        assertThat(fixture.openRound(stage).text()).contains("su justificación está en el expediente").doesNotContain("no encontraron faltantes");
+        assertThat(fixture.openRound(stage).text())
+                .contains("su justificación está en el expediente")
+                .doesNotContain("no encontraron faltantes");
 
         fixture.council(stage, Vote.RETURN);
         fixture.workOn(stage, "answer-lapse");
@@ -134,13 +140,18 @@ class ReopeningTest {
         fixture.council(stage, Vote.APPROVE);
         fixture.completeAllSteps(stage);
 
-        assertThat(frozen.find(stage.initiative(), Phase.STRATEGY, 1).orElseThrow().content()).contains("\"checks\":[]");
+        assertThat(frozen.find(stage.initiative(), Phase.STRATEGY, 1)
+                        .orElseThrow()
+                        .content())
+                .contains("\"checks\":[]");
         assertThat(fixture.openRound(stage).text()).doesNotContain("faltantes");
     }
 
     private List<Brief.Section> checks(Stage stage, UUID item) {
         List<String> titles = List.of(texts.get("brief.gaps"), texts.get("brief.counted"));
-        return fixture.as(fixture.chair(stage), () -> briefs.of(item)).summary().stream().filter(it -> titles.contains(it.title())).toList();
+        return fixture.as(fixture.chair(stage), () -> briefs.of(item)).summary().stream()
+                .filter(it -> titles.contains(it.title()))
+                .toList();
     }
 
     @Test

@@ -89,7 +89,7 @@ public class AdoptedConditions {
         return options.isEmpty()
                 ? ballot
                 : ballot.withChecklist(KEY, text("council.proposed.adopt"), options)
-.withHelp(KEY, text("council.proposed.adopt.hint"))
+                        .withHelp(KEY, text("council.proposed.adopt.hint"))
                         .withHelp(
                                 ballot.field("grounds").isPresent() ? "grounds" : KEY,
                                 text("council.proposed.grounds.hint"))

@@ -4,10 +4,14 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.round.Condition;
+import org.hito.council.round.Round;
 import org.hito.council.round.RoundTable;
+import org.hito.form.FormSchema;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.web.DateFormatter;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /** Warns a member whose condition is due before the deadline of the written vote. */
@@ -15,17 +19,35 @@ import org.springframework.stereotype.Component;
 public class EarlyConditionWarning {
 
     private static final String CODE = "CONDITION_BEFORE_DEADLINE";
+    private static final String DUE = "conditions.due";
 
     private final RoundTable rounds;
     private final CommunityCalendar calendar;
     private final DateFormatter dates;
     private final PlausibilityWarnings warnings;
+    private final MessageSource texts;
 
-    EarlyConditionWarning(RoundTable rounds, CommunityCalendar calendar, DateFormatter dates, PlausibilityWarnings warnings) {
+    EarlyConditionWarning(
+            RoundTable rounds,
+            CommunityCalendar calendar,
+            DateFormatter dates,
+            PlausibilityWarnings warnings,
+            MessageSource texts) {
         this.rounds = rounds;
         this.calendar = calendar;
         this.dates = dates;
         this.warnings = warnings;
+        this.texts = texts;
+    }
+
+    /** The warning in advance, beside the date. */
+    public FormSchema addToBallot(FormSchema ballot, Round round) {
+        if (round.call().inSession() || ballot.field(DUE).isEmpty()) {
+            return ballot;
+        }
+        Object[] deadline = {dates.day(round.deadline())};
+        return ballot.withHelp(
+                DUE, texts.getMessage("council.proposed.due.hint", deadline, LocaleContextHolder.getLocale()));
     }
 
     public void check(UUID item, List<Condition> conditions) {

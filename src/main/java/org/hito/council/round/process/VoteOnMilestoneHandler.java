@@ -50,7 +50,8 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
             BallotSteps steps,
             AdoptedConditions adopted,
             RoundTable rounds,
-            MatterHandlers matters, EarlyConditionWarning earlyConditions) {
+            MatterHandlers matters,
+            EarlyConditionWarning earlyConditions) {
         this.castBallot = castBallot;
         this.calendar = calendar;
         this.texts = texts;
@@ -80,7 +81,8 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
 
     /** Returns the ballot form with the vote options allowed for that matter. */
     public FormSchema ballot(FormSchema form, Round round) {
-        FormSchema ballot = adopted.addToBallot(offered(form, round.item().id(), "vote"), round);
+        FormSchema ballot = earlyConditions.addToBallot(
+                adopted.addToBallot(offered(form, round.item().id(), "vote"), round), round);
         return round.secret()
                 ? ballot.withHelp(
                         "grounds",
@@ -148,7 +150,7 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
 
     public BallotContent content(UUID item, VoteOnMilestoneForm form) {
         BallotContent content = form.said(adopted.ticked(item, form.adopt()));
-earlyConditions.check(item, content.conditions());
-return content;
+        earlyConditions.check(item, content.conditions());
+        return content;
     }
 }

@@ -121,7 +121,9 @@ class RoundPages {
             response.setStatus(moved.status().value());
             return renderTooLate(now, model, typed);
         }
-        flash.addFlashAttribute("notice", EarlyConditionWarning.raised() ? "council.round.voted.early-condition" : "council.round.voted");
+        flash.addFlashAttribute(
+                "notice",
+                EarlyConditionWarning.raised() ? "council.round.voted.early-condition" : "council.round.voted");
         return "redirect:" + page(round);
     }
 

@@ -84,7 +84,9 @@ public class RoundViews implements ApiView<Round, RoundView> {
             ClaimRecusal claims,
             Commands commands,
             MatterHandlers matters,
-            Objections objections, DecidedConditions decidedConditions, AdoptedConditions adopted) {
+            Objections objections,
+            DecidedConditions decidedConditions,
+            AdoptedConditions adopted) {
         this.contextLoader = contextLoader;
         this.bodies = bodies;
         this.initiatives = initiatives;
@@ -119,7 +121,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
         RoundPermissions reader = contextLoader.of(rounds);
         Function<Round, List<DecidedCondition>> conditions = decidedConditions.load(rounds);
         return rounds.stream()
-.map(round -> view(round, about, known, holders, conditions.apply(round), reader))
+                .map(round -> view(round, about, known, holders, conditions.apply(round), reader))
                 .toList();
     }
 
@@ -139,8 +141,8 @@ public class RoundViews implements ApiView<Round, RoundView> {
             Map<UUID, String> about,
             Map<UUID, Body> known,
             Map<UUID, PersonView> holders,
-List<DecidedCondition> conditions,
-RoundPermissions reader) {
+            List<DecidedCondition> conditions,
+            RoundPermissions reader) {
         Item item = round.item();
         Round.End end = round.end();
         List<String> rule = sentences(round.explanation().ruleDescription());

@@ -44,8 +44,8 @@ public class TaskPage {
     public record TaskDetails(
             TaskView task,
             State state,
-boolean personal,
-List<String> holders,
+            boolean personal,
+            List<String> holders,
             String purpose,
             List<Models.Next> next,
             @Nullable Instant draftSavedAt,
@@ -145,8 +145,8 @@ List<String> holders,
         State state = state(row);
         return new TaskDetails(
                 myTasks.view(id),
-state,
-task.personal(),
+                state,
+                task.personal(),
                 owner.filter(it -> row.assignee() == null)
                         .map(it -> List.of(it.name()))
                         .orElseGet(() -> holders(row)),

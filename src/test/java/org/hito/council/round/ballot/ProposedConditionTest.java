@@ -124,9 +124,14 @@ class ProposedConditionTest {
 
         api.call(200, council.members().get(1), "PUT " + round + "/ballot", Map.of("data", proposing("2031-04-01")));
 
-        assertThat(api.call(422, member, "PUT " + round + "/ballot", seen).at("/errors/0/field").asString()).isEqualTo("adopt");
+        assertThat(api.call(422, member, "PUT " + round + "/ballot", seen)
+                        .at("/errors/0/field")
+                        .asString())
+                .isEqualTo("adopt");
         assertThat(api.call(200, member, "PUT " + round + "/ballot", adopting(api.get(member, round)))
-                .at("/roll/2/ballot/conditions/0/due").asString()).isEqualTo("2031-04-01");
+                        .at("/roll/2/ballot/conditions/0/due")
+                        .asString())
+                .isEqualTo("2031-04-01");
     }
 
     @Test
@@ -137,17 +142,25 @@ class ProposedConditionTest {
         LocalDate deadline = calendar.dayOf(fixture.last(council).deadline());
         String early = deadline.minusDays(1).toString();
 
-        assertThat(api.call(200, council.chair(), "PUT /api" + ballot, Map.of("data", proposing(deadline.toString()))).path("warnings")).isEmpty();
-        assertThat(api.call(200, council.chair(), "PUT /api" + ballot, Map.of("data", proposing(early))).at("/warnings/0/code").asString())
+        assertThat(api.call(200, council.chair(), "PUT /api" + ballot, Map.of("data", proposing(deadline.toString())))
+                        .path("warnings"))
+                .isEmpty();
+        assertThat(api.call(200, council.chair(), "PUT /api" + ballot, Map.of("data", proposing(early)))
+                        .at("/warnings/0/code")
+                        .asString())
                 .isEqualTo("CONDITION_BEFORE_DEADLINE");
-        assertThat(MockMvcTester.create(mvc).perform(post(ballot)
-                        .with(as.visitor(council.members().get(1)))
-                        .with(csrf())
-                        .param("vote", "APPROVE_WITH_CONDITIONS")
-                        .param("grounds", "Falta el convenio")
-                        .param("conditions[0].text", CONDITION)
-                        .param("conditions[0].due", early)))
-                .flash().containsEntry("notice", "council.round.voted.early-condition");
+        assertThat(MockMvcTester.create(mvc)
+                        .perform(post(ballot)
+                                .with(as.visitor(council.members().get(1)))
+                                .with(csrf())
+                                .param("vote", "APPROVE_WITH_CONDITIONS")
+                                .param("grounds", "Falta el convenio")
+                                .param("conditions[0].text", CONDITION)
+                                .param("conditions[0].due", early)))
+                .flash()
+                .containsEntry("notice", "council.round.voted.early-condition");
+        assertThat(api.page(council.chair(), "/rounds/" + fixture.last(council).id()))
+                .contains("La votación puede durar hasta el");
     }
 
     @Test
@@ -157,10 +170,17 @@ class ProposedConditionTest {
         String round = takenUpInSession(council);
 
         assertThat(api.page(council.chair(), round)).contains(CONDITION, "Propuesta en la votación escrita");
-        api.call(200, council.chair(), "PUT /api" + round + "/ballot", adopting(api.get(council.chair(), "/api" + round)));
+        api.call(
+                200,
+                council.chair(),
+                "PUT /api" + round + "/ballot",
+                adopting(api.get(council.chair(), "/api" + round)));
 
-        assertThat(fixture.last(council).proposedConditions()).containsExactly(new Condition(CONDITION, LocalDate.of(2031, 5, 1)));
-        assertThat(adopted.proposedTo(council.chair(), fixture.last(council))).extracting(ProposedCondition::earlier).containsExactly(false);
+        assertThat(fixture.last(council).proposedConditions())
+                .containsExactly(new Condition(CONDITION, LocalDate.of(2031, 5, 1)));
+        assertThat(adopted.proposedTo(council.chair(), fixture.last(council)))
+                .extracting(ProposedCondition::earlier)
+                .containsExactly(false);
     }
 
     @Test
@@ -183,11 +203,19 @@ class ProposedConditionTest {
     }
 
     private static Object adopting(JsonNode round) {
-        return Map.of("data", Map.of("vote", "APPROVE_WITH_CONDITIONS", "adopt", List.of(round.at("/proposedConditions/0/id"))));
+        return Map.of(
+                "data",
+                Map.of("vote", "APPROVE_WITH_CONDITIONS", "adopt", List.of(round.at("/proposedConditions/0/id"))));
     }
 
     private static Object proposing(String due) {
-        return Map.of("vote", "APPROVE_WITH_CONDITIONS", "grounds", "Falta el convenio", "conditions", List.of(Map.of("text", CONDITION, "due", due)));
+        return Map.of(
+                "vote",
+                "APPROVE_WITH_CONDITIONS",
+                "grounds",
+                "Falta el convenio",
+                "conditions",
+                List.of(Map.of("text", CONDITION, "due", due)));
     }
 
     private void assertHidden(SubmittedMilestone council, UUID reader) {

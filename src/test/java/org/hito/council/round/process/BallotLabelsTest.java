@@ -55,7 +55,8 @@ class BallotLabelsTest {
                 mock(),
                 mock(),
                 rounds,
-                mock(MatterHandlers.class, it -> matter), mock());
+                mock(MatterHandlers.class, it -> matter),
+                mock());
         try (InputStream form = Objects.requireNonNull(getClass().getResourceAsStream(FILE))) {
             FormSchema ballot = FormSchema.read(FILE, new String(form.readAllBytes(), StandardCharsets.UTF_8));
             return votes.offered(ballot, item, "vote")

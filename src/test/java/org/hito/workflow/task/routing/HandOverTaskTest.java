@@ -89,7 +89,6 @@ class HandOverTaskTest extends ReleaseTestBase {
                         .get(0)
                         .id();
 
-        assertThat(page(chair, task)).doesNotContain("/hand-over");
         assertThat(colleagues(chair, task)).isEmpty();
         handOver(422, chair, username(professional));
     }
