@@ -24,7 +24,6 @@ import org.hito.council.CouncilAuditEvents;
 import org.hito.council.round.RestrictedDocuments;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
-import org.hito.council.round.RoundStatus;
 import org.hito.document.DocumentAuditEvents;
 import org.hito.document.Documents;
 import org.hito.document.SubmittedFiles;
@@ -34,7 +33,6 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.platform.Ids;
 import org.hito.platform.NotAllowed;
-import org.hito.platform.PageLimit;
 import org.hito.project.register.ProjectAccess;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -126,6 +124,7 @@ class HistoryRedactor {
             SharedAuditEvents.INITIATIVE_CHECK_NOT_MET,
             SharedAuditEvents.INITIATIVE_MILESTONE_SUBMITTED);
 
+    private static final Set<String> COUNT = Set.of("tally", "counted", "chosen");
     private static final Set<String> GROUNDS = Set.of("grounds");
     private static final Set<String> REPEATED = Set.of("values");
     private static final Set<String> SECRET_VOTES = Set.of("secretVotes", "secretGrounds", "secretSteps");
@@ -166,7 +165,7 @@ class HistoryRedactor {
      *
      * @param submitted number of the entry up to which the work has been submitted
      * @param closed documents that are hidden from the user
-     * @param open rounds that still accept ballots
+     * @param undecided rounds whose ballots await a decision
      * @param projects that were submitted to one of the user's bodies
      * @param recusedFrom whether the user is recused from a matter
      * @param submittedFiles ids of the files in submitted dossiers
@@ -179,7 +178,7 @@ class HistoryRedactor {
             UUID reader,
             long submitted,
             RestrictedDocuments closed,
-            Set<String> open,
+            Set<String> undecided,
             Set<String> projects,
             Predicate<UUID> recusedFrom,
             Supplier<Set<String>> submittedFiles,
@@ -219,6 +218,9 @@ class HistoryRedactor {
                     && withdrawnFiles.get().contains(String.valueOf(data.get("document")))) {
                 return without(entry, data, FILE);
             }
+            if (data.containsKey("tally") && undecided.contains(String.valueOf(data.get("round")))) {
+                return cut(without(entry, data, COUNT));
+            }
             return switch (rules.apply(entry)) {
                 case AUDITORS, FORM -> withheld(entry);
                 case TEAM -> sight == Sight.TEAM ? entry : withheld(entry);
@@ -242,7 +244,7 @@ class HistoryRedactor {
 
         private boolean ballotIsHidden(HistoryEntry entry, Map<String, @Nullable Object> data) {
             String round = String.valueOf(data.get("round"));
-            return (open.contains(round) || closed.coverRound(round)) && !reader.equals(entry.actor());
+            return (undecided.contains(round) || closed.coverRound(round)) && !reader.equals(entry.actor());
         }
 
         private boolean isRecused(Map<String, @Nullable Object> data) {
@@ -361,12 +363,7 @@ class HistoryRedactor {
         if (sight == Sight.AUDIT) {
             return Visibility.ofAuditor(reader);
         }
-        Set<String> open = rounds
-                .page(new RoundList.Filter(initiative.id(), null, RoundStatus.OPEN), null, PageLimit.DEFAULT)
-                .items()
-                .stream()
-                .map(it -> it.id().toString())
-                .collect(Collectors.toUnmodifiableSet());
+        Set<String> undecided = rounds.undecidedIn(List.of(initiative.id()));
         RestrictedDocuments closed = roundAccess.restrictedDocuments(initiative.id());
         long submitted =
                 history.last(AuditStream.initiative(initiative.id()), SharedAuditEvents.INITIATIVE_MILESTONE_SUBMITTED);
@@ -378,7 +375,7 @@ class HistoryRedactor {
                 reader,
                 submitted,
                 closed,
-                open,
+                undecided,
                 shown,
                 recusalsOf(reader),
                 submittedFiles(initiative.id()),
@@ -397,9 +394,7 @@ class HistoryRedactor {
         if (sights.values().stream().allMatch(it -> it == Sight.AUDIT)) {
             return several.stream().collect(Collectors.toMap(Initiative::id, it -> Visibility.ofAuditor(reader)));
         }
-        Set<String> open = rounds.openIn(sights.keySet()).stream()
-                .map(it -> it.id().toString())
-                .collect(Collectors.toUnmodifiableSet());
+        Set<String> undecided = rounds.undecidedIn(sights.keySet());
         Map<UUID, RestrictedDocuments> closed = roundAccess.restrictedDocuments(sights.keySet());
         Map<String, Long> submitted = history.last(
                 sights.keySet().stream().map(AuditStream::initiative).toList(),
@@ -418,7 +413,7 @@ class HistoryRedactor {
                                 submitted.getOrDefault(
                                         AuditStream.initiative(id).name(), 0L),
                                 closed.getOrDefault(id, RestrictedDocuments.NONE),
-                                open,
+                                undecided,
                                 shown,
                                 recusalsOf(reader),
                                 submittedFiles(id),

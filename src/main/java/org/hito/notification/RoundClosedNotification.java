@@ -98,6 +98,10 @@ class RoundClosedNotification implements NotificationKind {
     }
 
     private Optional<NotificationContent> contentOf(Round round) {
+        if (round.held() && round.end().movedToSession()) {
+            String text = round.secret() ? "notification.secret-round-postponed" : "notification.round-postponed";
+            return Optional.of(rounds.of(round, RecipientResolver.voters(round), text));
+        }
         // Members attended the session and get its minutes, so they need no mail.
         Set<UUID> members = RecipientResolver.roll(round);
         Set<UUID> concerned = new HashSet<>(round.call().inSession() ? Set.of() : members);
@@ -118,7 +122,8 @@ class RoundClosedNotification implements NotificationKind {
                         .with("conditions", conditions(round)));
             case LAPSED -> Optional.of(rounds.of(round, concerned, "notification.round-lapsed"));
             case HELD ->
-                sessionLookup.isOnAgenda(round.item().id())
+                round.end().movedToSession()
+                                || sessionLookup.isOnAgenda(round.item().id())
                         ? Optional.empty()
                         : Optional.of(rounds.of(round, concerned, "notification.round-adjourned")
                                 .with(

@@ -148,7 +148,7 @@ public class ComparedColumnsTest {
             council_session | notice convened_by minutes revision | a session's notice, convener, length and departed secretary
             council_session_apology council_session_guest council_session_remark | * | guests, apologies and remarks
             council_session_hand | recorded_by at objection objected_at option | who recorded a hand, its option and objections to it
-            council_session_point | place last presenter minutes | a point's position, presenter and length
+            council_session_point | place last omitted presenter minutes | a point's position, presenter and length
             council_session_seat | ordinal stays | arrivals and departures during a session
             creation_arrival | phase brought_at item confirmation | the imported answers and earlier minutes
             creation_arrival_milestone | minutes files | the imported answers and earlier minutes

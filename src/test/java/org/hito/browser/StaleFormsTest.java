@@ -141,6 +141,7 @@ class StaleFormsTest {
         String secretary =
                 people.find(councils.secretary(council)).orElseThrow().username();
         PlainForm convene = open(council.chair(), body + "/sessions/new").fill("secretary", secretary);
+        convene.tick("items", convene.options("items").toArray(String[]::new));
         submit(
                 302,
                 council.chair(),

@@ -13,6 +13,7 @@ import java.util.UUID;
 import org.hito.council.round.CouncilFixture;
 import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.rule.Vote;
+import org.hito.council.session.SessionClient;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.journey.RoundTripCounter.User;
@@ -30,6 +31,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.http.HttpMethod;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Pages, API reads and commands send no more SQL statements than their {@link Snapshot} allows. The test has a fixed
@@ -239,7 +241,10 @@ class RoundTripsIT {
         String body = "/bodies/" + council.body();
         councils.strategic(council, "Prioridades del año");
         Map<String, Object> data = new HashMap<>(JsonPath.<Map<String, Object>>read(
-                json(chair, "/api/forms/convene-session?body=" + council.body()), "$.data"));
+                SessionClient.withRunningVotes(JsonMapper.shared()
+                                .readTree(json(chair, "/api/forms/convene-session?body=" + council.body())))
+                        .toString(),
+                "$"));
         data.keySet().retainAll(List.of("body", "date", "time", "items", "secretary", "notice"));
         data.putAll(Map.of("minutes", 90, "mode", "MIXED", "place", "Sala 3"));
         create(chair, "/sessions", body + "/sessions/new", data);

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.council.round.CouncilFixture;
+import org.hito.council.session.SessionClient;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.testing.Api;
 import org.hito.testing.As;
@@ -29,6 +31,19 @@ class VoteMailTest {
 
         assertThat(mailbox.to(NotificationFixture.address(council.members().get(1))))
                 .anySatisfy(it -> assertThat(it).contains("Ir a la feria. Cuesta 5.000 COP.", "primera vez"));
+    }
+
+    @Test
+    void aVoteThatASessionStopsIsMailedToItsVoters(
+            @Autowired CouncilFixture councils, @Autowired SessionClient sessions) {
+        CouncilFixture.SubmittedMilestone council = councils.council(3);
+        UUID member = council.members().get(1);
+        mailbox.create(member);
+
+        sessions.convened(councils.secretary(council), council.body());
+
+        assertThat(mailbox.to(NotificationFixture.address(member)))
+                .anySatisfy(it -> assertThat(it).contains("solo cuentan si la sesión no trata el asunto"));
     }
 
     @Test

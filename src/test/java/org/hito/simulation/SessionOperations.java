@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.hito.council.session.SessionClient;
 import org.hito.testing.Pdfs;
 import org.springframework.mock.web.MockMultipartFile;
 import tools.jackson.databind.JsonNode;
@@ -209,8 +210,14 @@ final class SessionOperations {
 
     private static Object notice(Attempt attempt) {
         Chamber chamber = attempt.chamber;
+        JsonNode form = chamber.client
+                .get(attempt.person(), attempt.fill("/forms/convene-session?body={body}"))
+                .body();
+        if (form instanceof ObjectNode offered && offered.has("schema")) {
+            offered.set("data", SessionClient.withRunningVotes(form));
+        }
         ObjectNode data = attempt.answers(
-                "/forms/convene-session?body={body}",
+                form,
                 Map.of(
                         "date",
                         chamber.day(chamber.mistake(15) ? 0 : chamber.between(12, 40)),

@@ -130,7 +130,8 @@ class DecisionProofScope {
                                 : !HISTORY.contains(initiativeAccess.sight(initiatives.get(initiative))),
                         () -> new NotAllowed("problem.history-not-visible"))
                 .unless(
-                        rounds.last(item.id()).filter(Round::open).isPresent(),
+                        rounds.ofItem(item.id()).stream()
+                                .anyMatch(it -> it.open() || !it.secrecy().ballotsAreShown() && !access.audits(it)),
                         () -> new StateConflict("problem.proof-too-early"));
     }
 

@@ -4,7 +4,7 @@ package org.hito.audit.record;
 public enum ReadRule {
     /** Everybody who sees the initiative. The council sees no drafts in the history. */
     READERS,
-    /** Like READERS, but other people's ballots are hidden while the vote is open, and from recused members. */
+    /** Like READERS, but other people's ballots are hidden until the matter is decided, and from recused members. */
     BALLOT,
     /** Like READERS, but hidden from members who are recused from the item. */
     UNLESS_RECUSED,

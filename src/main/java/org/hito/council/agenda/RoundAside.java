@@ -53,7 +53,8 @@ class RoundAside implements TaskAside {
             lines.add(new Line(titles.say(itemDocument.name()), null, itemDocument.href()));
         }
         List<Line> remarks = rounds.of(round).stream()
-                .filter(other -> other.openedAt().isBefore(round.openedAt()))
+                .filter(other -> other.openedAt().isBefore(round.openedAt())
+                        && other.secrecy().ballotsAreShown())
                 .flatMap(other -> other.remarks(say("council.secret"), say("council.secret.only-steps")).stream())
                 .map(this::line)
                 .toList();

@@ -3,6 +3,7 @@ package org.hito.council.decision;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.body.Bodies;
+import org.hito.council.round.RoundSecrecy;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
@@ -62,7 +63,7 @@ public class VotingRecordQuery {
                           SELECT s.holder AS person, s.seat, s.ordinal, s.position, s.institution, r.closed_at,
                             r.ended_by = 'SETTLED' AS settled, s.recusal IS NOT NULL AS recused,
                             s.recusal IS NULL AND b.person = s.holder AS own,
-                            s.recusal IS NULL AND b.person <> s.holder AS other, b.vote = 'ABSTAIN' AS abstained
+                            s.recusal IS NULL AND b.person <> s.holder AS other, b.vote = 'ABSTAIN' AND NOT %s AS abstained
                           FROM council_round_seat s JOIN council_round r ON r.id = s.round
                           JOIN council_item i ON i.id = r.item
                           LEFT JOIN council_ballot b ON b.round = s.round AND b.seat = s.seat
@@ -80,7 +81,8 @@ public class VotingRecordQuery {
                           count(*) FILTER (WHERE NOT recused AND own IS NOT TRUE AND other IS NOT TRUE) AS missed,
                           count(*) FILTER (WHERE NOT recused AND own IS NOT TRUE AND other IS NOT TRUE AND settled) AS settled
                         FROM called c GROUP BY c.person, c.seat ORDER BY seated DESC, min(c.ordinal), c.person
-                        """)
+                        """
+                                .formatted(RoundSecrecy.UNDECIDED))
                 .param("body", body)
                 .param("today", calendar.today())
                 .query(VotingRecord.class)

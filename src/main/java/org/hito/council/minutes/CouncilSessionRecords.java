@@ -217,7 +217,7 @@ class CouncilSessionRecords implements RecordDeclaration {
                                         """
                                         SELECT id AS session, body, (SELECT jsonb_agg(jsonb_build_object('number', p.number, 'item', p.item,
                                             'status', p.status) ORDER BY p.number)
-                                          FROM council_session_point p WHERE p.session = council_session.id) AS "agenda:json"
+                                          FROM council_session_point p WHERE p.session = council_session.id AND p.omitted IS NOT TRUE) AS "agenda:json"
                                         FROM council_session WHERE status = 'CLOSED'
                                         """),
                                 (event, agenda) -> agenda instanceof List<?> points ? byNumber(points) : agenda)

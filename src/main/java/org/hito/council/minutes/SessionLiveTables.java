@@ -28,7 +28,9 @@ final class SessionLiveTables {
                 .time("plannedAt", "it.planned")
                 .time("startedAt", "it.started")
                 .time("endedAt", "it.ended")
-                .integer("items", "(SELECT count(*) FROM council_session_point p WHERE p.session = it.id)")
+                .integer(
+                        "items",
+                        "(SELECT count(*) FROM council_session_point p WHERE p.session = it.id AND p.omitted IS NOT TRUE)")
                 .integer("seats", ofSeats("count(s.holder)"))
                 .integer("attended", ofSeats("count(s.arrived)"));
     }

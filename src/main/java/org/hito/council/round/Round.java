@@ -44,6 +44,7 @@ public final class Round {
     private End end;
     private Ballot.@Nullable SecretVotes secretVotes;
     private final boolean stillOpen;
+    private boolean undecided = true;
     private final SortedSet<Integer> withdrawnOptions = new TreeSet<>();
 
     private final List<Objection> objections = new ArrayList<>();
@@ -51,7 +52,7 @@ public final class Round {
 
     /**
      * @param secretVotes the anonymous votes; null before the end, and if the vote is not secret
-     * @param stillOpen it is read as of a past date and is still open today
+     * @param stillOpen it is read as of a past date and is still undecided today
      */
     public Round(
             Start start, List<RollSeat> roll, End end, Ballot.@Nullable SecretVotes secretVotes, boolean stillOpen) {
@@ -128,7 +129,12 @@ public final class Round {
     }
 
     public RoundSecrecy secrecy() {
-        return new RoundSecrecy(this, stillOpen);
+        return new RoundSecrecy(this, undecided, stillOpen);
+    }
+
+    /** @param undecided the value of {@link RoundSecrecy#UNDECIDED} */
+    void setUndecided(boolean undecided) {
+        this.undecided = undecided;
     }
 
     public RoundExplanation explanation() {

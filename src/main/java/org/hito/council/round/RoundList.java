@@ -93,6 +93,16 @@ public class RoundList {
                 .list();
     }
 
+    /** Returns the ids of the initiatives' rounds whose ballots await a decision, whoever may see them. */
+    public Set<String> undecidedIn(Collection<UUID> initiatives) {
+        return jdbc.sql(
+                        "SELECT r.id::text FROM council_round r JOIN council_item i ON i.id = r.item WHERE i.initiative = ANY (?) AND "
+                                + RoundSecrecy.UNDECIDED)
+                .param(initiatives.toArray(UUID[]::new))
+                .query(String.class)
+                .set();
+    }
+
     /** Those of the initiatives in which the current user sees at least one round. */
     public Set<UUID> initiativesWithVisibleRounds(Collection<UUID> initiatives) {
         return visibility

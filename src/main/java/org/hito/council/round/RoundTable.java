@@ -45,9 +45,10 @@ public class RoundTable {
               i.initiative AS item_initiative, i.phase AS item_phase, i.project AS item_project, i.submission AS item_submission,
               i.title AS item_title, i.text AS item_text, i.papers AS item_papers, i.parties AS item_parties,
               i.submitter AS item_submitter, i.submitted_at AS item_submitted_at, i.supersedes AS item_supersedes,
-              i.choice AS item_choice, i.secret AS item_secret
+              i.choice AS item_choice, i.secret AS item_secret, %s AS undecided
             FROM council_round r JOIN council_item i ON i.id = r.item
-            """;
+            """
+                    .formatted(RoundSecrecy.UNDECIDED);
 
     private static final String SAME_SUBJECT =
             """
@@ -352,7 +353,7 @@ public class RoundTable {
         }
     }
 
-    private record RoundRow(Round.Start start, Round.End end, SecretVoteColumns opened) {
+    private record RoundRow(Round.Start start, Round.End end, SecretVoteColumns opened, boolean undecided) {
 
         boolean live() {
             return end.status() == RoundStatus.OPEN || end.status() == RoundStatus.HELD && end.resumedAt() == null;
@@ -361,6 +362,7 @@ public class RoundTable {
         Round with(List<SeatRow> roll, boolean stillOpen) {
             Round round = new Round(start, roll.stream().map(SeatRow::seat).toList(), end, opened.read(), stillOpen);
             roll.forEach(it -> it.recorded().addTo(round));
+            round.setUndecided(undecided);
             round.withdrawOptions(Objects.requireNonNullElse(opened.withdrawnOptions(), List.of()));
             return round;
         }
@@ -398,8 +400,8 @@ public class RoundTable {
 
     /** Seats are read after the rounds' rows, so that a caller never needs two connections. */
     private List<Round> rounds(StatementSpec query) {
-        List<RoundRow> rows = query.query(
-                        (row, n) -> new RoundRow(START.mapRow(row, n), END.mapRow(row, n), OPENED.mapRow(row, n)))
+        List<RoundRow> rows = query.query((row, n) -> new RoundRow(
+                        START.mapRow(row, n), END.mapRow(row, n), OPENED.mapRow(row, n), row.getBoolean("undecided")))
                 .list();
         List<UUID> ids = rows.stream().map(it -> it.start().id()).toList();
         Map<UUID, List<SeatRow>> rolls =
@@ -417,18 +419,19 @@ public class RoundTable {
         return found;
     }
 
-    /** Returns those of the rounds that are still open today, when a past date is read. */
+    /** Returns those of the rounds that are still undecided today, when a past date is read. */
     private Set<UUID> stillOpen(Set<UUID> rounds) {
         if (AsOfTime.read() == null || rounds.isEmpty()) {
             return Set.of();
         }
         return RequestCache.read(
                 new StillOpen(rounds),
-                () -> asOfReader.now(
-                        () -> jdbc.sql("SELECT id FROM council_round WHERE id = ANY (?) AND status = 'OPEN'")
-                                .param(rounds.toArray(UUID[]::new))
-                                .query(UUID.class)
-                                .set()));
+                () -> asOfReader.now(() -> jdbc.sql(
+                                "SELECT r.id FROM council_round r JOIN council_item i ON i.id = r.item WHERE r.id = ANY (?) AND "
+                                        + RoundSecrecy.UNDECIDED)
+                        .param(rounds.toArray(UUID[]::new))
+                        .query(UUID.class)
+                        .set()));
     }
 
     private record StillOpen(Set<UUID> rounds) {}

@@ -53,6 +53,14 @@ public class SessionTable {
         return get(id);
     }
 
+    /** The matters of all the session's points, including those that its agenda omits. */
+    public List<UUID> everListed(UUID session) {
+        return jdbc.sql("SELECT item FROM council_session_point WHERE session = ?")
+                .param(session)
+                .query(UUID.class)
+                .list();
+    }
+
     List<UUID> secretariesOf(UUID body) {
         return jdbc.sql(
                         """
@@ -179,7 +187,7 @@ public class SessionTable {
                 SELECT p.*, i.title, i.kind, i.initiative, i.only_in_session, i.hearing IS NOT NULL AS heard,
                   row_number() OVER (PARTITION BY p.session ORDER BY p.last, coalesce(p.place, p.number), p.number) AS stands
                 FROM council_session_point p JOIN council_item i ON i.id = p.item
-                WHERE p.session = ANY (?) ORDER BY p.session, stands
+                WHERE p.session = ANY (?) AND p.omitted IS NOT TRUE ORDER BY p.session, stands
                 """,
                 sessions,
                 row -> uuid(row, "session"),

@@ -156,6 +156,12 @@ public class SessionWriter {
                 number);
     }
 
+    /** Takes a point that was left out off the agenda as it is shown. */
+    public void omit(UUID session, int number) {
+        jdbc.update(
+                "UPDATE council_session_point SET omitted = true WHERE session = ? AND number = ?", session, number);
+    }
+
     public void voted(UUID session, int number, UUID round, int present, int needed) {
         jdbc.update(
                 "UPDATE council_session_point SET round = ?, present = ?, needed = ? WHERE session = ? AND number = ?",

@@ -14,6 +14,7 @@ import org.springframework.boot.test.context.TestComponent;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -47,11 +48,31 @@ public class SessionClient {
         return "/api/sessions/" + JsonPath.<String>read(made, "$.id");
     }
 
-    /** Returns the form's initial data, with the empty fields filled in. */
+    /** Returns the form's initial data, with the empty fields filled in and the running votes ticked. */
     public ObjectNode filled(UUID by, UUID body) {
         String form = ok(by, get("/api/forms/convene-session?body=" + body), null);
-        ObjectNode data = (ObjectNode) json.readTree(form).path("data");
-        return data.put("minutes", 90).put("mode", "MIXED").put("place", "Cámara de Comercio, Sala 3");
+        return withRunningVotes(json.readTree(form))
+                .put("minutes", 90)
+                .put("mode", "MIXED")
+                .put("place", "Cámara de Comercio, Sala 3");
+    }
+
+    /** Returns the convening form's initial data, and also ticks the matters whose label warns of a running vote. */
+    public static ObjectNode withRunningVotes(JsonNode form) {
+        ObjectNode data = (ObjectNode) form.path("data").deepCopy();
+        List<JsonNode> ticked = form.at("/schema/components")
+                .valueStream()
+                .flatMap(group -> group.path("components").valueStream())
+                .filter(it -> it.path("key").asString("").equals("items"))
+                .flatMap(it -> it.path("values").valueStream())
+                .filter(it -> it.path("label").asString().contains(" — ")
+                        || data.path("items").valueStream().anyMatch(it.path("value")::equals))
+                .map(it -> it.path("value"))
+                .toList();
+        if (!ticked.isEmpty()) {
+            data.putArray("items").addAll(ticked);
+        }
+        return data;
     }
 
     public Instant planned(String session, UUID by) {

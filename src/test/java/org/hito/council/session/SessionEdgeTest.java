@@ -132,7 +132,7 @@ class SessionEdgeTest {
         assertThat(fixture.last(council).open()).as("asked in writing again").isTrue();
         client.refused(409, secretary, post(session + "/items/2/leave-out"), "{\"data\":{\"grounds\":\"Falta\"}}");
         assertThat(client.text(secretary, get(session + "/calendar")))
-                .contains("SEQUENCE:4", "2. Sede de la feria")
+                .contains("SEQUENCE:4", "1. Sede de la feria")
                 .doesNotContain("M1 Actores");
         assertThat(client.auditLogOf(council.body())).contains("council.point-added", "council.point-left-out");
 

@@ -45,8 +45,9 @@ final class VoteStatements {
                         round.roll().stream().flatMap(this::conflicts),
                         objections(),
                         dispute(),
-                        reasons(),
-                        conditionsNotAdopted())
+                        round.secrecy().ballotsAreShown()
+                                ? Stream.concat(reasons(), conditionsNotAdopted())
+                                : Stream.<String>empty())
                 .flatMap(it -> it)
                 .filter(it -> !it.isEmpty())
                 .toList();

@@ -42,6 +42,10 @@ public record VotingLog(MinutesSources sources, MinutesFormatter words) {
         if (question.size() > PointMinutes.SUMMARY_LINES) {
             parts.add(words.part("asked", question));
         }
+        if (!round.secrecy().ballotsAreShown()) {
+            parts.add(words.part("votes", List.of(words.message("votes.undecided"))));
+            return parts;
+        }
         PointVotes votes = new PointVotes(sources, point, words);
         boolean voted = point.status() == AgendaStatus.DECIDED || round.tally().cast() > 0;
         if (voted) {

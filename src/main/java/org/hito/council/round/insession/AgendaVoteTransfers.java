@@ -118,12 +118,14 @@ public class AgendaVoteTransfers {
                 .list();
     }
 
-    public record Titled(UUID id, String title) {}
+    /** @param running a written vote on it is open */
+    public record Titled(UUID id, String title, boolean running, boolean secret) {}
 
     /** Returns the same matters' ids and titles, for a selection list. */
     @Transactional(propagation = Propagation.SUPPORTS)
     public List<Titled> titles(UUID body) {
-        return jdbc.sql(WAITING.formatted("i.id, i.title") + OLDEST_FIRST)
+        return jdbc.sql(WAITING.formatted("i.id, i.title, r.status IS NOT DISTINCT FROM 'OPEN' AS running, i.secret")
+                        + OLDEST_FIRST)
                 .param("body", body)
                 .query(Rows.of(Titled.class))
                 .list();
@@ -237,7 +239,7 @@ public class AgendaVoteTransfers {
     }
 
     /** Ends the written votes on these matters and postpones them to the session, which {@code grounds} names. */
-    public void postpone(Collection<UUID> items, UUID to, String grounds) {
+    public void postpone(Collection<UUID> items, UUID to, Instant planned, String grounds) {
         Instant now = clock.instant();
         for (Round round : locked(items)) {
             Item item = round.item();
@@ -250,7 +252,7 @@ public class AgendaVoteTransfers {
                 requireImpartial(round);
                 round.adjourn(grounds, null, now);
                 writer.end(round);
-                postponedVotes.add(round, to);
+                postponedVotes.add(round, to, planned);
                 auditLog.adjourned(round, to);
                 events.publishEvent(new RoundAdjourned(round.id(), item.id(), item.initiative(), item.phase(), null));
                 process.roundClosed(item.id());

@@ -1,14 +1,18 @@
 package org.hito.council.round.insession;
 
 import java.time.Clock;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.hito.council.round.CouncilAuditWriter;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundProcess;
 import org.hito.council.round.RoundTable;
 import org.hito.council.round.lifecycle.EndRound;
+import org.hito.workflow.task.pending.InAppNotifications;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -52,6 +56,7 @@ class PostponedVotes {
     private final CouncilAuditWriter auditLog;
     private final Clock clock;
     private final ApplicationEventPublisher events;
+    private final InAppNotifications notifications;
 
     PostponedVotes(
             JdbcClient jdbc,
@@ -60,7 +65,8 @@ class PostponedVotes {
             EndRound endRound,
             CouncilAuditWriter auditLog,
             Clock clock,
-            ApplicationEventPublisher events) {
+            ApplicationEventPublisher events,
+            InAppNotifications notifications) {
         this.jdbc = jdbc;
         this.rounds = rounds;
         this.process = process;
@@ -68,9 +74,19 @@ class PostponedVotes {
         this.auditLog = auditLog;
         this.clock = clock;
         this.events = events;
+        this.notifications = notifications;
     }
 
-    void add(Round round, UUID session) {
+    /** Also tells the council, until the session's time. */
+    void add(Round round, UUID session, Instant planned) {
+        notifications.putLatest(
+                Stream.of("chair", "member", "substitute")
+                        .map(it -> InAppNotifications.key(it, round.item().body()))
+                        .toList(),
+                round.secret() ? "council.vote-postponed.secret" : "council.vote-postponed",
+                Map.of("title", round.item().title()),
+                "/rounds/" + round.id(),
+                planned);
         jdbc.sql("UPDATE council_round SET put_off_to = ? WHERE id = ?")
                 .params(session, round.id())
                 .update();
@@ -100,6 +116,7 @@ class PostponedVotes {
         if (!process.roundResumed(item)) {
             return;
         }
+        notifications.withdraw("/rounds/" + before.id());
         UUID now = rounds.lockLast(item).orElseThrow().id();
         if (jdbc.sql(KEEP_PHONED).param("now", now).param("before", before.id()).update() > 0) {
             events.publishEvent(new PhoneVotesCarriedOver(now));

@@ -33,7 +33,7 @@ public final class ChoiceViews {
                                 choice.option(it).name(),
                                 documentsRestricted ? null : choice.option(it).note(),
                                 sealed ? null : count.result().votes().get(it - 1),
-                                !round.open() && count.isChosen(it),
+                                round.end().outcome() != null && count.isChosen(it),
                                 count.withdrawn().contains(it)))
                         .toList(),
                 choice.places(),

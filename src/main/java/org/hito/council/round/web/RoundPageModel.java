@@ -63,7 +63,7 @@ public class RoundPageModel {
         this.sections = sections;
     }
 
-    /** Whether the reader sees ballots that are hidden from others until the vote closes. */
+    /** Whether the reader sees ballots that are hidden from others until the matter is decided. */
     private boolean readsAhead(Round round) {
         return !round.secrecy().ballotsAreShown() && access.audits(round);
     }
@@ -95,6 +95,7 @@ public class RoundPageModel {
     private RoundView fill(Round round, boolean fromRegister, Model model) {
         RoundView view = views.of(round);
         model.addAttribute("live", false);
+        model.addAttribute("undisclosed", !round.open() && !round.secrecy().ballotsAreShown());
         model.addAttribute("round", view);
         model.addAttribute("ahead", readsAhead(round));
         model.addAttribute(

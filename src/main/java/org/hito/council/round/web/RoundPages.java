@@ -83,11 +83,19 @@ class RoundPages {
         return "council/round";
     }
 
-    /** Refreshes the count and the roll on the open page. */
+    /** Refreshes the count and the roll on the open page, or all its content once the round has ended. */
     @GetMapping("/count")
-    String count(@PathVariable String id, Model model) {
-        pageModel.fillCount(access.visible(Ids.of(id)), model);
-        return "council/round :: count";
+    String count(@PathVariable String id, HttpServletResponse response, Model model) {
+        Round round = access.visible(Ids.of(id));
+        if (round.open()) {
+            pageModel.fillCount(round, model);
+            return "council/round :: count";
+        }
+        pageModel.fill(round, model);
+        model.addAttribute("justEnded", true);
+        response.setHeader("HX-Retarget", "#page");
+        response.setHeader("HX-Reswap", "outerHTML show:window:top");
+        return "council/round :: #page";
     }
 
     @PostMapping("/ballot")

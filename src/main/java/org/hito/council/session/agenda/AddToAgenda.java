@@ -16,6 +16,7 @@ import org.hito.council.session.SessionAuditWriter;
 import org.hito.council.session.SessionContext;
 import org.hito.council.session.SessionNotifications;
 import org.hito.council.session.SessionStatus;
+import org.hito.council.session.SessionTable;
 import org.hito.council.session.SessionWriter;
 import org.hito.platform.Ids;
 import org.hito.platform.Permission;
@@ -50,6 +51,7 @@ class AddToAgenda implements InputCommand<SessionContext, AgendaPointRequest, No
     private final Bodies bodies;
     private final InAppNotifications inAppNotifications;
     private final ApplicationEventPublisher events;
+    private final SessionTable sessions;
 
     AddToAgenda(
             SessionWriter writer,
@@ -58,7 +60,8 @@ class AddToAgenda implements InputCommand<SessionContext, AgendaPointRequest, No
             NoticePeriod noticePeriod,
             Bodies bodies,
             InAppNotifications inAppNotifications,
-            ApplicationEventPublisher events) {
+            ApplicationEventPublisher events,
+            SessionTable sessions) {
         this.writer = writer;
         this.auditLog = auditLog;
         this.agendaBuilder = agendaBuilder;
@@ -66,6 +69,7 @@ class AddToAgenda implements InputCommand<SessionContext, AgendaPointRequest, No
         this.bodies = bodies;
         this.inAppNotifications = inAppNotifications;
         this.events = events;
+        this.sessions = sessions;
     }
 
     @Override
@@ -103,7 +107,7 @@ class AddToAgenda implements InputCommand<SessionContext, AgendaPointRequest, No
                         AgendaBuilder.entries(waiting).stream(),
                         agendaBuilder.added(session.body(), session.secretary(), others).stream())
                 .toList();
-        List<AgendaPoint> added = agendaBuilder.from(session.agenda().size() + 1, all);
+        List<AgendaPoint> added = agendaBuilder.from(sessions.everListed(id).size() + 1, all);
         try {
             writer.add(id, added);
         } catch (DuplicateKeyException taken) {

@@ -11,6 +11,7 @@ import org.hito.council.session.PointContext;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionAccess;
 import org.hito.council.session.SessionAuditWriter;
+import org.hito.council.session.SessionTable;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.springframework.core.io.InputStreamSource;
@@ -29,18 +30,21 @@ public class AgendaAttachments {
     private final AgendaDocumentTable documentTable;
     private final AgendaVoteTransfers voteTransfers;
     private final RoundAccess rounds;
+    private final SessionTable sessions;
 
     AgendaAttachments(
             SessionAccess access,
             SessionAuditWriter auditLog,
             AgendaDocumentTable documentTable,
             AgendaVoteTransfers voteTransfers,
-            RoundAccess rounds) {
+            RoundAccess rounds,
+            SessionTable sessions) {
         this.access = access;
         this.auditLog = auditLog;
         this.documentTable = documentTable;
         this.voteTransfers = voteTransfers;
         this.rounds = rounds;
+        this.sessions = sessions;
     }
 
     /** The permission to add a file to the point, or to remove one. */
@@ -69,8 +73,7 @@ public class AgendaAttachments {
     AgendaDocument of(Session session, UUID id) {
         return documentTable
                 .find(id)
-                .filter(document ->
-                        session.agenda().stream().anyMatch(it -> it.item().equals(document.item())))
+                .filter(document -> sessions.everListed(session.id()).contains(document.item()))
                 .orElseThrow(() -> new NotFound("problem.document-not-found"));
     }
 

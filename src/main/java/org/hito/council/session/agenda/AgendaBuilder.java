@@ -85,7 +85,7 @@ public class AgendaBuilder {
     /** Postpones the written votes on these matters to the session, and clears their agenda proposals. */
     public void postpone(List<UUID> ids, UUID session, Instant planned, String place) {
         agendaProposals.remove(ids);
-        voteTransfers.postpone(ids, session, to(planned, place));
+        voteTransfers.postpone(ids, session, planned, to(planned, place));
     }
 
     /** Updates the session's time in the votes that were postponed to it. */

@@ -8,7 +8,6 @@ import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
-import org.hito.command.None;
 import org.hito.council.body.Bodies;
 import org.hito.council.round.insession.AgendaVoteTransfers;
 import org.hito.council.round.lifecycle.SetDeadline;
@@ -17,6 +16,7 @@ import org.hito.council.session.PointContext;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionAccess;
 import org.hito.council.session.SessionAuditWriter;
+import org.hito.council.session.SessionId;
 import org.hito.council.session.SessionNotifications;
 import org.hito.council.session.SessionProcess;
 import org.hito.council.session.SessionStatus;
@@ -45,7 +45,7 @@ import org.springframework.transaction.annotation.Transactional;
         may = "leave-out",
         notice = "council.session.left-out",
         errors = CommandRoute.Errors.ALL)
-public class LeaveOutPoint implements InputCommand<PointContext, SessionTextRequest, None> {
+public class LeaveOutPoint implements InputCommand<PointContext, SessionTextRequest, SessionId> {
 
     private final SessionAccess access;
     private final SessionWriter writer;
@@ -57,6 +57,7 @@ public class LeaveOutPoint implements InputCommand<PointContext, SessionTextRequ
     private final InAppNotifications inAppNotifications;
     private final ApplicationEventPublisher events;
     private final CommunityCalendar calendar;
+    private final NoticePeriod noticePeriod;
 
     LeaveOutPoint(
             SessionAccess access,
@@ -68,7 +69,8 @@ public class LeaveOutPoint implements InputCommand<PointContext, SessionTextRequ
             Bodies bodies,
             InAppNotifications inAppNotifications,
             ApplicationEventPublisher events,
-            CommunityCalendar calendar) {
+            CommunityCalendar calendar,
+            NoticePeriod noticePeriod) {
         this.access = access;
         this.writer = writer;
         this.voteTransfers = voteTransfers;
@@ -79,6 +81,7 @@ public class LeaveOutPoint implements InputCommand<PointContext, SessionTextRequ
         this.inAppNotifications = inAppNotifications;
         this.events = events;
         this.calendar = calendar;
+        this.noticePeriod = noticePeriod;
     }
 
     @Override
@@ -100,8 +103,9 @@ public class LeaveOutPoint implements InputCommand<PointContext, SessionTextRequ
                         () -> new StateConflict("problem.agenda-empty"));
     }
 
+    /** Returns the session, because the point may no longer be on its agenda. */
     @Override
-    public None execute(PointContext context, SessionTextRequest input, InputCheck check) {
+    public SessionId execute(PointContext context, SessionTextRequest input, InputCheck check) {
         SessionTextRequest fields = input.unwrap(check);
         String grounds = check.grounds(fields.grounds());
         String then = fields.then();
@@ -117,7 +121,7 @@ public class LeaveOutPoint implements InputCommand<PointContext, SessionTextRequ
                 closes == null ? null : calendar.endOf(closes))) {
             process.pointTaken(context.session().id());
         }
-        return None.NONE;
+        return new SessionId(context.session().id());
     }
 
     /** For the task that asks for the next point. The caller completes it with the returned variables. */
@@ -151,6 +155,11 @@ public class LeaveOutPoint implements InputCommand<PointContext, SessionTextRequ
             }
         }
         if (!on) {
+            // The last point stays, because it says why the session has nothing to decide.
+            if (session.agenda().size() > 1
+                    && !noticePeriod.isLate(bodies.get(session.body()).rule(), session.planned())) {
+                writer.omit(id, point.number());
+            }
             writer.revised(id);
             SessionNotifications.put(
                     inAppNotifications, session, bodies.get(session.body()).name(), "council.session-agenda-changed");

@@ -13,6 +13,7 @@ import org.hito.council.session.Session;
 import org.hito.council.session.SessionAuditWriter;
 import org.hito.council.session.SessionContext;
 import org.hito.council.session.SessionId;
+import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 
 /** Removes a file from an agenda point that has not been taken up. */
@@ -83,7 +84,7 @@ class RemoveAgendaDocument
         AgendaPoint point = context.session().agenda().stream()
                 .filter(it -> it.item().equals(document.item()))
                 .findFirst()
-                .orElseThrow();
+                .orElseThrow(() -> new NotFound("problem.point-not-found"));
         return new Attachment(new PointContext(context, point), document);
     }
 }

@@ -164,7 +164,7 @@ public class ConveneSessionCommand
                         minutes.stream()
                                 .filter(MinutesAwaitingApproval.Draft::shared)
                                 .map(MinutesAwaitingApproval.Draft::minutes),
-                        waiting.stream().map(Titled::id))
+                        waiting.stream().filter(it -> !it.running()).map(Titled::id))
                 .map(UUID::toString)
                 .toList();
         if (!proposed.isEmpty()) {

@@ -3,6 +3,7 @@ package org.hito.council.session.proposal;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.council.round.insession.AgendaVoteTransfers;
 import org.hito.council.round.insession.AgendaVoteTransfers.Titled;
 import org.hito.form.FormOption;
@@ -33,7 +34,7 @@ public class WaitingMatters {
         return voteTransfers.titles(body);
     }
 
-    /** Each option names who proposed the matter for the agenda, if anyone did. */
+    /** Each option names who proposed the matter for the agenda, if anyone did, and warns if it would stop a vote. */
     public List<FormOption> options(List<Titled> waiting) {
         Map<UUID, AgendaProposal> proposed =
                 agendaProposals.of(waiting.stream().map(Titled::id).toList());
@@ -44,9 +45,19 @@ public class WaitingMatters {
 
     private String label(Titled item, Map<UUID, AgendaProposal> proposed) {
         AgendaProposal agendaProposal = proposed.get(item.id());
-        return agendaProposal == null
+        String title = agendaProposal == null
                 ? item.title()
                 : text("council.agenda.proposed-item", item.title(), agendaProposal.name());
+        return item.running() ? title + " — " + warning(item) : title;
+    }
+
+    /** Says for each matter in a written vote, by id, what putting it on an agenda does to the ballots. */
+    public Map<UUID, String> warnings(UUID body) {
+        return of(body).stream().filter(Titled::running).collect(Collectors.toMap(Titled::id, this::warning));
+    }
+
+    private String warning(Titled item) {
+        return text(item.secret() ? "council.agenda.stops-vote.secret" : "council.agenda.stops-vote");
     }
 
     /** Limits the field to the oldest matters, and says how many are pending. */

@@ -8,6 +8,7 @@ import org.hito.council.session.agenda.EarlierActionItems;
 import org.hito.council.session.agenda.MinutesAwaitingApproval;
 import org.hito.council.session.agenda.NoticePeriod;
 import org.hito.council.session.proposal.ProposeForAgenda;
+import org.hito.council.session.proposal.WaitingMatters;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
 
@@ -21,6 +22,7 @@ class SessionAgendaSection {
     private final Bodies bodies;
     private final EarlierActionItems earlierActionItems;
     private final SetDeadline deadline;
+    private final WaitingMatters matters;
 
     SessionAgendaSection(
             ProposeForAgenda propose,
@@ -28,19 +30,22 @@ class SessionAgendaSection {
             NoticePeriod noticePeriod,
             Bodies bodies,
             EarlierActionItems earlierActionItems,
-            SetDeadline deadline) {
+            SetDeadline deadline,
+            WaitingMatters matters) {
         this.propose = propose;
         this.minutesAwaitingApproval = minutesAwaitingApproval;
         this.noticePeriod = noticePeriod;
         this.bodies = bodies;
         this.earlierActionItems = earlierActionItems;
         this.deadline = deadline;
+        this.matters = matters;
     }
 
     void addTo(Model model, Session session, SessionView meeting) {
         if (meeting.may("add")) {
             ProposeForAgenda.AgendaCandidates agenda = propose.candidates(session.body());
             model.addAttribute("waiting", agenda.waiting());
+            model.addAttribute("stopsVote", matters.warnings(session.body()));
             model.addAttribute("proposed", agenda.proposed());
             model.addAttribute("lastMinutes", minutesAwaitingApproval.of(session.body()));
             model.addAttribute(

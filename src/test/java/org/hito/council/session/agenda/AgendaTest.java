@@ -11,6 +11,7 @@ import com.jayway.jsonpath.JsonPath;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
+import org.hito.audit.RecordCheck;
 import org.hito.council.round.CouncilFixture;
 import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.session.SessionClient;
@@ -240,6 +241,56 @@ class AgendaTest {
         String removed = client.ok(secretary, delete(second + href.substring(href.indexOf("/papers/"))), null);
 
         assertThat(removed).doesNotContain("anexo.txt");
+    }
+
+    @Test
+    void aPointRemovedInTimeIsOmittedAndALateOneIsShownAsLeftOut(@Autowired RecordCheck records) throws Exception {
+        SubmittedMilestone council = fixture.council(3);
+        UUID secretary = fixture.secretary(council);
+        String session = client.convened(secretary, withReport(secretary, council));
+        String added = sent(
+                200,
+                session,
+                secretary,
+                new MockMultipartFile("file", "a.txt", "text/plain", "Cifras".getBytes(StandardCharsets.UTF_8)));
+        String grounds = "{\"grounds\":\"Falta un estudio\"}";
+
+        String shown = client.ok(secretary, post(session + "/items/1/leave-out"), grounds);
+
+        assertThat(JsonPath.<List<String>>read(shown, "$.agenda[*].title")).containsExactly(MILESTONE, ANY_OTHER);
+        assertThat(JsonPath.<List<Integer>>read(shown, "$.agenda[*].place")).containsExactly(1, 2);
+        assertThat(client.text(secretary, get(session + "/calendar")))
+                .contains("1. " + MILESTONE)
+                .doesNotContain(REPORT);
+        assertThat(client.text(secretary, get("/api" + JsonPath.read(added, "$.agenda[0].papers[0].href"))))
+                .as("the matter keeps its file")
+                .isEqualTo("Cifras");
+
+        client.ok(secretary, post(session + "/items"), "{\"title\":\"Sede\",\"text\":\"Dónde\"}");
+        client.ok(secretary, post(session + "/items"), "{\"title\":\"Fecha\",\"text\":\"Cuándo\"}");
+        String page = session.substring("/api".length());
+        Answer.of(
+                mvc,
+                302,
+                post(page + "/items/4/leave-out")
+                        .param("grounds", "Sobra")
+                        .with(as.visitor(secretary))
+                        .with(csrf()));
+        client.ok(secretary, post(session + "/agenda"), order(5, 2, 3));
+        clock.moveTo(client.planned(session, secretary));
+        shown = client.ok(secretary, post(session + "/items/5/leave-out"), grounds);
+        assertThat(JsonPath.<List<String>>read(shown, "$.agenda[*].status"))
+                .containsExactly("LEFT_OUT", "WAITING", "WAITING");
+        client.ok(secretary, post(session + "/attendance"), client.attendance(3, "0", "1", "2"));
+        client.ok(secretary, post(session + "/close"), "{}");
+
+        assertThat(Answer.of(mvc, 200, get(page).with(as.visitor(secretary))))
+                .contains("Fecha")
+                .doesNotContain(REPORT);
+        assertThat(minutes(session, secretary))
+                .contains("1. Fecha", "2. " + MILESTONE)
+                .doesNotContain(REPORT, "Sede");
+        assertThat(records.on(page)).isEmpty();
     }
 
     private String sent(int status, String session, UUID person, MockMultipartFile file) throws Exception {
