@@ -105,6 +105,9 @@ final class MeantList {
         Set<Event> events = new HashSet<>();
         List<Conflict> conflicts = new ArrayList<>();
         List<Row> orphans = new ArrayList<>();
+        rows.stream()
+                .filter(it -> it.source == null && ids(source).contains(it.id))
+                .forEach(it -> it.source = it.lostSource);
         for (Row row : rows.stream().filter(it -> it.source != null).toList()) {
             int index = ids(source).indexOf(row.id);
             if (index >= 0) {

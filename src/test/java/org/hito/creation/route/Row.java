@@ -17,6 +17,10 @@ final class Row {
     @Nullable
     Map<String, String> source;
 
+    /** The same for a row that she kept after its source had lost it. */
+    @Nullable
+    Map<String, String> lostSource;
+
     /** The phase whose milestone was the first to be approved without this row's pledge. */
     @Nullable
     Phase withdrawnIn;
@@ -49,6 +53,7 @@ final class Row {
         Row copy = new Row(id);
         copy.cells.putAll(cells);
         copy.source = source;
+        copy.lostSource = lostSource;
         copy.withdrawnIn = withdrawnIn;
         return copy;
     }

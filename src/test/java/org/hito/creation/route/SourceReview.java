@@ -85,6 +85,7 @@ final class SourceReview {
         if (!page.answer(shownName(row), list.step.key(), keep) && !stillTakesPart(row)) {
             story.fault("the page does not ask about that row");
         }
+        row.lostSource = row.source;
         row.source = null;
         return keep;
     }
