@@ -61,9 +61,4 @@ public class EarlyConditionWarning {
                     .forEach(it -> warnings.raise(CODE, dates.day(it.due()), dates.day(deadline)));
         });
     }
-
-    /** Whether the current request has raised it. */
-    public static boolean raised() {
-        return PlausibilityWarnings.raised().stream().anyMatch(it -> it.code().equals(CODE));
-    }
 }

@@ -9,7 +9,6 @@ import org.hito.command.NotACommand;
 import org.hito.command.Target;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
-import org.hito.council.round.ballot.EarlyConditionWarning;
 import org.hito.form.FieldError;
 import org.hito.form.FormInvalid;
 import org.hito.form.FormView;
@@ -129,9 +128,7 @@ class RoundPages {
             response.setStatus(moved.status().value());
             return renderTooLate(now, model, typed);
         }
-        flash.addFlashAttribute(
-                "notice",
-                EarlyConditionWarning.raised() ? "council.round.voted.early-condition" : "council.round.voted");
+        flash.addFlashAttribute("notice", "council.round.voted");
         return "redirect:" + page(round);
     }
 

@@ -18,6 +18,7 @@ import org.hito.council.rule.Vote;
 import org.hito.council.session.SessionClient;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
+import org.hito.testing.Answer;
 import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
@@ -26,7 +27,6 @@ import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
-import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import tools.jackson.databind.JsonNode;
 
 /** Checks who reads a condition while the vote is open, and how a member adopts it. */
@@ -149,16 +149,18 @@ class ProposedConditionTest {
                         .at("/warnings/0/code")
                         .asString())
                 .isEqualTo("CONDITION_BEFORE_DEADLINE");
-        assertThat(MockMvcTester.create(mvc)
-                        .perform(post(ballot)
+        assertThat(Answer.of(
+                        mvc,
+                        200,
+                        post(ballot)
                                 .with(as.visitor(council.members().get(1)))
                                 .with(csrf())
                                 .param("vote", "APPROVE_WITH_CONDITIONS")
                                 .param("grounds", "Falta el convenio")
                                 .param("conditions[0].text", CONDITION)
                                 .param("conditions[0].due", early)))
-                .flash()
-                .containsEntry("notice", "council.round.voted.early-condition");
+                .contains("Una condición vence el", "_warned");
+        assertThat(fixture.last(council).roll().get(1).voted()).isFalse();
         assertThat(api.page(council.chair(), "/rounds/" + fixture.last(council).id()))
                 .contains("La votación puede durar hasta el");
     }
