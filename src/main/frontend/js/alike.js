@@ -1,5 +1,7 @@
 // What was answered in the first of many like rows is taken over into those that are still without an answer.
 const LIKE = "[data-alike]";
+// In a show of hands, what goes with a vote is that member's own words.
+const PERSONAL = "[data-show-of-hands] [data-depends-on$='.vote']";
 
 for (const event of ["htmx:afterSwap", "hito:rows", "hito:shown"]) {
   document.addEventListener(event, offer);
@@ -36,7 +38,8 @@ function take(first, row) {
   let last;
   for (const field of row.querySelectorAll("input[name]:not([type=hidden]), select[name], textarea[name]")) {
     const given = answersOf(first, field.name.replace(/\[\d+\](?=[^[]*$)/, "[0]"));
-    if (answersOf(row, field.name).length > 0 || given.length === 0 || field.type === "file" || field.readOnly) {
+    const isExempt = field.type === "file" || field.readOnly || field.closest(PERSONAL);
+    if (isExempt || answersOf(row, field.name).length > 0 || given.length === 0) {
       continue;
     }
     if (field.type !== "radio" && field.type !== "checkbox") {

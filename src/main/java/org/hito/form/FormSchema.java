@@ -350,6 +350,26 @@ public final class FormSchema {
         return new FormSchema(module, copy);
     }
 
+    /**
+     * The same form with a copy of a field, without its help, in each row of a list. A row that has the key stays as it is.
+     *
+     * @param hide the condition on the row that hides the copy
+     */
+    public FormSchema withCopyInRows(String key, String list, String hide) {
+        if (field(key).isEmpty() || field(list + "." + key).isPresent()) {
+            return this;
+        }
+        ObjectNode copy = json();
+        ObjectNode field = component(copy, key).deepCopy();
+        field.findParents("id")
+                .forEach(it -> ((ObjectNode) it).put("id", it.path("id").asString("") + "_" + list));
+        field.findParents("layout").forEach(it -> ((ObjectNode) it).remove("layout"));
+        field.remove("description");
+        field.putObject("conditional").put("hide", hide);
+        component(copy, list).withArrayProperty("components").add(field);
+        return new FormSchema(module, copy);
+    }
+
     /** The same form with a field directly after another. Nothing moves if either is inside a group. */
     public FormSchema movingAfter(String path, String other) {
         ObjectNode copy = json();

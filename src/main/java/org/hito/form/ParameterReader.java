@@ -24,6 +24,9 @@ final class ParameterReader {
 
     private static final Pattern ROW = Pattern.compile("\\[(\\d{1,5})]");
 
+    /** Only {@link FormSchema#withCopyInRows} puts a list into a row. */
+    private static final int DEEPEST_LIST = 2;
+
     private final MultiValueMap<String, String> params;
     private final boolean keepEmptyRows;
     private final Set<String> shown;
@@ -40,7 +43,7 @@ final class ParameterReader {
 
     private void noteRow(String name) {
         Matcher row = ROW.matcher(name);
-        if (row.find()) {
+        for (int depth = 0; depth < DEEPEST_LIST && row.find(); depth++) {
             rows.computeIfAbsent(name.substring(0, row.start()), list -> new TreeSet<>())
                     .add(Integer.parseInt(row.group(1)));
         }

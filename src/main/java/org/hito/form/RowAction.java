@@ -17,7 +17,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record RowAction(String verb, String path, String argument) {
     private static final Pattern ON_FIELD = Pattern.compile("(?:add|settle):([\\w.\\[\\]]{1,300})");
-    private static final Pattern ON_ROW = Pattern.compile("(?:remove|restore|up|down):([\\w.]{1,300}):(\\w{1,100})");
+    private static final Pattern ON_ROW =
+            Pattern.compile("(?:remove|restore|up|down):([\\w.\\[\\]]{1,300}):(\\w{1,100})");
     private static final Pattern DETACH = Pattern.compile("detach:([\\w.\\[\\]]{1,300}):(.{1,100})");
 
     static Optional<RowAction> of(@Nullable String button) {

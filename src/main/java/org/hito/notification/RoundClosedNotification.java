@@ -115,6 +115,10 @@ class RoundClosedNotification implements NotificationKind {
             concerned.removeAll(members);
         }
         Outcome outcome = round.end().outcome();
+        if (outcome != null && round.item().aboutRequest()) {
+            // The requester gets the request's own mail, which names the outcome as its pages do.
+            concerned.remove(round.item().submitter());
+        }
         return switch (round.end().status().displayed(round.end().by())) {
             case CLOSED ->
                 Optional.of(rounds.of(round, concerned, "notification.round-decided")

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.hito.workflow.task.answer.FormEntry;
 
 /**
@@ -31,10 +32,16 @@ record RequestHistory(
 
     /** Those after which the same review was not done again. */
     List<FormEntry> unansweredSendBacks() {
-        return sendBacks().stream()
-                .filter(it -> entries.subList(entries.indexOf(it) + 1, entries.size()).stream()
-                        .noneMatch(later -> later.element().equals(it.element())))
-                .toList();
+        return sendBacks().stream().filter(this::isLastOfItsStep).toList();
+    }
+
+    Stream<FormEntry> lastOfEachStep() {
+        return entries.stream().filter(this::isLastOfItsStep);
+    }
+
+    private boolean isLastOfItsStep(FormEntry entry) {
+        return entries.subList(entries.indexOf(entry) + 1, entries.size()).stream()
+                .noneMatch(later -> later.element().equals(entry.element()));
     }
 
     /** Whether the request was corrected after the council's last word, which was a refusal. */

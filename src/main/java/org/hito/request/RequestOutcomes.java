@@ -9,6 +9,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.council.round.AnonymousRemark;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.rule.Outcome;
 import org.hito.form.FieldType;
@@ -34,7 +35,8 @@ public class RequestOutcomes {
      *
      * @param by null for the council
      */
-    public record SendBack(String step, @Nullable String by, Instant at, List<String> reasons) {}
+    public record SendBack(
+            String step, @Nullable String by, Instant at, List<String> reasons, List<AnonymousRemark> otherRemarks) {}
 
     private final RequestVotes votes;
     private final FormEntries entries;
@@ -105,11 +107,11 @@ public class RequestOutcomes {
                 history.lastRefusal().filter(it -> request.status() == RequestStatus.OPEN).stream());
         Stream<SendBack> ofReviews = refusals.map(it -> {
             DoneStep step = answers.of(List.of(it), all).get(0);
-            return new SendBack(step.title(), step.author(), it.at(), reasons(it));
+            return new SendBack(step.title(), step.author(), it.at(), reasons(it), List.of());
         });
         Stream<SendBack> ofCouncil = history.votes().stream()
                 .filter(it -> it.outcome() == Outcome.RETURNED)
-                .map(it -> new SendBack(council(), null, it.at(), it.reasons()));
+                .map(it -> new SendBack(council(), null, it.at(), it.reasons(), it.otherRemarks()));
         return Stream.concat(ofReviews, ofCouncil)
                 .sorted(Comparator.comparing(SendBack::at))
                 .toList();
@@ -124,15 +126,21 @@ public class RequestOutcomes {
         boolean approved =
                 request.status() == RequestStatus.ENDED && roles.approves(request.definition(), request.endEvent());
         boolean ended = request.status() == RequestStatus.ENDED;
-        List<String> reasons = history.lastRefusal()
-                .map(this::reasons)
-                .or(() -> vote.filter(it -> it.refuses() != approved).map(CouncilAnswer::reasons))
-                .filter(it -> ended)
-                .orElse(List.of());
+        Optional<FormEntry> refusal = history.lastRefusal().filter(it -> ended);
+        Optional<CouncilAnswer> deciding = vote.filter(it -> ended && refusal.isEmpty() && it.refuses() != approved);
+        Stream<FormEntry> reviewed = approved
+                ? history.lastOfEachStep().filter(it -> reviews.isReview(it) && !reviews.isRejection(it))
+                : refusal.stream();
+        List<String> reasons = Stream.concat(reviewed.map(this::reasons), deciding.map(CouncilAnswer::reasons).stream())
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
         return new RequestOutcome(
                 vote.map(CouncilAnswer::outcome).orElse(null),
                 vote.map(CouncilAnswer::conditions).orElse(List.of()),
                 reasons,
+                deciding.map(CouncilAnswer::otherRemarks).orElse(List.of()),
+                deciding.isPresent(),
                 approved ? unseenBy(history) : List.of(),
                 approved,
                 vote.map(CouncilAnswer::dispute).orElse(null));

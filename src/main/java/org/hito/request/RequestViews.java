@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.hito.command.ApiView;
 import org.hito.command.Commands;
+import org.hito.council.round.AnonymousRemark;
 import org.hito.council.round.DecidedCondition;
 import org.hito.council.round.RoundStatus;
 import org.hito.council.round.recordedvote.DisputeView;
@@ -51,7 +52,8 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
      * @param amountLabel the question that it answers
      * @param outcomeText the label, which also says if the approval has conditions
      * @param councilDecision that of the last decided vote, with its {@code conditions}, if the user may read that vote
-     * @param reasons for the outcome, without their authors
+     * @param reasons for the outcome, without their authors: those of its reviews, and of the side that won the vote
+     * @param otherRemarks the reasons of dissenting votes, abstentions and secret ballots
      * @param correctionUnseenBy for an approved request, those who sent it back and never saw the correction
      */
     public record RequestSummary(
@@ -78,6 +80,7 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
             @Nullable Outcome councilDecision,
             List<DecidedCondition> conditions,
             List<String> reasons,
+            List<AnonymousRemark> otherRemarks,
             List<String> correctionUnseenBy,
             @Nullable DisputeView dispute) {}
 
@@ -128,9 +131,11 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
             @Nullable Outcome councilDecision,
             List<DecidedCondition> conditions,
             List<String> reasons,
+            List<AnonymousRemark> otherRemarks,
             List<String> correctionUnseenBy,
             @Nullable DisputeView dispute,
             List<RequestOutcomes.SendBack> sendBacks,
+            boolean decidedByCouncil,
             List<String> may) {}
 
     private final Requests requests;
@@ -232,6 +237,7 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
                             result.councilDecision(),
                             result.conditions(),
                             result.reasons(),
+                            result.otherRemarks(),
                             result.correctionUnseenBy(),
                             DisputeView.of(result.dispute(), messages));
                 })
@@ -243,9 +249,9 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
         boolean follows = requests.follows(request);
         List<RequestVotes.Vote> shown = follows ? votes.of(request.id()) : votes.readable(request.id());
         // The detail has neither the name of the initiative nor an amount.
-        RequestSummary summary = summaries(
-                        List.of(request), Map.of(), Map.of(), outcomes.of(List.of(request), it -> follows))
-                .get(0);
+        Map<UUID, RequestOutcome> result = outcomes.of(List.of(request), it -> follows);
+        RequestSummary summary =
+                summaries(List.of(request), Map.of(), Map.of(), result).get(0);
         return new RequestDetail(
                 summary.id(),
                 summary.reference(),
@@ -271,9 +277,11 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
                 summary.councilDecision(),
                 summary.conditions(),
                 summary.reasons(),
+                summary.otherRemarks(),
                 summary.correctionUnseenBy(),
                 summary.dispute(),
                 follows ? outcomes.sendBacks(request) : List.of(),
+                Objects.requireNonNull(result.get(request.id())).byCouncil(),
                 commands.may(request));
     }
 

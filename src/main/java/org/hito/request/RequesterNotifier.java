@@ -108,17 +108,21 @@ class RequesterNotifier {
     }
 
     private String remarks(RequestOutcome result) {
-        Stream<String> conditions = result.conditions().stream()
-                .map(it -> messages.getMessage(
-                        "requests.mail.condition",
-                        new Object[] {it.text(), dateFormatter.day(it.due())},
-                        LocaleContextHolder.getLocale()));
-        return Stream.concat(
-                        conditions,
-                        result.reasons().stream()
-                                .map(it -> messages.getMessage(
-                                        "requests.mail.reason", new Object[] {it}, LocaleContextHolder.getLocale())))
+        return Stream.of(
+                        result.conditions().stream()
+                                .map(it -> message("requests.mail.condition", it.text(), dateFormatter.day(it.due()))),
+                        result.reasons().stream().map(it -> message("requests.mail.reason", it)),
+                        result.otherRemarks().stream()
+                                .map(it -> message(
+                                        "requests.mail.remark",
+                                        message(it.side().key()),
+                                        it.text())))
+                .flatMap(it -> it)
                 .map(it -> it.replaceAll("\\s+", " "))
                 .collect(Collectors.joining(" "));
+    }
+
+    private String message(String key, Object... arguments) {
+        return messages.getMessage(key, arguments, LocaleContextHolder.getLocale());
     }
 }

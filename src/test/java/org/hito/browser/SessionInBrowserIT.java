@@ -59,6 +59,27 @@ class SessionInBrowserIT {
             secretary.press("a[href$='/items/1/hands']");
             secretary.assertNoPageProblems();
             secretary.page.locator("select[name=everybody]").selectOption("APPROVE");
+            secretary.page.locator("select[name='hands[1].vote']").selectOption("RETURN");
+            secretary.page.fill("[name='hands[1].grounds']", "Faltan los compradores");
+            secretary.page.locator("select[name='hands[2].vote']").selectOption("APPROVE_WITH_CONDITIONS");
+            secretary.page.fill("[name='hands[2].grounds']", "Falta el convenio");
+            secretary.page.click("button[value='add:hands[2].conditions']");
+            secretary.page.fill("[name='hands[2].conditions[1].text']", "Firmar el convenio");
+            secretary.assertNoPageProblems();
+            secretary
+                    .page
+                    .locator("[name='hands[2].conditions[1].text']")
+                    .locator("xpath=ancestor::*[@data-key][1]")
+                    .locator(".hf-remove")
+                    .click();
+            secretary.page.waitForCondition(() -> secretary
+                            .page
+                            .locator("[name='hands[2].conditions[1].text']")
+                            .count()
+                    == 0);
+            secretary.page.locator("select[name='hands[2].vote']").selectOption("APPROVE");
+            secretary.page.waitForCondition(
+                    () -> secretary.page.locator("[name='hands[2].grounds']").count() == 0);
             secretary.press("button[name=_action][value=complete]");
             secretary.assertNoPageProblems();
             assertThat(jdbc.queryForObject(

@@ -101,6 +101,9 @@ class RequestsTest extends ReleaseTestBase {
         JsonNode ended = read(professional, "/api" + path);
         assertThat(ended.path("status").asString()).isEqualTo("ENDED");
         assertThat(ended.path("outcome").asString()).isEqualTo("Aprobado");
+        assertThat(ended.path("reasons").valueStream().map(JsonNode::asString))
+                .as("of the review that approved")
+                .containsExactly("Falta la agenda");
         assertThat(page(professional, "/inbox"))
                 .contains("Su solicitud " + started.path("reference").asString() + " terminó. Aprobado");
         assertThat(ended.path("subject").asString()).isEqualTo("Feria con agenda");

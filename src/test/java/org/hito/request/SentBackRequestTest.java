@@ -118,6 +118,38 @@ class SentBackRequestTest extends ReleaseTestBase {
     }
 
     @Test
+    void anApprovalHasTheReasonsOfTheWinningSideAndLabelsDissent() {
+        String request = start(GUIDED, 20_000_000);
+        review(GUIDED, "APPROVE");
+        Round round = creation.openRound(stage);
+        String ballot = "PUT /api/rounds/" + round.id() + "/ballot";
+        api.call(
+                200,
+                round.roll().get(0).holder(),
+                ballot,
+                Map.of("data", Map.of("vote", "REJECT", "grounds", "Es un derroche")));
+        api.call(
+                200,
+                round.roll().get(1).holder(),
+                ballot,
+                Map.of("data", Map.of("vote", "APPROVE", "grounds", "Vale la pena hacerlo")));
+        vote(Vote.APPROVE);
+
+        JsonNode ended = read(request);
+        assertThat(ended.path("reasons").valueStream().map(JsonNode::asString))
+                .contains("Vale la pena hacerlo")
+                .doesNotContain("Es un derroche");
+        assertThat(ended.path("otherRemarks").toString())
+                .isEqualTo("[{\"side\":\"DISSENT\",\"text\":\"Es un derroche\"}]");
+        assertThat(api.page(requester, request).split("Recorrido de la solicitud", 2)[0])
+                .containsSubsequence("Vale la pena hacerlo", "Voto disidente:", "Es un derroche")
+                .doesNotContain(">Aprobado<");
+        assertThat(councils.last(round.item().id()).remarksBySide(key -> key))
+                .last()
+                .satisfies(it -> assertThat(it.institution()).endsWith("council.remark.DISSENT"));
+    }
+
+    @Test
     void aDenialCarriesItsReason() {
         String request = start(GUIDED, 9_000_000);
 

@@ -232,6 +232,11 @@ final class Attempt {
         return chamber.unique("Así se acordó en la reunión");
     }
 
+    /** The reasons of a vote or an objection, which say whose they are. */
+    String wordsOf(String username) {
+        return OwnWordsInvariant.wordsOf(chamber, username);
+    }
+
     /** Fills in the form at this route. */
     ObjectNode answers(String route, Map<String, ?> fixed) {
         String path = fill(route);

@@ -59,13 +59,19 @@ final class CouncilOperations {
                             "steps",
                             RemarkSteps.choose(it, it.fill("{voter/person}")),
                             "grounds",
-                            it.grounds()))
+                            it.wordsOf(it.fill("{voter/person}"))))
                     .weight(2),
             onOpenRound("/phoned-votes", Who.ANY_SECRETARY)
-                    .with(it -> Map.of("seat", it.id("voter"), "vote", "APPROVE", "grounds", it.grounds()))
+                    .with(it -> Map.of(
+                            "seat",
+                            it.id("voter"),
+                            "vote",
+                            "APPROVE",
+                            "grounds",
+                            it.wordsOf(it.fill("{voter/person}"))))
                     .then(post(ROUND + "/phoned-votes/objection")
                             .by("{voter/person}")
-                            .grounds()),
+                            .with(it -> Map.of("grounds", it.wordsOf(it.person())))),
             onOpenRound("/phoned-votes", Who.ANY_SECRETARY)
                     .with(it -> Map.of("seat", it.id("voter"), "vote", "APPROVE", "told", true))
                     .then(post(ROUND + "/close").by(Who.CHAIR).grounds())
@@ -76,7 +82,7 @@ final class CouncilOperations {
                             .anyMatch(RECORDED)))
                     .where("voter", RECORDED)
                     .by("{voter/person}")
-                    .grounds()
+                    .with(it -> Map.of("grounds", it.wordsOf(it.person())))
                     .weight(4),
             put(ROUND + "/ballot")
                     .where("round", OPEN)
@@ -256,7 +262,7 @@ final class CouncilOperations {
                                 "vote",
                                 "APPROVE_WITH_CONDITIONS",
                                 "grounds",
-                                attempt.grounds(),
+                                attempt.wordsOf(attempt.person()),
                                 "conditions",
                                 List.of(Map.of("text", attempt.grounds(), "due", attempt.chamber.day(60))))
                         : Map.of("vote", "APPROVE_WITH_CONDITIONS", "adopt", proposed));

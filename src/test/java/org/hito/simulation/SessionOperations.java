@@ -14,6 +14,7 @@ import org.hito.council.session.SessionClient;
 import org.hito.testing.Pdfs;
 import org.springframework.mock.web.MockMultipartFile;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What people do before, during and after a council's session. */
@@ -100,11 +101,17 @@ final class SessionOperations {
                     .by(Who.MEMBER)
                     .where("point", WAITING)
                     .grounds(),
-            showOfHands(Map.of("everybody", "APPROVE")).weight(2),
-            showOfHands(Map.of("everybody", "RETURN", "grounds", "Falta el presupuesto"))
+            showOfHands().with(it -> Map.of("data", Map.of("everybody", "APPROVE"))),
+            showOfHands()
+                    .with(SessionOperations::hands)
                     .then(post(POINT + "/objections")
                             .by("{seat/person}")
-                            .with(it -> Map.of("text", it.grounds(), "grounds", it.grounds()))),
+                            .with(it -> Map.of("grounds", it.wordsOf(it.person())))
+                            .then(post(POINT + "/show-of-hands")
+                                    .by(Who.SESSION_OFFICER)
+                                    .with(SessionOperations::hands)))
+                    .weight(4)
+                    .essential(),
             consent()
                     .then(post("/rounds/{round}/consent/objection")
                             .when(it -> it.chamber.chance(60))
@@ -182,10 +189,38 @@ final class SessionOperations {
                 .with(it -> new MockMultipartFile("file", "anexo.pdf", null, Pdfs.blank()));
     }
 
-    private static Operation showOfHands(Map<String, String> data) {
-        return during("/items/{point}/show-of-hands")
-                .where("point", OPEN.and(is("/heard", "false")))
-                .with(it -> Map.of("data", data));
+    private static Operation showOfHands() {
+        return during("/items/{point}/show-of-hands").where("point", OPEN.and(is("/heard", "false")));
+    }
+
+    /** Fills in the empty rows and changes some others. One member's reasons may come as the shared text. */
+    private static Object hands(Attempt attempt) {
+        Chamber chamber = attempt.chamber;
+        JsonNode form = chamber.client
+                .get(attempt.person(), attempt.fill(POINT + "/show-of-hands"))
+                .body()
+                .deepCopy();
+        List<JsonNode> people = chamber.all("/people");
+        ObjectNode data = JsonNodeFactory.instance.objectNode();
+        for (JsonNode shown : form.at("/data/hands")) {
+            ObjectNode row = shown.asObject();
+            String name = row.remove("name").asString();
+            data.withArrayProperty("hands").add(row);
+            if (row.has("vote") && chamber.chance(70)) {
+                continue;
+            }
+            String before = Chamber.text(row, "/vote");
+            String vote = chamber.oneOf("APPROVE", "APPROVE", "RETURN", "RETURN", "ABSTAIN");
+            row.removeAll().put("vote", vote);
+            if (!vote.equals("APPROVE")) {
+                JsonNode member = chamber.pick(people.stream()
+                        .filter(it -> name.endsWith(" · " + Chamber.text(it, "/displayName")))
+                        .toList());
+                boolean shared = !vote.equals(before) && !data.has("grounds") && chamber.chance(50);
+                (shared ? data : row).put("grounds", attempt.wordsOf(Chamber.text(member, "/username")));
+            }
+        }
+        return Map.of("data", data);
     }
 
     private static Operation consent() {

@@ -47,6 +47,7 @@ public final class Simulation {
     private final DraftInvariant drafts;
     private final RevisionInvariant revisions;
     private final RecordedVoteInvariants recordedVotes;
+    private final OwnWordsInvariant ownWords;
     private final EngineInvariants engine;
     private final ApprovalInvariants approvals;
     private final Races races;
@@ -70,6 +71,7 @@ public final class Simulation {
         this.drafts = new DraftInvariant(chamber);
         this.revisions = new RevisionInvariant(chamber);
         this.recordedVotes = new RecordedVoteInvariants(chamber, context);
+        this.ownWords = new OwnWordsInvariant(chamber, context);
         this.approvals = new ApprovalInvariants(chamber, context);
         this.races = new Races(chamber, tasks, corrections, coverage);
         this.pairsPerTurn = pairsPerTurn;
@@ -132,6 +134,7 @@ public final class Simulation {
                 approvals.check();
                 revisions.check();
                 recordedVotes.check();
+                ownWords.check();
             }
             time.pass(chamber.chance(88) ? chamber.between(1, 6) : chamber.between(15, 70));
             engine.check();
@@ -142,6 +145,7 @@ public final class Simulation {
         approvals.check();
         revisions.check();
         recordedVotes.check();
+        ownWords.check();
         assertThat(chamber.read("/audit/verification")
                         .valueStream()
                         .filter(is("/whole", "false")

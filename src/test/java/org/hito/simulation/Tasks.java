@@ -119,7 +119,7 @@ final class Tasks {
             return Map.of(
                     "option", text(attempt.chamber.pick(options.valueStream().toList()), "/number"));
         }
-        Map<String, Object> ballot = new HashMap<>(Map.of("vote", vote, "grounds", attempt.grounds()));
+        Map<String, Object> ballot = new HashMap<>(Map.of("vote", vote, "grounds", attempt.wordsOf(attempt.person())));
         if (vote.equals("APPROVE_WITH_CONDITIONS")) {
             ballot.put("conditions", List.of(Map.of("text", "Firmar el convenio", "due", attempt.chamber.day(20))));
         }

@@ -51,7 +51,7 @@ class PreviousDecisionSections {
     }
 
     private List<Line> remarks(Round round) {
-        return round.remarks(texts.get("council.secret"), texts.get("council.secret.only-steps")).stream()
+        return round.remarksBySide(texts::get).stream()
                 .map(it -> Line.of(it.institution(), it.grounds()))
                 .toList();
     }

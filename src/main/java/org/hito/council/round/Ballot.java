@@ -36,7 +36,7 @@ public record Ballot(
         steps = Objects.requireNonNullElse(steps, List.of());
     }
 
-    BallotContent content() {
+    public BallotContent content() {
         return new BallotContent(vote, grounds, conditions, chosen, steps);
     }
 

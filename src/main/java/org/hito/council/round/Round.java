@@ -13,6 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.hito.council.item.Item;
 import org.hito.council.round.Ballot.Way;
@@ -496,6 +497,17 @@ public final class Round {
                 .flatMap(seat -> Stream.ofNullable(seat.counted()).flatMap(ballot -> Stream.ofNullable(ballot.grounds())
                         .map(it -> new Remark(seat.institution(), ballot.vote(), it, ballot.steps()))));
         return Stream.concat(secret, known).toList();
+    }
+
+    /** The remarks of a decided round, ordered and labelled by {@link Remark#bySide}. */
+    public List<Remark> remarksBySide(UnaryOperator<String> texts) {
+        Outcome outcome = end.outcome();
+        return outcome == null
+                ? List.of()
+                : Remark.bySide(
+                        remarks(texts.apply("council.secret"), texts.apply("council.secret.only-steps")),
+                        outcome,
+                        texts);
     }
 
     /** The reasons of secret ballots, separated from their votes. */

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.council.body.Bodies;
+import org.hito.council.round.AnonymousRemark;
 import org.hito.council.round.DecidedCondition;
 import org.hito.council.round.DecidedConditions;
-import org.hito.council.round.Remark;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
@@ -36,7 +36,7 @@ public class ReleaseVotes {
             @Nullable UUID round,
             int number,
             @Nullable Instant deadline,
-            List<String> remarks,
+            List<AnonymousRemark> remarks,
             List<DecidedCondition> conditions) {}
 
     private final ModelReleases releases;
@@ -102,17 +102,11 @@ public class ReleaseVotes {
     }
 
     private VoteSummary summary(Round round) {
-        boolean disclosed = round.end().outcome() != null;
         return new VoteSummary(
                 roundAccess.sees(round) ? round.id() : null,
                 round.number(),
                 round.open() && !round.call().inSession() ? round.deadline() : null,
-                disclosed
-                        ? round.remarks("", "").stream()
-                                .map(Remark::grounds)
-                                .sorted()
-                                .toList()
-                        : List.of(),
+                AnonymousRemark.of(round),
                 conditions.of(round));
     }
 }

@@ -92,7 +92,7 @@ class RequestTasks implements TaskScopes, TaskSubjects, TaskAside {
         if (!covers(task.process())) {
             return List.of();
         }
-        String heading = messages.getMessage("audit.record.request", null, LocaleContextHolder.getLocale());
+        String heading = text("audit.record.request");
         return requests.ofProcess(task.businessKey()).stream()
                 .flatMap(it -> Stream.concat(
                         sendBacks(it),
@@ -104,13 +104,15 @@ class RequestTasks implements TaskScopes, TaskSubjects, TaskAside {
     private Stream<Section> sendBacks(Request request) {
         List<Line> lines = outcomes.getObject().sendBacks(request).stream()
                 .sorted(Comparator.comparing(RequestOutcomes.SendBack::at).reversed())
-                .flatMap(back -> back.reasons().stream().map(it -> new Line(it, back.step(), null)))
+                .flatMap(back -> Stream.concat(
+                        back.reasons().stream().map(it -> new Line(it, back.step(), null)),
+                        back.otherRemarks().stream()
+                                .map(it -> new Line(it.text(), text(it.side().key()), null))))
                 .toList();
-        return lines.isEmpty()
-                ? Stream.empty()
-                : Stream.of(new Section(
-                        messages.getMessage("requests.send-backs", null, LocaleContextHolder.getLocale()),
-                        true,
-                        lines));
+        return lines.isEmpty() ? Stream.empty() : Stream.of(new Section(text("requests.send-backs"), true, lines));
+    }
+
+    private String text(String key) {
+        return messages.getMessage(key, null, LocaleContextHolder.getLocale());
     }
 }

@@ -200,7 +200,7 @@ class RecordInMinutesTest {
     private static String hands(String... votes) {
         return Stream.of(votes)
                 .map("{\"vote\":\"%s\"}"::formatted)
-                .collect(Collectors.joining(",", "{\"data\":{\"grounds\":\"Por estas razones\",\"hands\":[", "]}}"));
+                .collect(Collectors.joining(",", "{\"data\":{\"hands\":[", "]}}"));
     }
 
     private static String against(String vote, String grounds) {

@@ -202,10 +202,9 @@ class SessionLifeTest {
     private static String hands(int rows, String vote, String grounds) {
         List<String> all = new ArrayList<>();
         for (int i = 0; i < rows; i++) {
-            all.add("{\"vote\":\"" + vote + "\"}");
+            all.add("{\"vote\":\"" + vote + "\"" + (grounds == null ? "" : ",\"grounds\":\"" + grounds + "\"") + "}");
         }
-        return "{\"data\":{\"hands\":[" + String.join(",", all) + "]"
-                + (grounds == null ? "" : ",\"grounds\":\"" + grounds + "\"") + "}}";
+        return "{\"data\":{\"hands\":[" + String.join(",", all) + "]}}";
     }
 
     static OffsetDateTime moment(String json, String path) {

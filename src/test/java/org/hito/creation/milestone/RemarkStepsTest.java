@@ -6,9 +6,12 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
@@ -245,17 +248,53 @@ class RemarkStepsTest {
     @Test
     void aShowOfHandsNamesStepsAndForgedOnesAreDetected() {
         String point = openInSession(false);
+        List<String> rows = IntStream.range(
+                        0,
+                        api.get(member(0), point + "/show-of-hands")
+                                .at("/data/hands")
+                                .size())
+                .mapToObj(String::valueOf)
+                .toList();
         api.call(
                 200,
                 member(0),
                 "POST " + point + "/show-of-hands",
-                Map.of("data", Map.of("everybody", "RETURN", "grounds", VAGUE, "steps", List.of(HYPOTHESIS))));
+                Map.of(
+                        "data",
+                        Map.of(
+                                "everybody",
+                                "RETURN",
+                                "grounds",
+                                VAGUE,
+                                "steps",
+                                List.of(HYPOTHESIS),
+                                "sharedBy",
+                                rows)));
         api.call(200, member(0), "POST " + point + "/count", null);
         assertThat(byStep()).isEqualTo(Map.of(HYPOTHESIS, List.of(VAGUE)));
         assertThat(differences()).isEmpty();
 
         forgeSteps();
         assertThat(differences()).containsOnly("steps", "remarks");
+    }
+
+    @Test
+    void eachHandNamesItsOwnSteps() {
+        String hands = openInSession(false) + "/show-of-hands";
+        List<Map<String, ?>> rows = new ArrayList<>(
+                Collections.nCopies(api.get(member(0), hands).at("/data/hands").size(), Map.of()));
+        rows.set(0, Map.of("vote", "RETURN", "grounds", VAGUE, "steps", List.of(HYPOTHESIS)));
+        rows.set(1, Map.of("vote", "RETURN", "grounds", NO_UNIVERSITY, "steps", List.of(ACTORS)));
+        api.call(200, member(0), "POST " + hands, Map.of("data", Map.of("hands", rows)));
+
+        rows.set(0, Map.of("vote", "RETURN"));
+        rows.set(1, Map.of("vote", "RETURN", "steps", List.of()));
+        api.call(200, member(0), "POST " + hands, Map.of("data", Map.of("hands", rows)));
+
+        JsonNode stored = api.get(member(0), hands).at("/data/hands");
+        assertThat(stored.findValuesAsString("grounds")).containsExactly(VAGUE, NO_UNIVERSITY);
+        assertThat(stored.at("/0/steps/0").asString()).isEqualTo(HYPOTHESIS);
+        assertThat(stored.at("/1/steps")).isEmpty();
     }
 
     @Test

@@ -139,8 +139,12 @@ record SessionScenario(Chamber chamber, Council council) {
 
     /** @param votes one for each seat that may vote */
     private void showHands(String item, String grounds, String... votes) {
-        List<String> hands = Stream.of(votes).map("{vote: '%s'}"::formatted).toList();
-        String form = "{data: {hands: %s, grounds: '%s'}}".formatted(hands, grounds);
+        List<String> hands = Stream.of(votes)
+                .map(it -> it.equals("APPROVE")
+                        ? "{vote: 'APPROVE'}"
+                        : "{vote: '%s', grounds: '%s'}".formatted(it, grounds))
+                .toList();
+        String form = "{data: {hands: %s}}".formatted(hands);
         chamber.post("secretary", item + "/show-of-hands", form, 200);
     }
 }

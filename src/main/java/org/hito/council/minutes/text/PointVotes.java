@@ -142,7 +142,7 @@ final class PointVotes {
                 .findFirst();
     }
 
-    /** Lists who recorded each shown hand, and any objection by the member. */
+    /** Lists who recorded each shown hand. {@link VoteStatements} has the objections. */
     Optional<Part> hands(Round voted) {
         List<String> lines = point.hands().stream()
                 .map(it -> formatter.message(
@@ -151,7 +151,6 @@ final class PointVotes {
                                 describeHand(it, voted),
                                 formatter.name(it.recordedBy()),
                                 formatter.hour(it.at()))
-                        + objection(it)
                         + replaced(it, voted))
                 .toList();
         return lines.isEmpty() ? Optional.empty() : Optional.of(formatter.part("hands", lines));
@@ -191,15 +190,5 @@ final class PointVotes {
                         .allMatch(hand::stillCounts)
                 ? ""
                 : " " + formatter.message("hand.replaced");
-    }
-
-    private String objection(ShownHand hand) {
-        return hand.objection() == null || hand.objectedAt() == null
-                ? ""
-                : " "
-                        + formatter.message(
-                                "hand.objection",
-                                formatter.hour(hand.objectedAt()),
-                                MinutesFormatter.line(hand.objection()));
     }
 }

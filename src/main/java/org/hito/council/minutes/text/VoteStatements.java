@@ -13,12 +13,14 @@ import org.hito.council.round.Ballot;
 import org.hito.council.round.Ballot.Way;
 import org.hito.council.round.Condition;
 import org.hito.council.round.Dispute;
+import org.hito.council.round.Objection;
 import org.hito.council.round.RecusalClaim;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.rule.Choice;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Vote;
+import org.hito.council.session.ShownHand;
 
 /**
  * Writes the sentences of the minutes on what individual members did in a vote, such as their objections and reasons. It
@@ -135,39 +137,58 @@ final class VoteStatements {
     }
 
     private Stream<String> objections() {
-        Stream<String> toConsent = sources.steps().getOrDefault(round.id(), List.of()).stream()
+        return sources.steps().getOrDefault(round.id(), List.of()).stream()
                 .filter(Step::objects)
                 .map(it -> formatter.message(
                         "objected",
                         formatter.hour(it.at()),
                         formatter.name(it.by()),
                         Objects.toString(it.institution(), "")));
-        Stream<String> toHands = sources.session().agenda().stream()
-                .filter(it -> round.id().equals(it.round()))
-                .flatMap(it -> it.hands().stream())
-                .filter(it -> it.objection() != null)
-                .flatMap(hand -> named(
-                        "objected.hand",
-                        it -> it.seat().equals(hand.seat()),
-                        MinutesFormatter.sentence(Objects.requireNonNull(hand.objection()))));
-        return Stream.concat(toConsent, toHands);
     }
 
-    /** Objections to phone votes and after the closing, and what depends on all disputed votes. */
+    /** Every objection to a recorded vote with what came of it, and what depends on the votes that are still disputed. */
     private Stream<String> dispute() {
         return Stream.concat(
-                round.objections().stream()
-                        .filter(it -> it.late() || !round.call().inSession())
-                        .map(it -> formatter.message(
-                                it.late() ? "objected.late" : "objected.phone",
-                                formatter.name(it.person()),
-                                round.seat(it.seat()).institution(),
-                                formatter.moment(it.at()),
-                                MinutesFormatter.sentence(it.grounds()))),
+                round.objections().stream().map(this::objection),
                 formatter
                         .reasons(Dispute.of(round).map(Dispute::sentence).stream()
                                 .toList())
                         .stream());
+    }
+
+    private String objection(Objection objection) {
+        boolean toHand = !objection.late() && round.call().inSession();
+        return formatter.message(
+                        toHand ? "objected.hand" : objection.late() ? "objected.late" : "objected.phone",
+                        formatter.name(objection.person()),
+                        round.seat(objection.seat()).institution(),
+                        toHand ? formatter.hour(objection.at()) : formatter.moment(objection.at()),
+                        MinutesFormatter.sentence(objection.grounds()))
+                + " " + formatter.message("objected.then." + consequence(objection));
+    }
+
+    private String consequence(Objection objection) {
+        if (objection.late()) {
+            return "closed";
+        }
+        Ballot counted = round.seat(objection.seat()).counted();
+        if (counted == null || !counted.person().equals(objection.person())) {
+            return "no-vote";
+        }
+        ShownHand hand = sources.session().agenda().stream()
+                .filter(it -> round.id().equals(it.round()))
+                .flatMap(it -> it.hands().stream())
+                .filter(it -> it.seat().equals(objection.seat()) && it.stillCounts(counted))
+                .findFirst()
+                .orElse(null);
+        if (hand == null) {
+            return "own-vote";
+        }
+        // Recording a hand again clears its objection.
+        if (objection.grounds().equals(hand.objection())) {
+            return "kept";
+        }
+        return objection.standing() ? "same-vote" : "corrected";
     }
 
     /** The reasons of those who did not approve. The voting log has the others. */

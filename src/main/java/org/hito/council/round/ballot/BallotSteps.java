@@ -44,9 +44,10 @@ public class BallotSteps {
         return addToBallot(ballot, rounds.item(item).orElseThrow());
     }
 
-    /** All hands for a return share the steps, as they share the reasons. */
-    public FormSchema addToShowOfHands(FormSchema form, Item item) {
-        return add(form, item, "council.steps.hint.recorded");
+    /** Adds the question beside the shared reasons, and to each row with a vote to return. */
+    public FormSchema addToShowOfHands(FormSchema hands, Item item) {
+        FormSchema form = add(hands, item, "council.steps.hint.recorded");
+        return hands.field(KEY).isEmpty() ? form.withCopyInRows(KEY, "hands", "=vote != \"RETURN\"") : form;
     }
 
     /** A chamber's own question may have the same key, and then any type of answer. */

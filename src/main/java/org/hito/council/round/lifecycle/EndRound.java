@@ -3,6 +3,7 @@ package org.hito.council.round.lifecycle;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import org.hito.council.item.Item;
 import org.hito.council.round.BallotContent;
 import org.hito.council.round.CouncilAuditWriter;
@@ -105,8 +106,12 @@ public class EndRound {
                     new RoundLapsed(round.id(), item.id(), item.initiative(), item.phase(), round.nobodyLeft()));
             return;
         }
-        RoundClosed closed =
-                new RoundClosed(round.id(), item, outcome, now, remarks(round, outcome), round.conditions());
+        List<Remark> remarks = remarks(round, outcome);
+        String reasons = Remark.bySide(remarks, outcome, key -> texts.getMessage(key, null, OF_RECORD)).stream()
+                .filter(it -> !it.grounds().isBlank())
+                .map(it -> it.institution() + ": " + it.grounds())
+                .collect(Collectors.joining("\n"));
+        RoundClosed closed = new RoundClosed(round.id(), item, outcome, now, remarks, reasons, round.conditions());
         matters.of(item).decided(closed);
         events.publishEvent(closed);
     }

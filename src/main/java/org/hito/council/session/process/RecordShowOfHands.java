@@ -1,7 +1,6 @@
 package org.hito.council.session.process;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +17,8 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.council.item.Item;
+import org.hito.council.round.Ballot;
 import org.hito.council.round.BallotContent;
-import org.hito.council.round.Condition;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.ballot.BallotSteps;
@@ -46,6 +45,7 @@ import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.task.FormTextSource;
 import org.hito.workflow.task.form.FormSubmission;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import tools.jackson.databind.json.JsonMapper;
@@ -83,6 +83,7 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
     private final CommunityCalendar calendar;
     private final JsonMapper json;
     private final BallotSteps steps;
+    private final MessageSource messages;
 
     RecordShowOfHands(
             DeployedForms forms,
@@ -95,7 +96,8 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
             People people,
             CommunityCalendar calendar,
             JsonMapper json,
-            BallotSteps steps) {
+            BallotSteps steps,
+            MessageSource messages) {
         this.forms = forms;
         this.texts = texts;
         this.submission = submission;
@@ -107,6 +109,7 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
         this.calendar = calendar;
         this.json = json;
         this.steps = steps;
+        this.messages = messages;
     }
 
     /** The form, with a row for each present seat that has not voted on its own device. */
@@ -115,7 +118,7 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
         /** The read-only values: the names in the rows. */
         public ObjectNode initial() {
             ObjectNode initial = data.deepCopy();
-            initial.path("hands").forEach(row -> ((ObjectNode) row).remove(List.of("vote", "chosen")));
+            initial.path("hands").forEach(row -> ((ObjectNode) row).retain("name"));
             return initial;
         }
     }
@@ -148,31 +151,62 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
         DeployedForms.DeployedForm form = forms.latest(FORM);
         Item item = rounds.item(point.item());
         Choice choice = item.choice();
-        FormSchema baseSchema =
-                steps.addToShowOfHands(form.schema().localised(texts.of(form, LocaleContextHolder.getLocale())), item);
-        FormSchema schema = choice == null
-                ? votes.offered(votes.offered(baseSchema, point.item(), "everybody"), point.item(), "hands.vote")
-                        .conditionallyRequiring("grounds")
-                : among(baseSchema, rounds.last(point.item()).map(Round::choice).orElseThrow());
+        FormSchema baseSchema = form.schema().localised(texts.of(form, LocaleContextHolder.getLocale()));
         Map<UUID, PersonView> known = people.all(
                 seats.stream().map(SessionSeat::person).filter(Objects::nonNull).collect(Collectors.toSet()));
         ObjectNode data = json.createObjectNode();
         ArrayNode rows = data.putArray("hands");
+        List<UUID> ids = seats.stream().map(SessionSeat::seat).toList();
+        List<FormOption> names = new ArrayList<>();
         for (SessionSeat seat : seats) {
             PersonView person = known.get(seat.person());
-            ObjectNode row = rows.addObject()
-                    .put(
-                            "name",
-                            person == null ? seat.institution() : seat.institution() + " · " + person.displayName());
-            point.hands().stream()
-                    .filter(it -> it.seat().equals(seat.seat()))
-                    .findFirst()
-                    .ifPresent(it -> put(it, row, choice));
+            String name = person == null ? seat.institution() : seat.institution() + " · " + person.displayName();
+            names.add(new FormOption(String.valueOf(rows.size()), name));
+            rows.addObject().put("name", name);
         }
-        return new HandsForm(
-                seats.isEmpty() ? schema : schema.withRows("hands", seats.size()),
-                data,
-                seats.stream().map(SessionSeat::seat).toList());
+        FormSchema schema = choice == null
+                ? withReasons(baseSchema, item, names)
+                : among(baseSchema, rounds.last(point.item()).map(Round::choice).orElseThrow());
+        stored(point, ids).forEach((row, ballot) -> put(ballot, (ObjectNode) rows.get(row), choice));
+        return new HandsForm(seats.isEmpty() ? schema : schema.withRows("hands", seats.size()), data, ids);
+    }
+
+    /** The fields are added to the deployed form, so that a chamber's copy has them too. */
+    private FormSchema withReasons(FormSchema deployed, Item item, List<FormOption> names) {
+        String needsNoGrounds = Stream.of(Vote.values())
+                .filter(Vote::needsGrounds)
+                .map(it -> "vote != \"" + it + "\"")
+                .collect(Collectors.joining(" and ", "=", ""));
+        FormSchema form = votes.offered(votes.offered(deployed, item.id(), "everybody"), item.id(), "hands.vote")
+                .allowingEmpty("grounds")
+                .withCopyInRows("grounds", "hands", needsNoGrounds)
+                .withCopyInRows("conditions", "hands", "=vote != \"APPROVE_WITH_CONDITIONS\"")
+                .conditionallyRequiring("hands.grounds")
+                .conditionallyRequiring("hands.conditions");
+        for (String key : List.of("grounds", "conditions")) {
+            if (form.field(key).isPresent()) {
+                form = form.withLabel(key, text(key)).withHelp(key, text("hint"));
+            }
+        }
+        return steps.addToShowOfHands(form, item).withChecklist(HandReasons.SHARED_BY, text("by"), names);
+    }
+
+    private String text(String key) {
+        return messages.getMessage("council.session.hands.shared." + key, null, LocaleContextHolder.getLocale());
+    }
+
+    /** The hands that still count, by row. A ballot that a member cast herself is never among them. */
+    private Map<Integer, BallotContent> stored(AgendaPoint point, List<UUID> seats) {
+        Map<Integer, BallotContent> stored = new LinkedHashMap<>();
+        for (Round round : rounds.all(Stream.ofNullable(point.round()).toList())) {
+            for (ShownHand hand : point.hands()) {
+                Ballot ballot = round.seat(hand.seat()).counted();
+                if (ballot != null && hand.stillCounts(ballot) && seats.contains(hand.seat())) {
+                    stored.put(seats.indexOf(hand.seat()), ballot.content());
+                }
+            }
+        }
+        return stored;
     }
 
     private @Nullable Choice choice(AgendaPoint point) {
@@ -221,18 +255,24 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
                         .toList();
     }
 
-    /** Prefills a hand recorded earlier; multiple marks must be entered again. */
-    private static void put(ShownHand hand, ObjectNode row, @Nullable Choice choice) {
-        if (choice == null || choice.places() == 1) {
-            row.put("vote", value(hand, choice));
+    private void put(BallotContent ballot, ObjectNode row, @Nullable Choice choice) {
+        if (choice != null) {
+            List<String> marks = ballot.chosen().isEmpty()
+                    ? List.of(ChooseAmongForm.BLANK)
+                    : ballot.chosen().stream().map(String::valueOf).toList();
+            boolean one = choice.places() == 1;
+            row.set(one ? "vote" : "chosen", json.valueToTree(one ? marks.get(0) : marks));
+            return;
         }
-    }
-
-    private static String value(ShownHand hand, @Nullable Choice choice) {
-        if (choice == null) {
-            return hand.vote().name();
+        row.put("vote", ballot.vote().name());
+        if (ballot.grounds() != null) {
+            row.put("grounds", ballot.grounds());
         }
-        return hand.option() == null ? ChooseAmongForm.BLANK : String.valueOf(hand.option());
+        ballot.conditions().forEach(it -> row.withArrayProperty("conditions")
+                .addObject()
+                .put("text", it.text())
+                .put("due", it.due().toString()));
+        ballot.steps().forEach(it -> row.withArrayProperty(BallotSteps.KEY).add(it));
     }
 
     /**
@@ -248,19 +288,30 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
                 .data();
         ShowOfHandsForm form = json.treeToValue(accepted, ShowOfHandsForm.class);
         Choice choice = choice(point);
-        boolean choosing = choice != null;
         submission.rejectIfInvalid(handsForm.schema(), marks(form, choice));
         Set<UUID> free = free(session, point).stream().map(SessionSeat::seat).collect(Collectors.toSet());
-        submission.rejectIfInvalid(handsForm.schema(), staleRows(handsForm, form, free));
-        Map<UUID, String> shown = shown(handsForm, form, free);
-        submission.rejectIfInvalid(handsForm.schema(), check(form, shown.values(), choosing));
+        Map<Integer, BallotContent> stored = stored(point, handsForm.seats());
+        submission.rejectIfInvalid(handsForm.schema(), refusedRows(handsForm, form, free, stored.keySet()));
+        Map<Integer, String> shown = shown(handsForm, form, free);
+        if (shown.isEmpty()) {
+            submission.rejectIfInvalid(handsForm.schema(), List.of(FieldError.of("hands", "required")));
+        }
+        Map<Integer, BallotContent> ballots = new LinkedHashMap<>();
+        if (choice == null) {
+            HandReasons reasons = new HandReasons(form, shown, stored, calendar.today());
+            submission.rejectIfInvalid(handsForm.schema(), reasons.errors());
+            ballots.putAll(reasons.ballots());
+        } else {
+            shown.forEach((row, options) -> ballots.put(row, chosen(options)));
+        }
+        // An unchanged row keeps who recorded it and when, and any objection to it.
         hands.record(
                 session,
                 point,
-                shown.entrySet().stream()
-                        .map(it -> new ShowOfHandsRecorder.Hand(
-                                it.getKey(),
-                                choosing ? chosen(it.getValue()) : ballotContent(form, Vote.valueOf(it.getValue()))))
+                ballots.entrySet().stream()
+                        .filter(it -> !it.getValue().equals(stored.get(it.getKey())))
+                        .map(it ->
+                                new ShowOfHandsRecorder.Hand(handsForm.seats().get(it.getKey()), it.getValue()))
                         .toList());
         return None.NONE;
     }
@@ -277,17 +328,17 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
     }
 
     /**
-     * Returns each seat's vote: the one in its row or else the common one, which applies to all present seats that may vote
+     * Returns each row's vote: its own or else the common one, which applies to all present seats that may vote
      * and have not voted.
      */
-    private static Map<UUID, String> shown(HandsForm handsForm, ShowOfHandsForm form, Set<UUID> free) {
-        Map<UUID, String> shown = new LinkedHashMap<>();
+    private static Map<Integer, String> shown(HandsForm handsForm, ShowOfHandsForm form, Set<UUID> free) {
+        Map<Integer, String> shown = new LinkedHashMap<>();
         for (int i = 0; i < handsForm.seats().size(); i++) {
             UUID seat = handsForm.seats().get(i);
-            String noted = noted(form, i);
+            String noted = form.hand(i).noted();
             String vote = noted == null ? form.everybody() : noted;
             if (vote != null && !vote.equals(NOT_SHOWN) && free.contains(seat)) {
-                shown.put(seat, vote);
+                shown.put(i, vote);
             }
         }
         return shown;
@@ -295,43 +346,16 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
 
     /**
      * Reports an error on each row whose member has voted or left since the form was opened, so that the other rows retain
-     * their input.
+     * their input. A hand that is recorded can be changed, but not taken back.
      */
-    private static List<FieldError> staleRows(HandsForm handsForm, ShowOfHandsForm form, Set<UUID> free) {
-        return IntStream.range(0, handsForm.seats().size())
-                .filter(it -> !free.contains(handsForm.seats().get(it)))
-                .filter(it -> noted(form, it) != null && !NOT_SHOWN.equals(noted(form, it)))
-                .mapToObj(it -> new FieldError("hands[" + it + "].vote", "option", Map.of("kind", "hand-overtaken")))
-                .toList();
-    }
-
-    private static @Nullable String noted(ShowOfHandsForm form, int row) {
-        List<ShowOfHandsForm.Hand> rows = Optional.ofNullable(form.hands()).orElse(List.of());
-        return row < rows.size() ? rows.get(row).noted() : null;
-    }
-
-    private List<FieldError> check(ShowOfHandsForm form, Collection<String> shown, boolean choosing) {
-        if (shown.isEmpty()) {
-            return List.of(FieldError.of("hands", "required"));
-        }
-        return choosing
-                ? List.of()
-                : check(form, shown.stream().map(Vote::valueOf).collect(Collectors.toSet()));
-    }
-
-    private List<FieldError> check(ShowOfHandsForm form, Set<Vote> shown) {
+    private static List<FieldError> refusedRows(
+            HandsForm handsForm, ShowOfHandsForm form, Set<UUID> free, Set<Integer> stored) {
         List<FieldError> errors = new ArrayList<>();
-        if (grounds(form) == null && shown.stream().anyMatch(Vote::needsGrounds)) {
-            errors.add(FieldError.of("grounds", "required"));
-        }
-        List<ShowOfHandsForm.Row> conditions =
-                Optional.ofNullable(form.conditions()).orElse(List.of());
-        if (conditions.isEmpty() && shown.contains(Vote.APPROVE_WITH_CONDITIONS)) {
-            errors.add(FieldError.of("conditions", "required"));
-        }
-        for (int i = 0; i < conditions.size(); i++) {
-            if (calendar.past(conditions.get(i).due())) {
-                errors.add(FieldError.notBefore("conditions[" + i + "].due", calendar.today()));
+        for (int i = 0; i < handsForm.seats().size(); i++) {
+            String noted = form.hand(i).noted();
+            boolean isFree = free.contains(handsForm.seats().get(i));
+            if (NOT_SHOWN.equals(noted) ? isFree && stored.contains(i) : noted != null && !isFree) {
+                errors.add(HandReasons.error("hands[" + i + "].vote", isFree ? "hand-recorded" : "hand-overtaken"));
             }
         }
         return errors;
@@ -342,24 +366,5 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
                 .filter(it -> !it.equals(ChooseAmongForm.BLANK))
                 .map(Integer::valueOf)
                 .toList());
-    }
-
-    private static BallotContent ballotContent(ShowOfHandsForm form, Vote vote) {
-        List<ShowOfHandsForm.Row> conditions =
-                Optional.ofNullable(form.conditions()).orElse(List.of());
-        return new BallotContent(
-                        vote,
-                        vote.needsGrounds() ? grounds(form) : null,
-                        vote == Vote.APPROVE_WITH_CONDITIONS
-                                ? conditions.stream()
-                                        .map(it -> new Condition(it.text().strip(), it.due()))
-                                        .toList()
-                                : List.of())
-                .withSteps(BallotSteps.named(form.steps()));
-    }
-
-    private static @Nullable String grounds(ShowOfHandsForm form) {
-        String grounds = form.grounds();
-        return grounds == null || grounds.isBlank() ? null : grounds.strip();
     }
 }

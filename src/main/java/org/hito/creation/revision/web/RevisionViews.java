@@ -154,9 +154,7 @@ class RevisionViews implements ApiView<StrategyRevision, RevisionJson> {
         Outcome outcome = round.end().outcome();
         Locale locale = LocaleContextHolder.getLocale();
         return outcome == Outcome.RETURNED || outcome == Outcome.REJECTED
-                ? round.remarks(
-                        messages.getMessage("council.secret", null, locale),
-                        messages.getMessage("council.secret.only-steps", null, locale))
+                ? round.remarksBySide(key -> messages.getMessage(key, null, locale))
                 : List.of();
     }
 }

@@ -372,7 +372,8 @@ class RecordedVoteTest {
                 secretary,
                 "POST " + session + "/items/1/show-of-hands",
                 Map.of("data", Map.of("hands", Collections.nCopies(4, Map.of("vote", "APPROVE")))));
-        api.call(200, secretary, "POST " + session + "/items/1/count", null);
+        api.call(409, secretary, "POST " + session + "/items/1/count", null);
+        api.call(200, council.chair(), "POST " + session + "/items/1/count", null);
         api.call(200, secretary, "POST " + session + "/close", Map.of("data", Map.of()));
 
         assertThat(read().path("objections").findValuesAsString("grounds"))
