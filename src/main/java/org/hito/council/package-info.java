@@ -26,7 +26,15 @@
             "workflow :: engine",
             "workflow :: task"
         })
-@Tables(owned = {"council_*", "roll_today", "conflict_today", "same_subject_today", "seat_on_matter_today"})
+@Tables(
+        owned = {
+            "council_*",
+            "roll_today",
+            "rounds_today",
+            "conflict_today",
+            "same_subject_today",
+            "seat_on_matter_today"
+        })
 @ApiTag(ApiSubject.VOTES)
 @NullMarked
 package org.hito.council;

@@ -109,7 +109,9 @@ public class NotificationFixture {
         initiatives.change(initiative, it -> it.enter(Phase.MOBILISATION));
         UUID item = openItem.execute(new Question(
                 council.body,
-                MatterType.MILESTONE,
+                documents.stream().anyMatch(it -> it.href().startsWith("/requests/"))
+                        ? MatterType.REQUEST
+                        : MatterType.MILESTONE,
                 initiative,
                 Phase.MOBILISATION,
                 initiative,

@@ -151,7 +151,9 @@ public class MinutesFixture {
                     initiatives.change(initiative, it -> it.enter(Phase.MOBILISATION));
                     UUID asked = openItem.execute(new Question(
                             council.body,
-                            MatterType.MILESTONE,
+                            documents.stream().anyMatch(it -> it.href().startsWith("/requests/"))
+                                    ? MatterType.REQUEST
+                                    : MatterType.MILESTONE,
                             initiative,
                             Phase.MOBILISATION,
                             initiative,

@@ -16,9 +16,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.text.PDFTextStripper;
 import org.hito.audit.Difference;
 import org.hito.council.advisory.Consultations;
-import org.hito.council.minutes.MinutesPdfText;
 import org.hito.council.round.RecusalKind;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.rule.CouncilRule;
@@ -220,8 +222,11 @@ class RecusalLeakTest extends SessionFixture {
 
     private static String text(MockHttpServletResponse response) throws Exception {
         assertThat(response.getStatus()).isLessThan(500);
-        return "application/pdf".equals(response.getContentType()) && response.getContentAsByteArray().length > 0
-                ? MinutesPdfText.text(response.getContentAsByteArray())
-                : response.getContentAsString(StandardCharsets.UTF_8);
+        if (response.getStatus() != 200 || !"application/pdf".equals(response.getContentType())) {
+            return response.getContentAsString(StandardCharsets.UTF_8);
+        }
+        try (PDDocument pdf = Loader.loadPDF(response.getContentAsByteArray())) {
+            return new PDFTextStripper().getText(pdf);
+        }
     }
 }

@@ -1,16 +1,17 @@
 package org.hito.council.session.proceedings;
 
 import java.util.Optional;
+import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.ReasonRequest;
+import org.hito.council.body.Bodies;
+import org.hito.council.body.Seat;
 import org.hito.council.round.recusal.EarlyRecusals;
 import org.hito.council.session.PointContext;
-import org.hito.council.session.SessionSeat;
-import org.hito.council.session.SessionStatus;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
@@ -31,8 +32,10 @@ import org.springframework.core.annotation.Order;
 class DeclareConflict implements InputCommand<PointContext, ReasonRequest, None> {
 
     private final EarlyRecusals recusals;
+    private final Bodies bodies;
 
-    DeclareConflict(EarlyRecusals recusals) {
+    DeclareConflict(EarlyRecusals recusals, Bodies bodies) {
+        this.bodies = bodies;
         this.recusals = recusals;
     }
 
@@ -45,7 +48,7 @@ class DeclareConflict implements InputCommand<PointContext, ReasonRequest, None>
     @Override
     public Permission precondition(PointContext context) {
         Permission waiting = context.parent()
-                .statusIn(SessionStatus.CONVENED, SessionStatus.OPEN)
+                .notEnded()
                 .and(context.waiting())
                 .unless(context.point().heard(), () -> new StateConflict("problem.recuse-without-vote"));
         return waiting.isGranted()
@@ -57,15 +60,16 @@ class DeclareConflict implements InputCommand<PointContext, ReasonRequest, None>
     public None execute(PointContext context, ReasonRequest input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         check.validate();
-        SessionSeat seat = seat(context).orElseThrow();
-        recusals.declare(
-                context.point().item(), context.roles().person(), seat.substitute(), seat.institution(), grounds);
+        Seat seat = seat(context).orElseThrow();
+        UUID substitute = seat.substitute() == null ? null : seat.substitute().person();
+        recusals.declare(context.point().item(), context.roles().person(), substitute, seat.institution(), grounds);
         return None.NONE;
     }
 
-    private static Optional<SessionSeat> seat(PointContext context) {
-        return context.session().seats().stream()
-                .filter(it -> context.roles().person().equals(it.holder()))
+    /** The session has no seats of its own until attendance is taken. */
+    private Optional<Seat> seat(PointContext context) {
+        return bodies.seats(context.session().body()).stream()
+                .filter(it -> it.heldBy(context.roles().person()))
                 .findFirst();
     }
 }
