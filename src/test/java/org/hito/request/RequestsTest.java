@@ -337,6 +337,9 @@ class RequestsTest extends ReleaseTestBase {
                         .replace(
                                 "sourceRef=\"StartEvent_Requested\" targetRef=\"UserTask_ReviewTrip\"",
                                 "sourceRef=\"StartEvent_Requested\" targetRef=\"Gateway_Limit\"")
+                        .replace(
+                                "sourceRef=\"UserTask_CorrectTrip\" targetRef=\"UserTask_ReviewTrip\"",
+                                "sourceRef=\"UserTask_CorrectTrip\" targetRef=\"Gateway_Limit\"")
                         .replace("director,professional,secretary", "professional")
                         .replaceAll("<bpmn:(incoming|outgoing)>.*?</bpmn:\\1>", ""));
         activateUnchecked(files);
