@@ -19,6 +19,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotFound;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
+import org.hito.platform.StoredEnum;
 import org.hito.platform.lock.InitiativeLocks;
 import org.hito.platform.past.AsOfReader;
 import org.jspecify.annotations.Nullable;
@@ -210,7 +211,7 @@ public class RoundTable {
                                     row.getBoolean("recused"),
                                     Set.of((UUID[]) row.getArray("rounds").getArray()),
                                     row.getObject("project", UUID.class),
-                                    MatterType.valueOf(row.getString("type")),
+                                    StoredEnum.of(MatterType.class, row.getString("type")),
                                     row.getString("phase")));
                 });
         Map<UUID, RestrictedDocuments> closed = new HashMap<>();

@@ -46,7 +46,9 @@ public class EarlyRecusals {
         Instant now = clock.instant();
         jdbc.sql(
                         "INSERT INTO council_conflict (item, holder, after_round, substitute, grounds, recused_at) VALUES (?, ?, ?, ?, ?, ?)")
-                .params(item, holder, afterRound, substitute, grounds, Timestamp.from(now))
+                .params(item, holder, afterRound)
+                .param(substitute)
+                .params(grounds, Timestamp.from(now))
                 .update();
         auditLog.conflictDeclared(
                 rounds.item(item).orElseThrow(), afterRound, holder, substitute, institution, grounds, now);
