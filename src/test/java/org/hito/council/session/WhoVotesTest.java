@@ -109,11 +109,11 @@ class WhoVotesTest {
                 .hasToString("09:30");
 
         String last = calendar.today().plusDays(1).toString();
-        String left = client.ok(
+        UUID item = UUID.fromString(JsonPath.read(client.ok(secretary, get(session), null), "$.agenda[1].item"));
+        client.ok(
                 secretary,
                 post(session + "/items/2/leave-out"),
                 "{\"grounds\":\"Falta un boceto\",\"closes\":\"" + last + "\"}");
-        UUID item = UUID.fromString(JsonPath.read(left, "$.agenda[1].item"));
         String round = "/api/rounds/" + fixture.last(item).id();
         assertThat(JsonPath.<String>read(client.ok(secretary, get(round), null), "$.deadline"))
                 .startsWith(last);
