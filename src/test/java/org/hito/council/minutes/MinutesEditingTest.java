@@ -22,6 +22,7 @@ import org.hito.council.minutes.pdf.MinutesProofs;
 import org.hito.council.round.Round;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.AgendaStatus;
+import org.hito.council.session.Session;
 import org.hito.council.session.agenda.EarlierActionItems;
 import org.hito.identity.People;
 import org.hito.platform.CommunityCalendar;
@@ -222,7 +223,8 @@ class MinutesEditingTest {
                 member,
                 post("/api/tasks/" + task + "/complete"),
                 "{\"data\":{\"result\":\"DONE\",\"told\":\"Dijo que sí.\"}}");
-        assertThat(earlierActionItems.of(fixture.session(council, List.of())))
+        Session next = fixture.session(council, List.of());
+        assertThat(community.as(member, () -> earlierActionItems.of(next)))
                 .extracting(EarlierActionItems.AgreedLine::state)
                 .containsExactlyInAnyOrder("DONE", "OPEN");
 
