@@ -87,10 +87,11 @@ class MilestoneReader implements SubmissionReader {
         JsonNode content = json.readTree(current.content());
         FrozenDossier earlier =
                 frozen.lastDecided(initiative, current.phase(), current.round()).orElse(null);
-        List<DossierView.Check> checks = reader.checks(content);
+        JsonNode checked = item.supersedes() == null ? content : lastChecked(submitted, content);
+        List<DossierView.Check> checks = reader.checks(checked);
         return Optional.of(new Facts(
                 List.of(),
-                gaps(content, checks),
+                gaps(checked, checks),
                 checks.stream()
                         .filter(it -> !it.figures().isEmpty())
                         .map(it -> Line.of(it.counted()))
@@ -99,6 +100,15 @@ class MilestoneReader implements SubmissionReader {
                 risks(content),
                 it -> it.phase() == item.phase(),
                 earlier != null && rounds.mayReadDocuments(earlier.item()) ? compare(earlier, content) : null));
+    }
+
+    /** Earlier releases froze a reopened milestone without the checks of its unchanged content. */
+    private JsonNode lastChecked(List<FrozenDossier> submitted, JsonNode current) {
+        return submitted.stream()
+                .map(it -> json.readTree(it.content()))
+                .filter(it -> !it.path("checks").isEmpty())
+                .reduce((earlier, later) -> later)
+                .orElse(current);
     }
 
     /** The justified gaps and then the others. An older dossier without a justification has only the findings of its failed checks. */

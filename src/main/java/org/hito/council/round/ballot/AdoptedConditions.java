@@ -81,15 +81,13 @@ public class AdoptedConditions {
                 .flatMap(it -> it.conditions().stream())
                 .map(Condition::plainText)
                 .collect(Collectors.toSet());
-        List<FormOption> options = proposedTo(person, round).stream()
-                .filter(it -> !own.contains(it.condition().plainText()))
-                .map(it -> new FormOption(
-                        it.id(), text("council.proposed.option", it.text(), dateFormatter.day(it.due()))))
-                .toList();
-        return options.isEmpty()
+        List<FormOption> options = options(proposedTo(person, round).stream()
+                .filter(it -> !own.contains(it.condition().plainText())));
+        return options.isEmpty() && !mayHaveLostProposals(round)
                 ? ballot
                 : ballot.withChecklist(KEY, text("council.proposed.adopt"), options)
-                        .withHelp(KEY, text("council.proposed.adopt.hint"))
+                        .withHelp(
+                                KEY, text(options.isEmpty() ? "council.proposed.none" : "council.proposed.adopt.hint"))
                         .withHelp(
                                 ballot.field("grounds").isPresent() ? "grounds" : KEY,
                                 text("council.proposed.grounds.hint"))
@@ -113,6 +111,44 @@ public class AdoptedConditions {
                         .filter(it -> ids.contains(it.id()))
                         .map(ProposedCondition::condition)
                         .toList();
+    }
+
+    /** Offers the conditions of an interrupted written vote as shared conditions of a show of hands. */
+    public FormSchema addToShowOfHands(FormSchema hands, UUID item) {
+        List<FormOption> options = options(beforeSession(item));
+        return options.isEmpty()
+                        || hands.field(OWN).isEmpty()
+                        || hands.field(KEY).isPresent()
+                ? hands
+                : hands.withChecklist(KEY, text("council.proposed.earlier.adopt"), options)
+                        .movingAfter(KEY, OWN);
+    }
+
+    public List<Condition> tickedForHands(UUID item, @Nullable JsonNode answer) {
+        List<String> ids = BallotSteps.named(answer);
+        return beforeSession(item)
+                .filter(it -> ids.contains(it.id()))
+                .map(ProposedCondition::condition)
+                .toList();
+    }
+
+    private Stream<ProposedCondition> beforeSession(UUID item) {
+        return rounds.last(item).flatMap(this::interrupted).stream().flatMap(ProposedCondition::in);
+    }
+
+    /** The question then stays, so that a tick on a page that was opened before is refused instead of dropped. */
+    private static boolean mayHaveLostProposals(Round round) {
+        return round.open()
+                && !round.secrecy().countIsSealed()
+                && round.roll().stream()
+                        .map(RollSeat::ballot)
+                        .anyMatch(it -> it != null && (it.changedAt() != null || it.withdrawnAt() != null));
+    }
+
+    private List<FormOption> options(Stream<ProposedCondition> proposed) {
+        return proposed.map(it -> new FormOption(
+                        it.id(), text("council.proposed.option", it.text(), dateFormatter.day(it.due()))))
+                .toList();
     }
 
     private String text(String key, Object... args) {

@@ -25,12 +25,23 @@ final class HandReasons {
 
     private final ShowOfHandsForm form;
     private final Map<Integer, BallotContent> stored;
+    private final List<Condition> adopted;
     private final LocalDate today;
     private final Map<Integer, BallotContent> ballots = new LinkedHashMap<>();
     private final List<FieldError> errors = new ArrayList<>();
 
-    /** Both maps are by row. */
-    HandReasons(ShowOfHandsForm form, Map<Integer, String> votes, Map<Integer, BallotContent> stored, LocalDate today) {
+    /**
+     * Both maps are by row.
+     *
+     * @param adopted further shared conditions
+     */
+    HandReasons(
+            ShowOfHandsForm form,
+            Map<Integer, String> votes,
+            Map<Integer, BallotContent> stored,
+            List<Condition> adopted,
+            LocalDate today) {
+        this.adopted = adopted;
         this.form = form;
         this.stored = stored;
         this.today = today;
@@ -144,7 +155,11 @@ final class HandReasons {
     }
 
     private BallotContent shared(Vote vote) {
-        return content(vote, form.grounds(), form.conditions(), form.steps());
+        List<ShowOfHandsForm.Row> conditions = Stream.concat(
+                        adopted.stream().map(it -> new ShowOfHandsForm.Row(it.text(), it.due())),
+                        Stream.ofNullable(form.conditions()).flatMap(List::stream))
+                .toList();
+        return content(vote, form.grounds(), conditions, form.steps());
     }
 
     /** Only the answers that go with the vote. */

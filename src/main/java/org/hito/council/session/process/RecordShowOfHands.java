@@ -21,6 +21,7 @@ import org.hito.council.round.Ballot;
 import org.hito.council.round.BallotContent;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
+import org.hito.council.round.ballot.AdoptedConditions;
 import org.hito.council.round.ballot.BallotSteps;
 import org.hito.council.round.process.ChooseAmongForm;
 import org.hito.council.round.process.ChooseAmongHandler;
@@ -83,6 +84,7 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
     private final CommunityCalendar calendar;
     private final JsonMapper json;
     private final BallotSteps steps;
+    private final AdoptedConditions adopted;
     private final MessageSource messages;
 
     RecordShowOfHands(
@@ -97,7 +99,9 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
             CommunityCalendar calendar,
             JsonMapper json,
             BallotSteps steps,
+            AdoptedConditions adopted,
             MessageSource messages) {
+        this.adopted = adopted;
         this.forms = forms;
         this.texts = texts;
         this.submission = submission;
@@ -188,7 +192,8 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
                 form = form.withLabel(key, text(key)).withHelp(key, text("hint"));
             }
         }
-        return steps.addToShowOfHands(form, item).withChecklist(HandReasons.SHARED_BY, text("by"), names);
+        return steps.addToShowOfHands(adopted.addToShowOfHands(form, item.id()), item)
+                .withChecklist(HandReasons.SHARED_BY, text("by"), names);
     }
 
     private String text(String key) {
@@ -298,7 +303,8 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
         }
         Map<Integer, BallotContent> ballots = new LinkedHashMap<>();
         if (choice == null) {
-            HandReasons reasons = new HandReasons(form, shown, stored, calendar.today());
+            HandReasons reasons = new HandReasons(
+                    form, shown, stored, adopted.tickedForHands(point.item(), form.adopt()), calendar.today());
             submission.rejectIfInvalid(handsForm.schema(), reasons.errors());
             ballots.putAll(reasons.ballots());
         } else {

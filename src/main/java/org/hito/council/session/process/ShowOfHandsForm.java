@@ -11,6 +11,7 @@ import tools.jackson.databind.JsonNode;
  *
  * @param everybody the vote of all rows that are left empty, or null
  * @param steps {@code BallotSteps} adds them to the deployed form
+ * @param adopt {@code AdoptedConditions} adds it
  * @param sharedBy the indexes of the rows that are ticked for the shared answers
  */
 record ShowOfHandsForm(
@@ -19,7 +20,8 @@ record ShowOfHandsForm(
         @Nullable String grounds,
         @Nullable List<Row> conditions,
         @Nullable JsonNode steps,
-        @Nullable List<String> sharedBy) {
+        @Nullable List<String> sharedBy,
+        @Nullable JsonNode adopt) {
 
     /** A row that was not sent is empty. */
     Hand hand(int row) {

@@ -186,6 +186,67 @@ class ProposedConditionTest {
     }
 
     @Test
+    void aShowOfHandsAdoptsAConditionOfTheWrittenVote() {
+        Api api = new Api(mvc, as);
+        SubmittedMilestone council = proposed(CouncilRule.SIMPLE);
+        UUID secretary = fixture.secretary(council);
+        String session = takeUp(council, secretary);
+        JsonNode id = api.get(
+                        council.chair(), "/api/rounds/" + fixture.last(council).id())
+                .at("/proposedConditions/0/id");
+
+        assertThat(api.page(secretary, session.replace("/api", "") + "/items/1/hands"))
+                .contains(CONDITION);
+        api.call(
+                200,
+                secretary,
+                "POST " + session + "/items/1/show-of-hands",
+                Map.of(
+                        "data",
+                        Map.of(
+                                "everybody",
+                                "APPROVE_WITH_CONDITIONS",
+                                "grounds",
+                                "Falta el convenio",
+                                "adopt",
+                                List.of(id),
+                                "sharedBy",
+                                List.of("0", "1", "2", "3", "4"))));
+
+        assertThat(fixture.last(council).proposedConditions())
+                .containsExactly(new Condition(CONDITION, LocalDate.of(2031, 5, 1)));
+    }
+
+    @Test
+    void aPageAsksAgainIfTheOnlyProposalWasWithdrawn() {
+        Api api = new Api(mvc, as);
+        SubmittedMilestone council = proposed(CouncilRule.SIMPLE);
+        String round = "/rounds/" + fixture.last(council).id();
+        UUID member = council.members().get(2);
+        String seen =
+                api.get(member, "/api" + round).at("/proposedConditions/0/id").asString();
+        api.call(
+                200,
+                council.members().get(1),
+                "PUT /api" + round + "/ballot",
+                Map.of("data", Map.of("vote", "APPROVE")));
+
+        String page = Answer.of(
+                mvc,
+                422,
+                post(round + "/ballot")
+                        .with(as.visitor(member))
+                        .with(csrf())
+                        .param("vote", "APPROVE_WITH_CONDITIONS")
+                        .param("adopt", seen)
+                        .param("grounds", "Falta la sede")
+                        .param("conditions[0].text", "Buscar una sede")
+                        .param("conditions[0].due", "2031-05-01"));
+
+        assertThat(page).contains("no hay otras condiciones propuestas", "Buscar una sede");
+    }
+
+    @Test
     void aSessionDoesNotOfferConditionsThatTheWrittenVoteHid() {
         SubmittedMilestone council = proposed(Rules.shown(BallotsShown.AT_CLOSING));
         takenUpInSession(council);
@@ -195,13 +256,18 @@ class ProposedConditionTest {
 
     /** Returns the path of the session's round. */
     private String takenUpInSession(SubmittedMilestone council) {
-        UUID secretary = fixture.secretary(council);
+        takeUp(council, fixture.secretary(council));
+        return "/rounds/" + fixture.last(council).id();
+    }
+
+    /** Returns the session's path in the API. */
+    private String takeUp(SubmittedMilestone council, UUID secretary) {
         String session = sessions.convened(secretary, council.body());
         clock.moveTo(sessions.planned(session, secretary));
         sessions.ok(secretary, post(session + "/attendance"), sessions.attendance(5, "0", "1", "2", "3", "4"));
         new Api(mvc, as).call(200, secretary, "POST " + session + "/items/1/open", null);
         assertThat(fixture.last(council).call().inSession()).isTrue();
-        return "/rounds/" + fixture.last(council).id();
+        return session;
     }
 
     private static Object adopting(JsonNode round) {
