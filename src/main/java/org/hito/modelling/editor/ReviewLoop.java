@@ -29,7 +29,7 @@ class ReviewLoop {
         this.texts = texts;
     }
 
-    /** Adds the decision and its reason to the form of a review, and returns the key of the decision. */
+    /** Adds the decision and its reasons, which only an approval may omit, and returns the key of the decision. */
     String ask(FormBuilder form, boolean request) {
         ObjectNode decision = form.add(FieldType.RADIO, DECISION, text("decision"), true);
         for (String value : request ? List.of(APPROVE, SEND_BACK, DENY) : List.of(APPROVE, SEND_BACK)) {
@@ -39,6 +39,9 @@ class ReviewLoop {
         form.add(FieldType.TEXTAREA, "reviewReason", text("reason"), true)
                 .putObject("conditional")
                 .put("hide", "=" + key + " = \"" + APPROVE + "\"");
+        form.add(FieldType.TEXTAREA, "approvalReason", text("approval-reason"), false)
+                .putObject("conditional")
+                .put("hide", "=" + key + " != \"" + APPROVE + "\"");
         return key;
     }
 
