@@ -9,8 +9,8 @@ import org.hito.council.rule.Outcome;
 /**
  * Event: a body has decided a matter. Published in the closing transaction, before the process advances.
  *
- * @param remarks the reasons given with the ballots, in seat order
- * @param reasons the same as one text, one to a line with its institution. The side that won is first, and the others are labelled
+ * @param remarks the reasons given with the ballots. The side that won is first, and the others are labelled
+ * @param reasons the same as one text, one to a line with its institution
  * @param conditions empty unless the outcome carries conditions
  */
 public record RoundClosed(

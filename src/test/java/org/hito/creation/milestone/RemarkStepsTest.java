@@ -279,6 +279,20 @@ class RemarkStepsTest {
     }
 
     @Test
+    void theRemarkOfAMemberWhoApprovedComesLastAndIsLabelled() {
+        vote(0, Map.of("data", Map.of("vote", "APPROVE", "grounds", "Está bien así")));
+        vote(1, returning(VAGUE, HYPOTHESIS));
+        vote(2, returning(NO_UNIVERSITY, ACTORS));
+
+        List<Remarks.Numbered> saved = remarks.on(stage.initiative(), Phase.MOBILISATION, 1);
+        assertThat(saved).extracting(Remarks.Numbered::remark).containsExactly(VAGUE, NO_UNIVERSITY, "Está bien así");
+        assertThat(saved)
+                .extracting(it -> it.institution().endsWith(" · Voto disidente"))
+                .containsExactly(false, false, true);
+        assertThat(differences()).isEmpty();
+    }
+
+    @Test
     void eachHandNamesItsOwnSteps() {
         String hands = openInSession(false) + "/show-of-hands";
         List<Map<String, ?>> rows = new ArrayList<>(

@@ -106,8 +106,8 @@ public class EndRound {
                     new RoundLapsed(round.id(), item.id(), item.initiative(), item.phase(), round.nobodyLeft()));
             return;
         }
-        List<Remark> remarks = remarks(round, outcome);
-        String reasons = Remark.bySide(remarks, outcome, key -> texts.getMessage(key, null, OF_RECORD)).stream()
+        List<Remark> remarks = Remark.bySide(remarks(round, outcome), outcome, key -> texts.getMessage(key, null, OF_RECORD));
+        String reasons = remarks.stream()
                 .filter(it -> !it.grounds().isBlank())
                 .map(it -> it.institution() + ": " + it.grounds())
                 .collect(Collectors.joining("\n"));
