@@ -122,7 +122,7 @@ class RoundClosedNotification implements NotificationKind {
         return switch (round.end().status().displayed(round.end().by())) {
             case CLOSED ->
                 Optional.of(rounds.of(round, concerned, "notification.round-decided")
-                        .with("outcome", outcomeLabel(outcome))
+                        .with("outcome", outcomeLabel(outcome, round.item().aboutRequest()))
                         .with("conditions", conditions(round)));
             case LAPSED -> Optional.of(rounds.of(round, concerned, "notification.round-lapsed"));
             case HELD ->
@@ -139,8 +139,10 @@ class RoundClosedNotification implements NotificationKind {
         };
     }
 
-    private @Nullable String outcomeLabel(@Nullable Outcome outcome) {
-        return outcome == null ? null : texts.getMessage("Outcome." + outcome, null, LocaleContextHolder.getLocale());
+    private @Nullable String outcomeLabel(@Nullable Outcome outcome, boolean ofRequest) {
+        return outcome == null
+                ? null
+                : texts.getMessage("status." + outcome.badge(ofRequest), null, LocaleContextHolder.getLocale());
     }
 
     private static @Nullable String conditions(Round round) {

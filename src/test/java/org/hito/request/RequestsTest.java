@@ -100,14 +100,14 @@ class RequestsTest extends ReleaseTestBase {
 
         JsonNode ended = read(professional, "/api" + path);
         assertThat(ended.path("status").asString()).isEqualTo("ENDED");
-        assertThat(ended.path("outcome").asString()).isEqualTo("Aprobado");
+        assertThat(ended.path("outcome").asString()).isEqualTo("Aprobada");
         assertThat(ended.path("reasons").valueStream().map(JsonNode::asString))
                 .as("of the review that approved")
                 .containsExactly("Falta la agenda");
         assertThat(page(professional, "/inbox"))
-                .contains("Su solicitud " + started.path("reference").asString() + " terminó. Aprobado");
+                .contains("Su solicitud " + started.path("reference").asString() + " terminó. Aprobada");
         assertThat(ended.path("subject").asString()).isEqualTo("Feria con agenda");
-        assertThat(page(professional, path)).contains("Aprobado", "data-diagram", "Feria con agenda");
+        assertThat(page(professional, path)).contains("Aprobada", "data-diagram", "Feria con agenda");
         send(409, professional, "/api" + path + "/cancel", Map.of("grounds", "Ya no"));
         assertThat(page(professional, list()))
                 .contains(started.path("reference").asString(), "Solicitar un viaje");
@@ -175,7 +175,7 @@ class RequestsTest extends ReleaseTestBase {
         assertThat(page(chair, path)).doesNotContain("data-diagram");
         Answer.bytes(mvc, 200, get("/documents/" + file).with(as.visitor(chair)));
         creation.council(stage, Vote.APPROVE);
-        assertThat(read(chair, "/api" + path).path("outcome").asString()).isEqualTo("Aprobado");
+        assertThat(read(chair, "/api" + path).path("outcome").asString()).isEqualTo("Aprobada");
         assertThat(page(professional, path)).contains("/rounds/" + round.id());
         assertThat(page(creation.person("auditor", "AUDITOR"), path)).contains("Misión");
         Answer.bytes(mvc, 200, get("/api/rounds/" + round.id() + "/proof.zip").with(as.person(chair)));
@@ -190,7 +190,7 @@ class RequestsTest extends ReleaseTestBase {
         creation.council(stage, Vote.REJECT);
         assertThat(differences()).isEmpty();
 
-        jdbc.sql("UPDATE request SET outcome = 'Aprobado' WHERE id = ?")
+        jdbc.sql("UPDATE request SET outcome = 'Aprobada' WHERE id = ?")
                 .param(id)
                 .update();
         jdbc.sql(
@@ -212,7 +212,7 @@ class RequestsTest extends ReleaseTestBase {
         creation.council(stage, Vote.REJECT);
 
         assertThat(read(professional, "/api/requests/" + id).path("outcome").asString())
-                .isEqualTo("Negado");
+                .isEqualTo("No aprobada");
     }
 
     @Test
@@ -305,7 +305,7 @@ class RequestsTest extends ReleaseTestBase {
         send(200, stage.director(), initiative + "/resume", Map.of("grounds", "Hay presupuesto"));
         creation.council(stage, Vote.APPROVE);
         assertThat(read(professional, "/api/requests/" + kept).path("outcome").asString())
-                .isEqualTo("Aprobado");
+                .isEqualTo("Aprobada");
 
         send(200, stage.director(), initiative + "/hold", Map.of("grounds", "Sin presupuesto"));
         send(200, stage.director(), initiative + "/withdraw", Map.of("grounds", "Sin empresas"));
@@ -325,7 +325,7 @@ class RequestsTest extends ReleaseTestBase {
         complete(professional, "ask-trip", Map.of("purpose", "Feria", "cost", LARGE));
         review(stage.director(), "APPROVE");
         creation.council(stage, Vote.APPROVE);
-        assertThat(page(professional, "/requests/" + id)).contains("Aprobado");
+        assertThat(page(professional, "/requests/" + id)).contains("Aprobada");
     }
 
     @Test
@@ -346,7 +346,7 @@ class RequestsTest extends ReleaseTestBase {
         try {
             start(403, stage.director(), SMALL);
             JsonNode ended = start(201, professional, SMALL);
-            assertThat(ended.path("outcome").asString()).isEqualTo("Aprobado");
+            assertThat(ended.path("outcome").asString()).isEqualTo("Aprobada");
             send(
                     200,
                     professional,

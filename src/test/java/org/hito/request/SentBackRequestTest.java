@@ -111,6 +111,7 @@ class SentBackRequestTest extends ReleaseTestBase {
         for (String page : List.of(request, "/initiatives/" + stage.initiative() + "/requests")) {
             assertThat(api.page(requester, page)).contains("Aprobada con condiciones", "Firmar el convenio");
         }
+        assertThat(api.page(requester, request)).contains(">Devuelta<").doesNotContain(">Devuelto<", ">Aprobado");
         assertThat(api.get(chair, "/api" + request).path("sendBacks")).isEmpty();
         assertThat(api.get(chair, "/api/requests").toString()).contains("Firmar el convenio");
         assertThat(api.get(recused, "/api/requests").toString())
@@ -141,12 +142,25 @@ class SentBackRequestTest extends ReleaseTestBase {
                 .doesNotContain("Es un derroche");
         assertThat(ended.path("otherRemarks").toString())
                 .isEqualTo("[{\"side\":\"DISSENT\",\"text\":\"Es un derroche\"}]");
-        assertThat(api.page(requester, request).split("Recorrido de la solicitud", 2)[0])
-                .containsSubsequence("Vale la pena hacerlo", "Voto disidente:", "Es un derroche")
-                .doesNotContain(">Aprobado<");
+        assertThat(api.page(requester, request))
+                .containsSubsequence("Vale la pena hacerlo", "Voto disidente:", "Es un derroche");
+        for (String page :
+                List.of(request, "/rounds/" + round.id(), "/initiatives/" + stage.initiative() + "/council")) {
+            assertThat(api.page(requester, page)).contains(">Aprobada<").doesNotContain(">Aprobado<");
+        }
         assertThat(councils.last(round.item().id()).remarksBySide(key -> key))
                 .last()
                 .satisfies(it -> assertThat(it.institution()).endsWith("council.remark.DISSENT"));
+    }
+
+    @Test
+    void anApprovingReviewCarriesItsReason() {
+        String request = start(GUIDED, 9_000_000);
+
+        complete(stage.director(), GUIDED + "-review", Map.of("reviewDecision", "APPROVE", "approvalReason", "Urge"));
+
+        assertThat(read(request).path("reasons").valueStream().map(JsonNode::asString))
+                .containsExactly("Urge");
     }
 
     @Test

@@ -39,7 +39,12 @@ public class RoundSummaries {
                 && access.mayReadDocuments(round.item().id());
         return new Summary(
                 outcome == null ? round.end().status().name() : outcome.name(),
-                messages.getMessage(outcome == null ? round.end().label() : "status." + outcome, null, locale),
+                messages.getMessage(
+                        outcome == null
+                                ? round.end().label()
+                                : "status." + outcome.badge(round.item().aboutRequest()),
+                        null,
+                        locale),
                 counted ? counts(round.tally(), locale) : null,
                 dispute == null ? null : dispute.sentence().in(messages, locale),
                 "/rounds/" + round.id());

@@ -21,4 +21,9 @@ public enum Outcome {
     public boolean approves() {
         return this == APPROVED || this == APPROVED_WITH_CONDITIONS;
     }
+
+    /** The key of its status badge. A vote on a request uses the words of the ends that the guided editor draws. */
+    public String badge(boolean ofRequest) {
+        return ofRequest ? "REQUEST_" + name() : name();
+    }
 }

@@ -122,6 +122,6 @@ class StatusBadges {
     record Badge(String icon, String tone) {}
 
     public Badge of(String status) {
-        return BY_STATUS.getOrDefault(status, PLAIN);
+        return BY_STATUS.getOrDefault(status.replaceFirst("^REQUEST_", ""), PLAIN);
     }
 }

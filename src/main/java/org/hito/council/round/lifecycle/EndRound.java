@@ -106,7 +106,8 @@ public class EndRound {
                     new RoundLapsed(round.id(), item.id(), item.initiative(), item.phase(), round.nobodyLeft()));
             return;
         }
-        List<Remark> remarks = Remark.bySide(remarks(round, outcome), outcome, key -> texts.getMessage(key, null, OF_RECORD));
+        List<Remark> remarks =
+                Remark.bySide(remarks(round, outcome), outcome, key -> texts.getMessage(key, null, OF_RECORD));
         String reasons = remarks.stream()
                 .filter(it -> !it.grounds().isBlank())
                 .map(it -> it.institution() + ": " + it.grounds())

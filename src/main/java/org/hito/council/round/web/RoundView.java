@@ -132,7 +132,8 @@ public record RoundView(
             int submission,
             List<String> parties,
             SupersededDecisions.@Nullable Link supersedes,
-            SupersededDecisions.@Nullable Link supersededBy) {
+            SupersededDecisions.@Nullable Link supersededBy,
+            @JsonIgnore boolean aboutRequest) {
 
         /** What follows when a condition of its approval lapses. */
         public LapseConsequence lapse() {
@@ -258,7 +259,9 @@ public record RoundView(
 
     /** The outcome's key for a status badge. */
     public @Nullable String badge() {
-        return outcome == null ? null : chosen == null ? outcome.name() : chosen.isEmpty() ? "NOT_CHOSEN" : "CHOSEN";
+        return outcome == null
+                ? null
+                : chosen == null ? outcome.badge(item.aboutRequest()) : chosen.isEmpty() ? "NOT_CHOSEN" : "CHOSEN";
     }
 
     /** Whether a vote by phone can be recorded for the seat. */

@@ -171,7 +171,8 @@ public class RoundViews implements ApiView<Round, RoundView> {
                         item.submission(),
                         item.parties(),
                         reader.successions().earlier().get(item.id()),
-                        reader.successions().later().get(item.id())),
+                        reader.successions().later().get(item.id()),
+                        item.aboutRequest()),
                 new RoundView.Named(
                         item.body(),
                         Objects.requireNonNull(known.get(item.body())).nameAt(end.at())),
