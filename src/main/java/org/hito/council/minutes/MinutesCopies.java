@@ -48,7 +48,10 @@ public class MinutesCopies {
         boolean numbered = text.parts().stream().anyMatch(it -> it.point() != null);
         for (Part part : numbered ? text.parts() : text.parts().subList(0, 1)) {
             Integer number = part.point();
-            if (number == null || !hidden.contains(number)) {
+            if (number == null && isStatements(part, locale)) {
+                String note = texts.getMessage("council.minutes.extract.statements", null, locale);
+                parts.add(new Part(2, part.heading(), List.of(), List.of(note), null));
+            } else if (number == null || !hidden.contains(number)) {
                 parts.addAll(withoutRowsOf(hidden, part));
             } else if (part.level() == 2) {
                 Stream<String> outcome = points.stream()
@@ -63,6 +66,11 @@ public class MinutesCopies {
                 text.body(),
                 parts,
                 annex(text, points.stream().filter(it -> it.round() != null).toList(), hidden, locale));
+    }
+
+    /** A statement for the record can be about any point. */
+    private boolean isStatements(Part part, Locale locale) {
+        return texts.getMessage("council.minutes.remarks", null, locale).equals(part.heading());
     }
 
     /** Each vote begins with a heading of level 2. The rules follow the last vote. */

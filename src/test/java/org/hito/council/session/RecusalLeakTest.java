@@ -70,6 +70,7 @@ class RecusalLeakTest extends SessionFixture {
         attend(secretary, "0", "1", "2", "3", "4");
         openPoint(secretary);
         assertThat(fixture.last(council).roll().get(3).recusal().kind()).isEqualTo(RecusalKind.DECLARED);
+        send(200, member(1), session + "/remarks", "{'text':'MarcaConstancia'}");
         vote("APPROVE", "MarcaVotante", 0, 1, 2);
         String minutes = close(member(0));
         String page = minutes.replace("/api", "");
@@ -90,6 +91,7 @@ class RecusalLeakTest extends SessionFixture {
                 .containsOnlyKeys(
                         "MarcaPregunta",
                         "MarcaAnterior",
+                        "MarcaConstancia",
                         "MarcaVotante",
                         "MarcaDebate",
                         "MarcaTarea",

@@ -37,7 +37,9 @@ class ShowOfHandsTest extends SessionFixture {
         record(200, "'everybody':'APPROVE','hands':[{},{'vote':'RETURN'},{}],'grounds':'" + HIS + "'");
         Ballot his = ballot(RODRIGO);
         object(LILIANA, "Levanté la mano por devolver");
-        assertThat(page(secretary, session + "/items/1/hands")).contains(HIS);
+        assertThat(page(secretary, session + "/items/1/hands")).contains(HIS).doesNotContain("tantas como puestos");
+        assertThat(page(secretary, session)).contains("Hay un voto objetado");
+        assertThat(page(member(RODRIGO), session)).contains(HIS);
 
         record(200, "'hands':[{'vote':'APPROVE'},{'vote':'RETURN'},{'vote':'RETURN'}],'grounds':'" + HERS + "'");
 

@@ -171,6 +171,11 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
         FormSchema schema = choice == null
                 ? withReasons(baseSchema, item, names)
                 : among(baseSchema, rounds.last(point.item()).map(Round::choice).orElseThrow());
+        if ((choice == null || choice.places() == 1)
+                && schema.field("hands.chosen").isPresent()) {
+            // A list shows the help of its hidden columns too.
+            schema = schema.withHelp("hands.chosen", "");
+        }
         stored(point, ids).forEach((row, ballot) -> put(ballot, (ObjectNode) rows.get(row), choice));
         return new HandsForm(seats.isEmpty() ? schema : schema.withRows("hands", seats.size()), data, ids);
     }

@@ -13,6 +13,7 @@ import org.hito.command.Commands;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemDocument;
 import org.hito.council.item.ItemKind;
+import org.hito.council.round.Ballot;
 import org.hito.council.round.PresenceQuorum;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
@@ -220,19 +221,18 @@ class PointViews {
                 .orElse(seat.person());
         boolean mine = reader.equals(person);
         boolean shown = readsBallots || mine || hand.recordedBy().equals(reader);
+        Ballot counted = round.seat(hand.seat()).counted();
         return new SessionView.HandView(
                 hand.seat(),
                 seat.institution(),
                 person == null ? null : SessionViews.who(person, names).name(),
                 shown ? hand.vote() : null,
                 shown ? option(hand, round) : null,
+                mine && counted != null && hand.stillCounts(counted) ? counted.grounds() : null,
                 SessionViews.who(hand.recordedBy(), names).name(),
                 calendar.at(hand.at()),
                 shown ? hand.objection() : null,
-                round.roll().stream()
-                        .filter(it -> it.seat().equals(hand.seat()))
-                        .map(RollSeat::counted)
-                        .anyMatch(it -> !hand.stillCounts(it)),
+                !hand.stillCounts(counted),
                 mine);
     }
 

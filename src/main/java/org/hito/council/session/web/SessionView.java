@@ -1,5 +1,6 @@
 package org.hito.council.session.web;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
@@ -224,6 +225,7 @@ public record SessionView(
             @Nullable String name,
             @Nullable Vote vote,
             @Nullable String option,
+            @Schema(description = "The reasons that were recorded in the reader's own name") @Nullable String grounds,
             String recordedBy,
             OffsetDateTime at,
             @Nullable String objection,

@@ -101,6 +101,9 @@ class SessionViews {
         Map<UUID, Apology> apologies = guestsAndApologies.apologies(session.id()).stream()
                 .collect(Collectors.toMap(Apology::seat, Function.identity()));
         int filled = (int) seats.stream().filter(it -> it.holder() != null).count();
+        List<SessionView.PointView> agenda = points.of(session, sessionRoles, names, about);
+        // A statement can be about any item, so a recused member reads only her own.
+        boolean recused = agenda.stream().anyMatch(SessionView.PointView::papersClosed);
         return new SessionView(
                 session.id(),
                 new RoundView.Named(body.id(), body.nameAt(session.ended())),
@@ -133,8 +136,11 @@ class SessionViews {
                 seats.stream()
                         .map(it -> line(it, names, sessionRoles, apologies.get(it.seat())))
                         .toList(),
-                points.of(session, sessionRoles, names, about),
-                session.remarks().stream().map(it -> remark(it, names)).toList(),
+                agenda,
+                session.remarks().stream()
+                        .filter(it -> !recused || it.people().anyMatch(sessionRoles.person()::equals))
+                        .map(it -> remark(it, names))
+                        .toList(),
                 may(context));
     }
 
