@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Position;
 import org.hito.council.item.ItemTitles;
+import org.hito.council.round.Condition;
 import org.hito.council.round.Dispute;
 import org.hito.council.round.Round;
 import org.hito.council.round.lifecycle.CloseRound;
@@ -193,8 +194,16 @@ class RecordedVoteNotification implements NotificationKind {
         String vote = chosen == null
                 ? text("Vote." + hand.ballot().vote())
                 : chosen.isEmpty() ? text("council.choice.blank") : String.join(", ", chosen);
+        String words = Stream.concat(
+                        Stream.ofNullable(hand.ballot().grounds()),
+                        hand.ballot().conditions().stream().map(Condition::text))
+                .collect(Collectors.joining("; "));
         return text(
-                "notification.hand-votes.line", titles.say(hand.round().item().title()), vote, name(hand.recordedBy()));
+                        "notification.hand-votes.line",
+                        titles.say(hand.round().item().title()),
+                        vote,
+                        name(hand.recordedBy()))
+                + (words.isEmpty() ? "" : " " + text("notification.hand-votes.words", words));
     }
 
     private NotificationContent disputed(Round round, Dispute dispute) {

@@ -63,7 +63,7 @@ class RoundReadersTest {
 
         assertThat(fixture.last(council).open()).isFalse();
         assertThat(read(council.members().get(3), round)).contains("Por estas razones");
-        assertThat(read(recused, round)).contains("REJECT").doesNotContain("Por estas razones");
+        assertThat(read(recused, round)).contains("REJECTED").doesNotContain("Por estas razones", "\"castAt\"");
         assertThat(page(recused, round)).contains("Rechazado").doesNotContain("Por estas razones");
     }
 

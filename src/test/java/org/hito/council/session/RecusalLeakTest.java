@@ -65,6 +65,8 @@ class RecusalLeakTest extends SessionFixture {
         send(403, recused, session + "/items/1/recusals", "{'grounds':'Somos proveedores'}");
         assertThat(page(recused, session)).doesNotContain("/items/1/recusals");
         assertThat(marks(recused, first)).isEmpty();
+        assertThat(JsonPath.<List<String>>read(client.text(recused, get("/api" + first)), "$.roll[*].ballot.vote"))
+                .isEmpty();
 
         clock.moveTo(client.planned(session, secretary));
         attend(secretary, "0", "1", "2", "3", "4");

@@ -36,7 +36,7 @@ final class SeatViews {
         this.people = people;
         this.reader = reader.person();
         this.documentsRestricted = reader.documentsHidden(round);
-        this.ballotsRead = reader.readsBallots(round);
+        this.ballotsRead = reader.readsBallots(round) && !documentsRestricted;
         this.parts = parts;
         this.calendar = calendar;
     }
@@ -75,18 +75,16 @@ final class SeatViews {
     /** Returns null for an upheld claim, whose reasons are shown with the claim. */
     private @Nullable String whyRecused(RollSeat seat) {
         RollSeat.Recusal recusal = seat.recusal();
-        boolean read = seat.isOf(reader) || ballotsRead && !documentsRestricted;
+        boolean read = seat.isOf(reader) || ballotsRead;
         return recusal == null || recusal.kind() == RecusalKind.CLAIMED || !read ? null : recusal.grounds();
     }
 
-    /** A user with a conflict of interest sees how others voted, but not their reasons or conditions. */
     private RoundView.BallotView ballot(RollSeat seat, Ballot ballot) {
-        boolean wordsClosed = documentsRestricted && !seat.isOf(reader);
         return new RoundView.BallotView(
                 ballot.vote(),
-                wordsClosed ? null : ballot.grounds(),
-                wordsClosed ? List.of() : ballot.steps(),
-                wordsClosed ? List.of() : ballot.conditions(),
+                ballot.grounds(),
+                ballot.steps(),
+                ballot.conditions(),
                 ChoiceViews.names(round, ballot),
                 ChoiceViews.marked(ballot),
                 calendar.at(ballot.castAt()),

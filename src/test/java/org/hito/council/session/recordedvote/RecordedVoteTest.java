@@ -353,6 +353,7 @@ class RecordedVoteTest {
     @AtDepth(Depth.CI)
     void handsAreMailedAtTheEndAndOneThatIsStillDisputedIsShownAsLate() {
         mailbox.create(member(2));
+        mailbox.create(member(3));
         SessionClient client = new SessionClient(mvc, tokens, jdbc, JsonMapper.shared());
         String session = client.convened(secretary, council.body());
         clock.moveTo(client.planned(session, secretary));
@@ -371,11 +372,20 @@ class RecordedVoteTest {
                 200,
                 secretary,
                 "POST " + session + "/items/1/show-of-hands",
-                Map.of("data", Map.of("hands", Collections.nCopies(4, Map.of("vote", "APPROVE")))));
+                Map.of(
+                        "data",
+                        Map.of(
+                                "hands",
+                                List.of(
+                                        Map.of(),
+                                        Map.of("vote", "APPROVE"),
+                                        Map.of(),
+                                        Map.of("vote", "RETURN", "grounds", "Falta la sede")))));
         api.call(409, secretary, "POST " + session + "/items/1/count", null);
         api.call(200, council.chair(), "POST " + session + "/items/1/count", null);
         api.call(200, secretary, "POST " + session + "/close", Map.of("data", Map.of()));
 
+        assertThat(String.join(" ", mails(3))).contains("A su nombre se anotó: «Falta la sede»");
         assertThat(read().path("objections").findValuesAsString("grounds"))
                 .containsExactly("No levanté la mano", "Insisto en que no");
         assertThat(read().path("lateObjections").findValuesAsString("grounds")).containsExactly("Insisto en que no");
