@@ -26,11 +26,16 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
+      - name: Install Maven 3.10
+        working-directory: ${{ runner.temp }}
+        run: |
+          mvn -B -q dependency:unpack -Dartifact=org.apache.maven:apache-maven:3.10.3:tar.gz:bin -DoutputDirectory=.
+          echo "$PWD/apache-maven-3.10.3/bin" >> "$GITHUB_PATH"
       - run: mvn -B verify -Pthorough
       - name: Keep the test reports
         if: failure()

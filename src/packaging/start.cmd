@@ -5,7 +5,7 @@ set "JAVA=java"
 if defined JAVA_HOME set "JAVA=%JAVA_HOME%\bin\java"
 "%JAVA%" -version >nul 2>&1
 if errorlevel 1 (
-  echo Hito needs Java 17 or newer. Install it, for example from https://adoptium.net, and start Hito again. 1>&2
+  echo Hito needs Java 25 or newer. Install it, for example from https://adoptium.net, and start Hito again. 1>&2
   goto failed
 )
 "%JAVA%" %HITO_JAVA% -jar "%~dp0hito.jar" %*

@@ -1,7 +1,7 @@
 // Run by Maven as `node build.mjs <output folder> <class path>`, and with `--clients` or `--lint` instead by `mvn verify`. Only checks the version here: an old Node could not even read the rest.
 const major = Number(process.versions.node.split(".")[0]);
-if (major < 20) {
-  console.error("Hito needs Node.js 20 or newer to build its pages; this is " + process.version + ".");
+if (major < 26) {
+  console.error("Hito needs Node.js 26 or newer to build its pages; this is " + process.version + ".");
   process.exit(1);
 }
 import("./bundle.mjs")

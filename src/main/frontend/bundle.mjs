@@ -96,9 +96,6 @@ async function buildIfChanged(target, classPath) {
 
 /** Checks the scripts, the BPMN models and the OpenAPI document. The linters have their own folders, so that starting Hito does not fetch them. */
 export function lint() {
-  if (!process.features.require_module) {
-    throw refusal("ESLint needs Node.js 20.19, 22.13 or 24 or newer to check the scripts; this is " + process.version + ".");
-  }
   const linters = join(here, "lint");
   install(linters, "the linters");
   installClients();

@@ -166,4 +166,4 @@ logging:
     # warns on every start that migrations may run out of order
     org.flywaydb.core.internal.command.DbMigrate: ERROR
     # keep_past makes PostgreSQL report each object that already exists
-    org.flywaydb.core.internal.sqlscript.DefaultSqlScriptExecutor: ERROR
+    org.flywaydb.core.internal.proprietaryStubs.ErrorOverridesSupportStub: ERROR

@@ -10,8 +10,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
+import org.springframework.util.function.SingletonSupplier;
 
 /** An HTTP client for untrusted servers. It checks the address before each request, follows no redirects and has a deadline. */
 @Component
@@ -20,12 +21,13 @@ public class GuardedHttp {
     /** For a request without a timeout. Either covers the whole exchange, so answering slowly cannot extend it. */
     private static final Duration DEADLINE = Duration.ofSeconds(10);
 
-    /** Java 17 reuses idle connections for 20 minutes, long after firewalls have dropped them. A new client has none. */
-    private static final Duration CLIENT_LIFETIME = Duration.ofMinutes(2);
-
     private final AddressGuard guard;
-    private @Nullable HttpClient client;
-    private long clientCreated;
+    private final Supplier<HttpClient> client = SingletonSupplier.of(() -> HttpClient.newBuilder()
+            // Some servers reject a POST that offers an upgrade to HTTP/2.
+            .version(HttpClient.Version.HTTP_1_1)
+            .followRedirects(HttpClient.Redirect.NEVER)
+            .connectTimeout(DEADLINE)
+            .build());
 
     public GuardedHttp(AddressGuard guard) {
         this.guard = guard;
@@ -40,7 +42,7 @@ public class GuardedHttp {
         // The client then gets the checked addresses from the JVM's DNS cache.
         guard.check(request.uri().getHost());
         Duration deadline = request.timeout().orElse(DEADLINE);
-        CompletableFuture<HttpResponse<T>> response = client().sendAsync(request, body);
+        CompletableFuture<HttpResponse<T>> response = client.get().sendAsync(request, body);
         try {
             return response.get(deadline.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException failed) {
@@ -53,18 +55,5 @@ public class GuardedHttp {
             Thread.currentThread().interrupt();
             throw new IOException(stopped);
         }
-    }
-
-    private synchronized HttpClient client() {
-        if (client == null || System.nanoTime() - clientCreated > CLIENT_LIFETIME.toNanos()) {
-            client = HttpClient.newBuilder()
-                    // Some servers reject a POST that offers an upgrade to HTTP/2.
-                    .version(HttpClient.Version.HTTP_1_1)
-                    .followRedirects(HttpClient.Redirect.NEVER)
-                    .connectTimeout(DEADLINE)
-                    .build();
-            clientCreated = System.nanoTime();
-        }
-        return client;
     }
 }

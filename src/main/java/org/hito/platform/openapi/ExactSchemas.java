@@ -2,9 +2,6 @@ package org.hito.platform.openapi;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
-import com.fasterxml.jackson.databind.BeanDescription;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import io.swagger.v3.core.util.AnnotationsUtils;
 import io.swagger.v3.core.util.Json31;
 import io.swagger.v3.oas.models.OpenAPI;
@@ -23,6 +20,10 @@ import org.hito.platform.Secret;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.customizers.GlobalOpenApiCustomizer;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
+import tools.jackson.databind.introspect.ClassIntrospector;
 
 /**
  * Derives required and nullable fields from the JSpecify and Jackson annotations of each record.
@@ -44,8 +45,10 @@ class ExactSchemas implements GlobalOpenApiCustomizer {
                 .filter(Objects::nonNull)
                 .flatMap(body -> body.getContent().values().stream())
                 .forEach(content -> collectNames(content.getSchema(), document, requests));
-        document.getComponents().getSchemas().forEach((name, schema) -> SchemaClasses.named(name)
-                .forEach(source -> describe(schema, source, requests.contains(name))));
+        document.getComponents()
+                .getSchemas()
+                .forEach((name, schema) ->
+                        SchemaClasses.named(name).forEach(source -> describe(schema, source, requests.contains(name))));
     }
 
     private static void collectNames(@Nullable Object part, OpenAPI document, Set<String> names) {
@@ -66,8 +69,9 @@ class ExactSchemas implements GlobalOpenApiCustomizer {
     }
 
     static void describe(Schema<?> schema, Class<?> source, boolean request) {
-        ObjectMapper mapper = Json31.mapper();
-        BeanDescription bean = mapper.getSerializationConfig().introspect(mapper.constructType(source));
+        JavaType type = Json31.mapper().constructType(source);
+        ClassIntrospector classes = Json31.mapper().serializationConfig().classIntrospectorInstance();
+        BeanDescription bean = classes.introspectForSerialization(type, classes.introspectClassAnnotations(type));
         for (BeanPropertyDefinition property : bean.findProperties()) {
             String name = property.getName();
             Schema<?> field = schema.getProperties() == null

@@ -1,6 +1,5 @@
 package org.hito.platform.openapi;
 
-import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import io.swagger.v3.core.converter.AnnotatedType;
 import io.swagger.v3.core.converter.ModelConverter;
 import io.swagger.v3.core.converter.ModelConverterContext;
@@ -13,7 +12,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Remembers which Java record each named schema of the OpenAPI document was generated from. */
 @Component
@@ -21,14 +19,6 @@ class SchemaClasses implements ModelConverter {
 
     /** Static, because Swagger has one chain of converters for the whole JVM. */
     private static final Map<String, Set<Class<?>>> BY_NAME = new ConcurrentHashMap<>();
-
-    static {
-        // Swagger fails on the overloaded ObjectNode.setAll, and then drops the whole record that has such a field.
-        Json31.mapper().addMixIn(ObjectNode.class, WithoutSetters.class);
-    }
-
-    @JsonAutoDetect(setterVisibility = JsonAutoDetect.Visibility.NONE)
-    private interface WithoutSetters {}
 
     @Override
     public @Nullable Schema<?> resolve(

@@ -1,6 +1,5 @@
 package org.hito.platform.web;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.swagger.v3.core.util.Json31;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.Operation;
@@ -10,6 +9,7 @@ import org.springdoc.core.customizers.GlobalOpenApiCustomizer;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.Resource;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
 
 /** Adds the {@code request} and {@code response} in {@code api-examples/<operation id>.json} to the OpenAPI document. */
 @Component

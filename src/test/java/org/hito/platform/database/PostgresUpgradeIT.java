@@ -23,7 +23,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests upgrading a PostgreSQL 16 data folder with its binaries, as an earlier Hito leaves it. */
+/** Tests upgrading a PostgreSQL 17 data folder with its binaries, as an earlier Hito leaves it. */
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
 @AtDepth(Depth.THOROUGH)
 class PostgresUpgradeIT {
@@ -65,7 +65,7 @@ class PostgresUpgradeIT {
         try (BackupFile backup = BackupFile.open(file);
                 Connection owner = older.connect()) {
             new LoadBackup(older).from(backup);
-            owner.createStatement().execute("INSERT INTO program_version (version) VALUES ('of PostgreSQL 16')");
+            owner.createStatement().execute("INSERT INTO program_version (version) VALUES ('of PostgreSQL 17')");
             // as a restore leaves it
             owner.createStatement().execute("SELECT setval('initiative_reference', 42, false)");
         }
@@ -82,11 +82,11 @@ class PostgresUpgradeIT {
                         .executeQuery(
                                 "SELECT version, current_setting('server_version'), nextval('initiative_reference') FROM program_version")) {
             assertThat(row.next()).isTrue();
-            assertThat(row.getString(1)).isEqualTo("of PostgreSQL 16");
-            assertThat(row.getString(2)).startsWith("17");
+            assertThat(row.getString(1)).isEqualTo("of PostgreSQL 17");
+            assertThat(row.getString(2)).startsWith("18");
             assertThat(row.getLong(3)).isEqualTo(42);
         }
-        assertThat(folder.resolve("postgresql-16/postgres/data/PG_VERSION")).hasContent("16");
+        assertThat(folder.resolve("postgresql-17/postgres/data/PG_VERSION")).hasContent("17");
 
         EmbeddedDatabase.open(folder).close();
         assertThat(folder.resolve("next")).doesNotExist();
@@ -98,7 +98,7 @@ class PostgresUpgradeIT {
         assertThatThrownBy(() -> EmbeddedDatabase.open(folder))
                 .isInstanceOf(StartupRefused.class)
                 .hasMessageContaining("whose programs are missing");
-        assertThat(folder.resolve("postgres/data/PG_VERSION")).hasContent("16");
+        assertThat(folder.resolve("postgres/data/PG_VERSION")).hasContent("17");
         Files.move(aside, programs);
     }
 }
